@@ -133,7 +133,7 @@ class CountyRecords:
         found = list(self._select(item, village, period))
         if len(found) != 1:
             raise LookupError(
-                _("{village} {period} 的 {item} 有 {count} 张表").format(
+                _("{village} has {count} {item} tables for {period}").format(
                     village=village, period=period, item=item, count=len(found)
                 )
             )
@@ -229,7 +229,12 @@ class CountyRecords:
             and self._config.catalogue.versions[name][-1].is_private
         ):
             # No table must not be read as no payment.
-            _warn(_("这里没有名单的仓库，读不到{item}").format(item=self.items[name]), stacklevel=3)
+            _warn(
+                _("The private repository is not available, so {item} cannot be read").format(
+                    item=self.items[name]
+                ),
+                stacklevel=3,
+            )
         if not village:
             # A village whose village.yaml has an error is read all the same, by an earlier version of it.
             read = {*self._county.stand_ins, *(file.rpartition("/")[0] for file in self._county.stand_ins)}
@@ -254,12 +259,14 @@ class CountyRecords:
         try:
             parsed = Period.parse(period)
         except ValueError:
-            message = _("看不懂期间「{period}」，请写成 2026-09、2026Q3、2026H1、2026 或 2026-09-15")
+            message = _(
+                "Cannot read the period “{period}”; write 2026-09, 2026Q3, 2026H1, 2026 or 2026-09-15"
+            )
             raise PeriodError(message.format(period=period)) from None
         versions = self._config.catalogue.versions.get(name, ())
         if versions and not any(version.takes(parsed.kind) for version in versions):
             example = Period.holding(parsed.start, versions[-1].period_kind or "day").text
-            message = _("{item}的期间要写成 {example} 这样")
+            message = _("Periods for {item} use the format {example}")
             raise PeriodError(message.format(item=self.items[name], example=example))
 
     def _warn_of_unread(self, findings: Iterable[Finding], name: str) -> None:
@@ -267,7 +274,7 @@ class CountyRecords:
         for finding in findings:
             folder = Path(finding.place.file).parent.name
             if name in ("", folder) or folder not in self._config.catalogue.versions:
-                message = _("没有读 {file}：{problem}")
+                message = _("{file} was not read: {problem}")
                 _warn(
                     message.format(file=mask_digits(finding.place.file), problem=finding.message),
                     stacklevel=4,
@@ -279,7 +286,10 @@ def _warn_of_shorter(resources: Iterable[Resource], span: Period) -> None:
     for resource in resources:
         period = resource.period
         if period != span and span.start <= period.start and period.end <= span.end:
-            message = _("只给期间正好是 {period} 的表；{file} 这样在它以内的，不写 period 才给")
+            message = _(
+                "Only tables whose period is exactly {period} are returned; "
+                "omit period to get those within it, such as {file}"
+            )
             _warn(message.format(period=span.text, file=mask_digits(resource.path)), stacklevel=4)
             return
 
@@ -377,9 +387,10 @@ class RecordTable:
     def _warn_if_unreliable(self) -> None:
         if self.is_held_back:
             _warn(
-                _("{file} 有错，网站不公布这张表，读不出来的行也不在里面；原因见 findings").format(
-                    file=self.path
-                ),
+                _(
+                    "{file} has an error, so the site does not show this table, "
+                    "and rows that could not be read are missing from it; see findings"
+                ).format(file=self.path),
                 stacklevel=3,
             )
         self._warn_if_rows_missing(stacklevel=4)
@@ -387,6 +398,8 @@ class RecordTable:
     def _warn_if_rows_missing(self, *, stacklevel: int) -> None:
         if self.resource.is_forgotten:
             _warn(
-                _("{file}：名单已删除或不在这台机器上，读不到各行").format(file=self.path),
+                _("{file}: the list was deleted or is not on this machine, so it has no rows").format(
+                    file=self.path
+                ),
                 stacklevel=stacklevel,
             )

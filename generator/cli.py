@@ -30,7 +30,7 @@ try:
 
     from generator._internal.commands.click_messages import translate_click, translated_command
     from generator._internal.commands.terminal import say, warn
-    from generator._internal.messages import N_, _, for_user, in_user_language
+    from generator._internal.messages import N_, _, for_user, in_user_language, translate_message
     from generator._internal.messages.languages import ASKED, SOURCE_CODES
     from generator._internal.model.finding import SetupError
     from generator._internal.system.disk_errors import disk_problem, problem_text
@@ -39,105 +39,213 @@ except Exception:
 
 # Who uses it → verb → its module below ``commands``, whose function bears the same name, and what it does.
 _VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
-    N_("人人都用"): {
-        "check": ("county.check", N_("检查记录：逐条说明哪里有误、应当怎样写")),
-        "build": ("county.build", N_("检查并生成网站：只重新生成有变化的村")),
-        "serve": ("county.serve", N_("在本机预览网站，文件改动后自动重新生成并刷新")),
-        "items": ("county.items", N_("列出全部公开项目、依据和检查")),
-        "docs": ("county.docs", N_("写出使用手册的网页：cunwu docs 手册，用浏览器打开里面的 index.html")),
+    N_("For everyone"): {
+        "check": ("county.check", N_("Validate records and explain how to fix each error")),
+        "build": (
+            "county.build",
+            N_("Check the records and build the site, rebuilding only the villages that changed"),
+        ),
+        "serve": (
+            "county.serve",
+            N_("Preview the site locally, rebuilding and reloading it when files change"),
+        ),
+        "items": ("county.items", N_("List all disclosure items with their legal basis and checks")),
+        "docs": ("county.docs", N_("Build the manual as HTML: run cunwu docs DIR, then open DIR/index.html")),
     },
-    N_("报账员、审核人"): {
-        "desk": ("clerk.desk", N_("打开填报台：在浏览器里交表、改错、预览、提交、审核，不用命令")),
+    N_("For clerks and reviewers"): {
+        "desk": (
+            "clerk.desk",
+            N_(
+                "Start the desk, the web application where clerks and reviewers upload, fix, preview, "
+                "submit and review tables"
+            ),
+        ),
         "import": (
             "clerk.import_sheets",
-            N_("导入村里的表格（xlsx、xls、et、ods、csv，或表格的照片）：说清哪里要改，写成规定的文件"),
+            N_(
+                "Import a village's spreadsheets (xlsx, xls, et, ods, csv) or photos of tables as records, "
+                "and report what needs fixing"
+            ),
         ),
         "template": (
             "clerk.template",
-            N_("写一份填报用的表格（xlsx），填好直接导入：cunwu template finance --village 青石村"),
+            N_(
+                "Create a blank Excel workbook to fill in and import: "
+                "cunwu template finance --village qingshi"
+            ),
         ),
-        "new": ("clerk.new", N_("新建一份空表：cunwu new 青石村 finance 2026-10")),
+        "new": ("clerk.new", N_("Create an empty table: cunwu new qingshi finance 2026-10")),
         "attach": (
             "clerk.attach",
-            N_("附票据的照片或 PDF：cunwu attach 发票.jpg --village 青石村 --item finance --period 2026-10"),
+            N_(
+                "Attach photos or PDFs of receipts: "
+                "cunwu attach invoice.jpg --village qingshi --item finance --period 2026-10"
+            ),
         ),
         "register": (
             "clerk.register",
             N_(
-                "登记审核、张贴、更正或本期无：cunwu register 青石村 finance 2026-10 --posted-from 2026-11-06"
+                "Record a review, posting or correction in the register, or declare that a period has "
+                "nothing to report: cunwu register qingshi finance 2026-10 --posted-from 2026-11-06"
             ),
         ),
-        "carry": ("clerk.carry", N_("更正以后，把结余结转到以后各期的表里：cunwu carry 青石村")),
-        "poster": ("clerk.poster", N_("印张贴页（PDF）：cunwu poster 青石村 2026-09")),
-        "sync": ("clerk.sync_county", N_("同步：取回别人的改动，把提交过的记录连同名单、票据送到服务器")),
+        "carry": (
+            "clerk.carry",
+            N_("After a correction, carry balances forward into later periods: cunwu carry qingshi"),
+        ),
+        "poster": ("clerk.poster", N_("Print notice sheets (PDF): cunwu poster qingshi 2026-09")),
+        "sync": (
+            "clerk.sync_county",
+            N_("Pull other people's changes, and push your committed records with their lists and receipts"),
+        ),
     },
-    N_("审计、纪检、研究者"): {
-        "flags": ("auditor.flags", N_("列出疑点，金额大的在前，也记下询问和答复：cunwu flags 青石村 2026Q3")),
-        "diff": ("auditor.diff", N_("逐行比较两个版本的记录：cunwu diff 2026-03-31 2026-06-30")),
+    N_("For auditors and researchers"): {
+        "flags": (
+            "auditor.flags",
+            N_(
+                "List red flags, largest amount first, and record questions and answers: "
+                "cunwu flags qingshi 2026Q3"
+            ),
+        ),
+        "diff": (
+            "auditor.diff",
+            N_("Compare two versions of the records row by row: cunwu diff 2026-03-31 2026-06-30"),
+        ),
         "log": (
             "auditor.log",
-            N_("一行的经过：每一版的数、日期、谁、为什么：cunwu log 青石村 finance 2026-09 25"),
+            N_(
+                "Show a row's history, with the values, date, author and reason for each version: "
+                "cunwu log qingshi finance 2026-09 25"
+            ),
         ),
-        "bank": ("auditor.bank", N_("银行对账：cunwu bank import 对账单.xlsx --village 青石村")),
-        "verify": ("auditor.verify", N_("核对发布的网站、公开日志和版本历史是否一致")),
-        "reproduce": ("auditor.reproduce", N_("从版本历史重新生成发布过的网站，逐个文件比较")),
+        "bank": (
+            "auditor.bank",
+            N_("Reconcile with the bank: cunwu bank import statement.xlsx --village qingshi"),
+        ),
+        "verify": (
+            "auditor.verify",
+            N_("Verify that the published site, the publication log and the version history agree"),
+        ),
+        "reproduce": (
+            "auditor.reproduce",
+            N_("Rebuild a published site from the version history and compare it file by file"),
+        ),
         "export": (
             "auditor.export",
-            N_("导出全县各期的记录、更正和日志，供统计分析：cunwu export 分析 --format sqlite"),
+            N_(
+                "Export the county's records, corrections and logs for all periods, for analysis: "
+                "cunwu export analysis --format sqlite"
+            ),
         ),
     },
-    N_("县管理员：管仓库"): {
-        "init": ("county.init", N_("建立一个县自己的公开仓库：cunwu init 文件夹")),
-        "new-village": ("county.new_village", N_("新建一个村，或照名单新建许多村")),
+    N_("Repository commands for county administrators"): {
+        "init": ("county.init", N_("Create a county's public repository: cunwu init FOLDER")),
+        "new-village": ("county.new_village", N_("Create one village, or several from a list")),
         "village": (
             "county.change_village",
-            N_("村合并、拆分、改名、划归另一个乡镇：旧村原地保留，记录不动"),
+            N_(
+                "Merge, split or rename villages, or transfer them to another township, "
+                "keeping the former villages and their records"
+            ),
         ),
-        "admit": ("county.admit", N_("批准一位审核人：cunwu admit 申请码")),
-        "upgrade": ("county.upgrade", N_("把仓库升级到现在的程序：先说会改什么，加 --apply 才改")),
-        "privacy": ("privacy.privacy", N_("查找不该公开的个人信息：文件夹、暂存区、推送、全部历史")),
-        "words": ("county.words", N_("把网页译成另一种语言：写出待译的文件，查还缺哪些：cunwu words bo")),
-        "owners": ("county.owners", N_("写出谁负责哪些村的文件（CODEOWNERS），给代码托管平台看")),
-        "comment": ("county.comment", N_("把检查结果写成合并请求下面的一条评论，以后更新同一条")),
-        "export-docs": ("county.export_docs", N_("把一个村导出为普通的 MkDocs 文档目录")),
+        "admit": ("county.admit", N_("Approve a new reviewer: cunwu admit CODE")),
+        "upgrade": (
+            "county.upgrade",
+            N_(
+                "Upgrade the repository to the installed version; "
+                "without --apply, only show what would change"
+            ),
+        ),
+        "privacy": (
+            "privacy.privacy",
+            N_(
+                "Scan folders, staged changes, "
+                "pushes or the whole history for personal information that must not be published"
+            ),
+        ),
+        "words": (
+            "county.words",
+            N_(
+                "Create a translation file for another language, or list missing translations: cunwu words bo"
+            ),
+        ),
+        "owners": (
+            "county.owners",
+            N_("Generate a CODEOWNERS file that lists who is responsible for each village"),
+        ),
+        "comment": (
+            "county.comment",
+            N_("Post the check results as a merge request comment, or update the existing comment"),
+        ),
+        "export-docs": (
+            "county.export_docs",
+            N_("Export one village as an ordinary MkDocs documentation folder"),
+        ),
     },
-    N_("县管理员：管服务器"): {
-        "install-server": ("server.install_server", N_("在自己的服务器上装好：推送进来就检查、生成、发布")),
+    N_("Server commands for county administrators"): {
+        "install-server": (
+            "server.install_server",
+            N_("Set up your own server so that every push is checked, built and published"),
+        ),
         "deploy": (
             "server.deploy",
-            N_("一次做完查个人信息、生成、核对、发布、登记；钩子和流水线用它：cunwu deploy /srv/cunwu"),
+            N_(
+                "Scan for personal data, then build, verify, "
+                "publish and log the site in one step (used by hooks and CI): cunwu deploy /srv/cunwu"
+            ),
         ),
         "publish": (
             "server.publish",
-            N_("发布：核对后一次切换到新的网站，记入公开日志：cunwu publish /srv/cunwu"),
+            N_(
+                "Verify the built site, put it live in one step and record it in the publication log: "
+                "cunwu publish /srv/cunwu"
+            ),
         ),
         "rollback": (
             "server.rollback",
-            N_("退回：马上放回以前发布的网站，公示期已满的名单不放回去：cunwu rollback /srv/cunwu"),
+            N_(
+                "Switch back to an earlier published site immediately, leaving out expired lists: "
+                "cunwu rollback /srv/cunwu"
+            ),
         ),
         "copies": (
             "server.copies",
-            N_("副本：列出每次发布都更新的存储桶、分支和机器，存下密钥，或不再更新：cunwu copies /srv/cunwu"),
+            N_(
+                "List or remove the site's copies (buckets, branches and other machines), "
+                "or store their access keys: cunwu copies /srv/cunwu"
+            ),
         ),
         "server-config": (
             "server.server_config",
-            N_("写出 nginx 或 Caddy 的配置：公开网站，和要密码的审计页"),
+            N_(
+                "Generate an nginx or Caddy configuration for the public site "
+                "and the password-protected audit pages"
+            ),
         ),
         "backup": (
             "server.backup",
-            N_("备份服务器上不能重新生成的东西，加密存到别处：cunwu backup /srv/git/county.git"),
+            N_(
+                "Make an encrypted backup of the data that a server cannot rebuild: "
+                "cunwu backup /srv/git/county.git"
+            ),
         ),
-        "restore": ("server.restore", N_("在新服务器上取回备份，接着原来的公开日志发布")),
+        "restore": (
+            "server.restore",
+            N_("Restore a backup onto a new server and continue the same publication log"),
+        ),
         "doctor": (
             "server.doctor",
-            N_("体检：这台机器能不能自己一直发布下去，哪里要改：cunwu doctor /srv/git/county.git"),
+            N_(
+                "Check that this machine can keep publishing unattended, and list what needs fixing: "
+                "cunwu doctor /srv/git/county.git"
+            ),
         ),
     },
 }
 _VERBS = {verb: entry for group in _VERBS_BY_USER.values() for verb, entry in group.items()}
 VERBS = {verb: purpose for verb, (_module, purpose) in _VERBS.items()}
 _GC_THRESHOLD = 50_000
-_HELP = N_("村务公开：检查记录，生成网站")
+_HELP = N_("Village affairs disclosure: check records and build the site")
 # What a shell reports for a program that SIGINT or SIGPIPE ended.
 _INTERRUPTED = 130
 _PIPE_CLOSED = 141
@@ -169,8 +277,8 @@ class LazyGroup(click.Group):
             from difflib import get_close_matches
 
             for verb in get_close_matches(args[0], VERBS, 1):
-                unknown = _("没有 {name!r} 这个命令。").format(name=args[0])
-                ctx.fail(unknown + " " + _("是不是 {possibility}？").format(possibility=repr(verb)))
+                unknown = _("No such command {name!r}.").format(name=args[0])
+                ctx.fail(unknown + " " + _("Did you mean {possibility}?").format(possibility=repr(verb)))
         return super().resolve_command(ctx, args)
 
     def invoke(self, ctx: click.Context) -> Any:
@@ -181,7 +289,7 @@ class LazyGroup(click.Group):
             vars(error)["message"] = for_user(error.message)
             raise
         except (KeyboardInterrupt, click.Abort):
-            warn("\n" + _("中断了，没有做完"))
+            warn("\n" + _("Interrupted before finishing"))
             raise SystemExit(_INTERRUPTED) from None
         except BrokenPipeError:
             # Python flushes the output at exit, and would complain of the same pipe.
@@ -192,10 +300,10 @@ class LazyGroup(click.Group):
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         for users, group in _VERBS_BY_USER.items():
-            with in_user_language(), formatter.section(_(users)):
+            with in_user_language(), formatter.section(translate_message(users)):
                 for verb, (_module, purpose) in group.items():
                     # Not write_dl: it breaks lines at blanks, which here are those inside the examples.
-                    formatter.write(f"  {verb:<16}{_(purpose)}\n")
+                    formatter.write(f"  {verb:<16}{translate_message(purpose)}\n")
 
 
 def _switch_verbose(context: click.Context, _option: click.Parameter, is_set: bool) -> None:
@@ -211,7 +319,7 @@ _verbose_option = click.option(
     is_flag=True,
     expose_value=False,
     callback=_switch_verbose,
-    help=N_("边做边说在做哪一步、用了几秒；每个命令都能加"),
+    help=N_("Show each step and how long it takes"),
 )
 
 
@@ -235,7 +343,7 @@ def _print_version(context: click.Context, _option: click.Parameter, is_set: boo
     is_eager=True,
     expose_value=False,
     callback=_print_version,
-    help=N_("显示版本"),
+    help=N_("Show the version"),
 )
 @_verbose_option
 def verbs() -> None:

@@ -1,7 +1,8 @@
-"""The catalogues of words: extracts every message into generator/locale (``make catalogue``).
+"""Regenerates the catalogues in generator/locale from the source (``make catalogue``).
 
-``cunwu.pot`` holds what the program says, ``schemas.pot`` what schemas, law and settings say. The
-traditional characters are drawn from the simplified ones; translations are kept by hand.
+``zh_Hans/cunwu.po`` gets an entry for each English message, and its Chinese texts are written by hand.
+``cunwu.pot`` lists those texts for translators, and ``schemas.pot`` the terms of schemas, law and settings.
+The traditional characters are derived from the simplified ones.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from functools import cache
 from pathlib import Path
 from typing import BinaryIO
 
-from babel.messages.catalog import Catalog
+from babel.messages.catalog import Catalog, Message
 from babel.messages.extract import extract_from_dir
 from babel.messages.pofile import read_po, write_po
 
@@ -24,30 +25,53 @@ POT = LOCALE / "cunwu.pot"
 TERMS_POT = LOCALE / "schemas.pot"
 TRADITIONAL = LOCALE / "zh_Hant"
 READING = ROOT / "docs/guides/villagers.md"
-# What a message in Python is marked by; ``ngettext`` has a form for each number.
-MARKS = ("_", "N_", "ngettext")
+CHINESE = LOCALE / "zh_Hans/cunwu.po"
+# The functions that take English messages, with their arguments in Babel's notation.
+MARKS = {
+    "_": (1,),
+    "N_": (1,),
+    "pgettext": ((1, "c"), 2),
+    "NP_": ((1, "c"), 2),
+    "ngettext": (1, 2),
+    "npgettext": ((1, "c"), 2, 3),
+}
+STORED_WORD = "stored_word"
+_CHINESE_HEADER = r"""# The Chinese text of each message. Counties' catalogues use these texts as keys.
+msgid ""
+msgstr ""
+"Content-Type: text/plain; charset=utf-8\n"
+"Plural-Forms: nplurals=1; plural=0;\n"
+
+"""
 
 
-def _in_python(fileobj: BinaryIO, keywords, comment_tags, options) -> Iterator[tuple]:
-    """Yield the messages of a module, those inside f-strings too, which Babel's own reader passes over."""
+def in_python(fileobj: BinaryIO, *_arguments, **_options) -> Iterator[tuple]:
+    """Yield the messages of a module, those inside f-strings too, which Babel's own reader passes over.
+
+    A stored word is yielded as the comment of its message. Raises ValueError if a message is not a literal.
+    """
     for node in ast.walk(ast.parse(fileobj.read())):
-        if not isinstance(node, ast.Call) or not isinstance(node.func, ast.Name) or not node.args:
+        if not isinstance(node, ast.Call) or not isinstance(node.func, ast.Name):
             continue
-        message = node.args[0]
-        if node.func.id in MARKS and isinstance(message, ast.Constant) and isinstance(message.value, str):
-            is_counted = node.func.id == "ngettext"
-            forms = (message.value, message.value) if is_counted else message.value
-            yield node.lineno, "ngettext" if is_counted else None, forms, []
+        name = node.func.id
+        if name == STORED_WORD:
+            word, english = map(ast.literal_eval, node.args)
+            contexts = [ast.literal_eval(keyword.value) for keyword in node.keywords]
+            yield node.lineno, "NP_" if contexts else "N_", (*contexts, english), [word]
+        elif name in MARKS:
+            texts = node.args[: len(MARKS[name])]
+            if not all(isinstance(text, ast.Constant) for text in texts):
+                raise ValueError(f"{ast.unparse(node)}: pass a literal, or use translate_message")
+            yield node.lineno, name, tuple(text.value for text in texts), []
 
 
 _METHODS = [
-    ("**.py", _in_python),
+    ("**.py", in_python),
     ("**.j2", "jinja2.ext:babel_extract"),
     ("_internal/site/mkdocs/theme/**.html", "jinja2.ext:babel_extract"),
     ("_internal/site/mkdocs/theme/assets/**.js", "javascript"),
 ]
 _OPTIONS = {"**.j2": {"trimmed": "true", "silent": "false"}}
-_KEYWORDS = {"_": None, "gettext": None, "ngettext": (1, 2)}
 # Where the library takes 里, inside, for a neighbourhood.
 _INSIDE = re.compile(r"(?<![鄰公])里")
 # Characters within placeholders and tags are no words.
@@ -59,14 +83,44 @@ def extract_catalogue() -> bytes:
     return _written(_messages())
 
 
+def extract_chinese() -> bytes:
+    """Return the Chinese catalogue with today's messages; a new message has an empty translation."""
+    catalogue = _empty("zh_Hans")
+    for entry in sorted(source_messages(), key=lambda entry: entry.context or ""):
+        text = chinese_of(entry)
+        catalogue.add(entry.id, (text,) if entry.pluralizable else text, context=entry.context)
+    return _CHINESE_HEADER.encode() + _written(catalogue)
+
+
+@cache
+def source_messages() -> list[Message]:
+    """Return the English messages of the source, with the files that use them."""
+    catalogue = _empty()
+    found = extract_from_dir(
+        ROOT / "generator", _METHODS, _OPTIONS, keywords=MARKS, directory_filter=lambda _path: True
+    )
+    for file, _line, message, words, context in found:
+        catalogue.add(message, locations=[(f"generator/{file}", 0)], auto_comments=words, context=context)
+    return [entry for entry in catalogue if entry.id]
+
+
+def chinese_of(entry: Message) -> str:
+    """Return the Chinese text of a message of the source, or "" if nobody has written it yet."""
+    if entry.auto_comments:
+        (stored_word,) = entry.auto_comments
+        return stored_word
+    known = read_shipped_translation(CHINESE).get(entry.id, entry.context)
+    if known is None:
+        return ""
+    return known.string[0] if known.pluralizable else known.string
+
+
 @cache
 def _messages() -> Catalog:
     catalogue = _empty()
-    found = extract_from_dir(
-        ROOT / "generator", _METHODS, _OPTIONS, keywords=_KEYWORDS, directory_filter=lambda _path: True
-    )
-    for file, _line, message, _comments, _context in found:
-        catalogue.add(message, locations=[(f"generator/{file}", 0)])
+    for entry in source_messages():
+        if text := chinese_of(entry):
+            catalogue.add((text, text) if entry.pluralizable else text, locations=entry.locations)
     return catalogue
 
 
@@ -155,6 +209,7 @@ def read_translation(path: Path) -> Catalog:
 if __name__ == "__main__":
     LOCALE.mkdir(exist_ok=True)
     TRADITIONAL.mkdir(exist_ok=True)
+    CHINESE.write_bytes(extract_chinese())
     POT.write_bytes(extract_catalogue())
     TERMS_POT.write_bytes(extract_terms())
     for name, content in draw_traditional(_messages(), _terms()).items():
@@ -162,3 +217,6 @@ if __name__ == "__main__":
     READING.with_name("villagers.zh-Hant.md").write_bytes(draw_reading())
     for path, content in ((POT, extract_catalogue()), (TERMS_POT, extract_terms())):
         print(f"{path.relative_to(ROOT)}: {content.count(b'msgid ')} messages")
+    for entry in source_messages():
+        if not chinese_of(entry):
+            print(f"Translate this in {CHINESE.relative_to(ROOT)}, and run the command again: {entry.id}")

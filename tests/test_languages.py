@@ -8,7 +8,12 @@ import re
 import pytest
 from babel.messages.catalog import Catalog
 
-from generator._internal.config.translations import load_language, placeholder_problem, translated
+from generator._internal.config.translations import (
+    load_language,
+    placeholder_problem,
+    shipped_translations,
+    translated,
+)
 from generator._internal.messages.shipped_catalogue import read_shipped
 from tests.catalogue import (
     LOCALE,
@@ -92,7 +97,7 @@ def test_no_simplified_character_is_left_in_the_traditional_words(domain: str):
 @pytest.mark.parametrize("domain", DOMAINS)
 @pytest.mark.parametrize("language", ["en", "zh_Hant"])
 def test_every_message_is_translated_and_can_be_filled_in(language: str, domain: str):
-    found = entries(read_shipped_translation(LOCALE / language / f"{domain}.po"))
+    found = shipped_translations(language, domain)[1]
 
     assert template(domain) - {message for message, forms in found.items() if all(forms)} == set()
     assert set(found) - template(domain) == set(), "these messages are gone"
@@ -107,7 +112,7 @@ def test_every_message_is_translated_and_can_be_filled_in(language: str, domain:
 
 @pytest.mark.parametrize("domain", DOMAINS)
 def test_english_has_chinese_only_where_it_quotes_it(domain: str):
-    found = entries(read_shipped_translation(LOCALE / "en" / f"{domain}.po"))
+    found = shipped_translations("en", domain)[1]
     loose = [
         form
         for message, forms in found.items()
@@ -119,7 +124,7 @@ def test_english_has_chinese_only_where_it_quotes_it(domain: str):
 
 
 def test_english_counts_one_thing_and_several():
-    found = entries(read_shipped_translation(LOCALE / "en" / "cunwu.po"))
+    found = shipped_translations("en", "cunwu")[1]
 
     assert found["{count} 条"] == ("{count} entry", "{count} entries")
 
@@ -147,14 +152,18 @@ def import_time_calls(source: str, marks: tuple[str, ...]) -> list[int]:
 
 
 def test_no_message_is_translated_at_import():
-    said = tuple(mark for mark in (*MARKS, "said", "retold", "month_name") if mark != "N_")
+    said = tuple(
+        mark
+        for mark in (*MARKS, "translate_message", "translate_counted", "said", "retold", "month_name")
+        if mark not in ("N_", "NP_")
+    )
     found = {
         path.relative_to(ROOT).as_posix(): lines
         for path in sorted((ROOT / "generator").rglob("*.py"))
         if (lines := import_time_calls(path.read_text(encoding="utf-8"), said))
     }
 
-    assert found == {}, "mark these with N_ and say them with _ where they are used"
+    assert found == {}, "mark these with N_ and call translate_message where they are used"
 
 
 @pytest.mark.parametrize(

@@ -27,7 +27,7 @@ class Desk(ReadContext, metaclass=FormerConstructor):
 
 class GroupsView(group_filter.GroupsView, metaclass=FormerConstructor):
     def __init__(self, column: str, links: tuple[tuple[str, str, str], ...]) -> None:
-        title = _("找自己家的，按{column}看：").format(column=column)
+        title = _("To find your household, filter by {column}:").format(column=column)
         group_filter.GroupsView.__init__(self, title, column, links)
 
 

@@ -9,7 +9,7 @@ from textwrap import indent
 
 from generator._internal import PACKAGE_FOLDER
 from generator._internal.git.run_git import streaming_git
-from generator._internal.messages import _
+from generator._internal.messages import translate_message
 from generator._internal.model.finding import Finding
 
 PLAIN = ("--no-optional-locks", "-c", "log.showSignature=false")
@@ -43,9 +43,14 @@ def sheet_hint(finding: Finding, hints: Mapping[str, str] | None = None) -> str:
     if hints is None or finding.code not in hints:
         return finding.sheet_hint if hints is None else finding.hint
     rest = finding.hint.rpartition("：")[2].partition("；")[0]
-    return _(hints[finding.code]).format(rest=rest, example=finding.facts.get("example", ""))
+    return translate_message(hints[finding.code]).format(rest=rest, example=finding.facts.get("example", ""))
 
 
 def script_folder() -> Path:
     """Return the folder of the scripts that run on a server."""
     return PACKAGE_FOLDER / "_internal/scaffold/files"
+
+
+def mark_message(message: str) -> str:
+    """Return ``message`` unchanged, as ``N_`` did when messages were written in Chinese."""
+    return message

@@ -34,7 +34,7 @@ def changes_in(context: AppContext, submission: Submission) -> list[TableChanges
     return [
         table_changes(location, before, after)
         if (location := parse_table_path(path, snapshot))
-        else TableChanges(path, path, _("另外的文件"), (), 0, False)
+        else TableChanges(path, path, _("Another file"), (), 0, False)
         for path, before, after in context.office.tables_of(submission.name)
     ]
 
@@ -70,13 +70,13 @@ def table_totals(item: DisclosureItem, rows: Sequence[Row]) -> Iterator[tuple[st
     for index, column in enumerate(item.schema.fields):
         if column.is_numeric and column.role in _SUMMED:
             total = sum((cell_number(row[index]) for row in rows), ZERO)
-            yield _("{name}合计").format(name=translate_term(column.name)), _amount(total, column.unit)
+            yield _("{name} in total").format(name=translate_term(column.name)), _amount(total, column.unit)
     balances = None if item.is_private else summarise_balances(table_of(names, rows), names, item)
     if balances is None:
         return
     for series, balance in balances.closing.items():
         account = [label for label, is_shown in zip(series, balances.shown, strict=True) if is_shown]
-        name = _("{name}结余").format(name=" ".join(account))
+        name = _("Balance of {name}").format(name=" ".join(account))
         yield name, _amount(balance, balances.unit)
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import _, ngettext, pgettext, translate_term
 from generator._internal.model.item import Field
 from generator._internal.model.list_commitment import standard_of
 from generator._internal.model.resource import Resource
@@ -116,22 +116,24 @@ def ledger_sentence(summary: LedgerSummary, account: EntityTotals, before: Entit
     income = _compared_amount(summary.income, account.income, before.income if before else None, unit)
     expense = _compared_amount(summary.expense, account.expense, before.expense if before else None, unit)
     if account.entity:
-        sentence = _("{entity}这一期{income}；{expense}。").format(
+        sentence = _("{entity} in this period: {income}; {expense}.").format(
             entity=translate_term(account.entity), income=income, expense=expense
         )
     else:
-        sentence = _("这一期{income}；{expense}。").format(income=income, expense=expense)
+        sentence = _("In this period: {income}; {expense}.").format(income=income, expense=expense)
     largest = summary.largest.get(account.entity)
     if largest is None or unit != "元":
         return sentence
     placeholders = {"expense": translate_term(summary.expense), "label": translate_term(largest.label)}
     figure = in_unit(amount(largest.amount), unit)
     if largest.day:
-        largest_sentence = _("最大一笔{expense}是 {day}「{label}」{amount}。").format(
+        largest_sentence = _("The largest ({expense}) was “{label}” on {day}: {amount}.").format(
             day=month_day(largest.day), amount=figure, **placeholders
         )
     else:
-        largest_sentence = _("最大一笔{expense}是「{label}」{amount}。").format(amount=figure, **placeholders)
+        largest_sentence = _("The largest ({expense}) was “{label}”: {amount}.").format(
+            amount=figure, **placeholders
+        )
     return join_sentences(sentence, largest_sentence)
 
 
@@ -141,11 +143,15 @@ def _compared_amount(name: str, now: Decimal, before: Decimal | None, unit: str)
     if before is None:
         return _("{side} {amount}").format(**placeholders)
     if now == before:
-        return _("{side} {amount}，和上期一样").format(**placeholders)
+        return _("{side} {amount}, the same as in the previous period").format(**placeholders)
     difference = rounded_amount(abs(now - before), unit)
     if now > before:
-        return _("{side} {amount}，比上期多 {difference}").format(difference=difference, **placeholders)
-    return _("{side} {amount}，比上期少 {difference}").format(difference=difference, **placeholders)
+        return _("{side} {amount}, {difference} more than in the previous period").format(
+            difference=difference, **placeholders
+        )
+    return _("{side} {amount}, {difference} less than in the previous period").format(
+        difference=difference, **placeholders
+    )
 
 
 def year_sentence(year: int, account: EntityTotals, summaries: list[LedgerSummary]) -> str:
@@ -154,13 +160,13 @@ def year_sentence(year: int, account: EntityTotals, summaries: list[LedgerSummar
     paid = by_category((summary.expense_by for summary in summaries), account.entity)
     unit = (summaries[-1].unit if summaries else "") or "元"
     return join_sentences(
-        _("{year} 年{entity}收入 {income}；花了 {expense}。").format(
+        _("In {year}, {entity} received {income} and spent {expense}.").format(
             year=year,
             entity=translate_term(account.entity),
             income=_with_largest_category(account.income, earned, unit),
             expense=_with_largest_category(account.expense, paid, unit),
         ),
-        _("每一笔都能查到。"),
+        _("Every entry can be looked up."),
     )
 
 
@@ -168,7 +174,7 @@ def _with_largest_category(value: Decimal, categories: list[tuple[str, Decimal]]
     total = rounded_amount(value, unit)
     if not categories or not categories[0][1]:
         return total
-    return _("{total}，最多的是{category}（{amount}）").format(
+    return _("{total}, most of it {category} ({amount})").format(
         total=total, category=translate_term(categories[0][0]), amount=rounded_amount(categories[0][1], unit)
     )
 
@@ -179,16 +185,24 @@ def list_sentence(resource: Resource, table: Table) -> str:
     rows = entry_rows(resource.item, table)
     count = len(rows)
     if name is None or not count:
-        return ngettext("共 {count} 条，全部列出。", count).format(count=count)
+        return ngettext("{count} entry, listed in full.", "{count} entries, listed in full.", count).format(
+            count=count
+        )
     unit = table.schema.field_named(name).unit or "元"
     column = table.column(name)
     cells = [column[row] for row in rows]
     amounts = [value for value in cells if value is not None] or [ZERO]
     total = sum(amounts, ZERO)
     if table.schema.name_of("person") is not None or resource.item.is_private:
-        opening = ngettext("{title}共 {count} 户（人），合计 {total}", count)
+        opening = ngettext(
+            "{title}: {count} household (person), {total} in total",
+            "{title}: {count} households (persons), {total} in total",
+            count,
+        )
     else:
-        opening = ngettext("{title}共 {count} 笔，合计 {total}", count)
+        opening = ngettext(
+            "{title}: {count} entry, {total} in total", "{title}: {count} entries, {total} in total", count
+        )
     phrases = [
         opening.format(
             title=resource.scheme or translate_term(resource.item.title),
@@ -197,14 +211,14 @@ def list_sentence(resource: Resource, table: Table) -> str:
         )
     ]
     if blank := sum(value is None for value in cells):
-        phrases.append(_("其中 {count} 行没有写金额，不在合计里").format(count=blank))
+        phrases.append(_("rows without an amount, not in the total: {count}").format(count=blank))
     phrases += standard_words(standard_of(table), table.schema)
-    text = _("，").join(phrases)
+    text = pgettext("clauses", ", ").join(phrases)
     smallest = min(amounts)
     largest = max(amounts)
     if smallest == largest:
-        return _("{text}。").format(text=text)
-    return _("{text}；最少 {smallest}，最多 {largest}。").format(
+        return _("{text}.").format(text=text)
+    return _("{text}; the smallest is {smallest}, the largest {largest}.").format(
         text=text,
         smallest=in_unit(exact_amount(smallest), unit),
         largest=in_unit(exact_amount(largest), unit),

@@ -44,16 +44,16 @@ def test_a_word_that_is_missing_falls_back_to_the_main_language(tmp_path: Path):
     _english, over_english = load_languages(tmp_path, ("en", "ii"))
 
     with use_language(own):
-        assert (_("首页"), _("公开日历")) == ("ꀋ", "公开日历")
+        assert (_("Home"), _("Disclosure calendar")) == ("ꀋ", "公开日历")
     with use_language(over_english):
-        assert (_("首页"), _("公开日历")) == ("ꀋ", "Disclosure calendar")
+        assert (_("Home"), _("Disclosure calendar")) == ("ꀋ", "Disclosure calendar")
 
 
 def test_a_county_has_the_last_word_on_the_package_s_own_translation(tmp_path: Path):
     write(tmp_path, '\nmsgid "首页"\nmsgstr "Start"\n\nmsgctxt "schemas"\nmsgid "金额"\nmsgstr "Sum"\n', "en")
 
     with use_language(load_language(tmp_path, "en")):
-        assert (_("首页"), translate_term("金额"), _("搜索")) == ("Start", "Sum", "Search")
+        assert (_("Home"), translate_term("金额"), _("Search")) == ("Start", "Sum", "Search")
 
 
 def test_each_language_is_called_by_its_own_name_and_knows_its_direction(tmp_path: Path):
@@ -82,7 +82,7 @@ def test_a_language_counts_in_its_own_forms(tmp_path: Path):
 
     with use_language(load_language(tmp_path, "ii")):
         told = {
-            n: ngettext("{count} 条", n).format(count=n)[-1]
+            n: ngettext("{count} entry", "{count} entries", n).format(count=n)[-1]
             for n in (1, 2, 5, 11, 21, 112, 1002, 1011, 1_000_021)
         }
 
@@ -125,7 +125,7 @@ def test_a_doubtful_translation_is_not_used(tmp_path: Path):
     write(tmp_path, '\n#, fuzzy\nmsgid "首页"\nmsgstr "?"\n')
 
     with use_language(load_language(tmp_path, "ii")):
-        assert _("首页") == "首页"
+        assert _("Home") == "首页"
 
 
 def test_large_numbers_and_months_may_be_worded_another_way():
@@ -138,11 +138,11 @@ def test_the_language_is_what_it_was_after_the_block_and_after_a_failure(tmp_pat
     english = load_language(tmp_path, "en")
     with pytest.raises(RuntimeError), use_language(english):
         with use_language(None):
-            assert _("首页") == "首页"
-        assert _("首页") == "Home"
+            assert _("Home") == "首页"
+        assert _("Home") == "Home"
         raise RuntimeError
 
-    assert _("首页") == "首页"
+    assert _("Home") == "首页"
 
 
 def test_a_message_can_be_worded_again_in_another_language(tmp_path: Path):
@@ -173,7 +173,9 @@ def test_a_cached_text_of_one_language_never_appears_in_another(tmp_path: Path):
 
 def test_a_text_stays_chinese_until_it_is_printed_and_pickles_only_what_it_shows(tmp_path: Path):
     with user_reads(load_language(tmp_path, "en")):
-        text = "  " + ngettext("改动 {count} 行", 2).format(count=2, hidden="13812345678")
+        text = "  " + ngettext("{count} row changed", "{count} rows changed", 2).format(
+            count=2, hidden="13812345678"
+        )
         pickled = pickle.dumps(text)
 
         assert text == f"{text}" == "  改动 2 行"

@@ -15,6 +15,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.desk.web.board.group_message import group_message
 from generator._internal.desk.web.board.loudspeaker import spoken_figures
 from generator._internal.git.queries import NO_VERSIONS
+from generator._internal.messages.embedded_messages import file_with_chinese_messages
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.answers.village_answers import lead_answer, village_answers
@@ -165,10 +166,14 @@ def test_a_phone_without_clipboard_copies_and_one_that_can_pass_on_gets_the_pict
     assert (page.get_by_text("已复制").count(), page.evaluate("window.passed")) == (1, "image/png")
 
 
-def test_long_texts_and_huge_or_negative_figures_fit(page: Page):
-    assets = ROOT / "generator/_internal/site/mkdocs/theme/assets"
+def add_picture_scripts(page: Page) -> None:
     for name in ("qr.js", "picture.js"):
-        page.add_script_tag(path=assets / name)
+        source = (ROOT / "generator/_internal/site/mkdocs/theme/assets" / name).read_bytes()
+        page.add_script_tag(content=file_with_chinese_messages(source, ".js").decode())
+
+
+def test_long_texts_and_huge_or_negative_figures_fit(page: Page):
+    add_picture_scripts(page)
     huge = "-999,990,000,000.07 元"
     crowded = {
         "title": "很长的村名" * 20,
@@ -196,8 +201,7 @@ def test_long_texts_and_huge_or_negative_figures_fit(page: Page):
 
 
 def test_the_heading_of_the_days_keeps_to_one_line_beside_their_number(page: Page):
-    for name in ("qr.js", "picture.js"):
-        page.add_script_tag(path=ROOT / "generator/_internal/site/mkdocs/theme/assets" / name)
+    add_picture_scripts(page)
     days = [{"when": "2月28日截止", "text": "缴费"}] * 19
     page.evaluate("cunwuPicture", {"title": "杨湾村", "days": days, "today": "2026年12月27日"})
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.catalogue import LOCALE, read_translation
+from tests.catalogue import CHINESE, read_translation
 from tests.support.git.first_records import NewCounty
 
 PAID = "name,amount\nChen Bing,900\nSun Ding,950\nLi Yi,100\n"
@@ -70,7 +70,7 @@ def test_a_suggested_answer_works_when_it_is_pasted_into_a_shell(county: NewCoun
 
 
 def test_no_english_message_puts_an_option_in_curly_quotes():
-    texts = [str(entry.string) for entry in read_translation(LOCALE / "en/cunwu.po")]
+    texts = [str(entry.id) for entry in read_translation(CHINESE)]
 
     assert [text for text in texts if re.search("“--|--[a-z-]+ “", text)] == []
 

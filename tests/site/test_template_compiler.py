@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from jinja2.ext import InternationalizationExtension
 from markupsafe import Markup, escape
 
-from generator._internal.messages import _ as worded
+from generator._internal.messages import translate_message as worded
 from generator._internal.messages.translate import FormattedMessage
 from generator._internal.site.templating import template_compiler
 from generator._internal.site.templating.escaping import escape_html
@@ -70,7 +70,7 @@ def test_a_text_that_remembers_what_it_was_made_of_is_escaped_too() -> None:
 
 
 def test_words_are_in_the_code(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(template_compiler, "_", {"首页": "Home"}.__getitem__)
+    monkeypatch.setattr(template_compiler, "translate_message", {"首页": "Home"}.__getitem__)
     template = _environment(is_worded=True).from_string('<a>{{ _("首页") }}</a>')
     monkeypatch.undo()
     assert template.render() == "<a>Home</a>"
@@ -81,5 +81,5 @@ def test_a_template_compiled_with_other_words_is_not_used(monkeypatch: pytest.Mo
     source = "{{ _('首页') }} {{ _(\"a %(b)s\", b=1) }}"
     before = cache.get_source_checksum(source)
     assert cache.get_source_checksum(source) == before
-    monkeypatch.setattr(template_compiler, "_", lambda text: {"首页": "Home"}.get(text, text))
+    monkeypatch.setattr(template_compiler, "translate_message", lambda text: {"首页": "Home"}.get(text, text))
     assert cache.get_source_checksum(source) != before

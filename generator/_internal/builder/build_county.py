@@ -97,18 +97,18 @@ def run_build(
         with build_disk_errors(str(paths.flags)):
             paths.flags.parent.mkdir(parents=True, exist_ok=True)
         with open_database(paths.cache) as cache, ExitStack() as stack:
-            log_step(_("读设置和各村的名称"))
+            log_step(_("Reading the settings and the villages' names"))
             build = _Build(root, paths, as_of, notify, cache, stack, today, audit_step, has_audit_site)
             if not build.finds_leaks_beside_villages():
-                log_step(_("看哪些村有变化"))
+                log_step(_("Finding the villages that changed"))
                 jobs = build.find_jobs(is_whole=is_whole)
                 build.remove_gone_villages()
-                log_step(_("生成有变化的村"))
+                log_step(_("Building the villages that changed"))
                 build.write_villages(jobs, executor or ProcessPool(workers), progress)
                 # Free the jobs before building the portal, to keep peak memory low.
                 del jobs
                 build.collect_findings()
-                log_step(_("生成县的门户和审计页"))
+                log_step(_("Building the county's portal and the audit pages"))
                 build.write_portal()
             return build.report
 
@@ -329,7 +329,7 @@ def _checked_config(
     for warning in loaded.warnings:
         notify(warning)
     if loaded.config.settings.lacks_lists:
-        notify(_("这里没有名单的仓库，不查名单，网页上也不显示"))
+        notify(_("The private repository is not available, so lists of people are neither checked nor shown"))
     require_git(root, loaded.config.settings.content)
     require_private_root(loaded.config)
     require_receipt_store(loaded.config)
@@ -340,5 +340,8 @@ def _warn_of_old_engine(root: Path, engine: str, notify: Callable[[str], None]) 
     """Warn if the repository was made for a newer cunwu, whose settings this version may not know."""
     wanted = engine_of(root)
     if is_older(engine, wanted):
-        warning = _("提醒：这里的程序是 {engine}，仓库是给 {made} 的。请先升级这里的程序，再生成、发布")
+        warning = _(
+            "Note: version {engine} is installed, but the repository is for version {made}. "
+            "Upgrade cunwu before you build and publish"
+        )
         notify(warning.format(engine=engine, made=wanted))

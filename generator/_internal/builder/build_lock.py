@@ -26,7 +26,11 @@ def build_lock(
     """
 
     def waiting(process: str) -> None:
-        notify(_("另一个生成（进程 {process}）正在写这个文件夹，等它做完…").format(process=process))
+        notify(
+            _("another build (process {process}) is writing to this folder; waiting for it…").format(
+                process=process
+            )
+        )
 
     make_folder(str(folder))
     with ExitStack() as held:
@@ -36,8 +40,8 @@ def build_lock(
         except LockTimeoutError as error:
             raise HaltError(
                 _(
-                    "等了 {seconds:.0f} 秒，另一个生成（进程 {process}）还没有做完。"
-                    "请等它做完再运行；它要是卡住了，先结束那个进程"
+                    "another build (process {process}) is still running after {seconds:.0f} seconds. "
+                    "Try again when it has finished; if it is stuck, stop that process first"
                 ).format(seconds=lock_timeout, process=error)
             ) from None
         yield

@@ -71,8 +71,10 @@ def read_config(root: Path) -> LoadedConfig:
     # Unused draft pages are reported here rather than among ``own.warnings``, so that they do not fail
     # ``mkdocs build --strict``.
     if own.left_out:
-        notice = _("这些文件没有登出，mkdocs.yml 和它的网页都没有用到：{files}")
-        warnings += (notice.format(files=mask_digits(printable(_("、").join(own.left_out)))),)
+        notice = _(
+            "These files were not published, because neither mkdocs.yml nor its pages use them: {files}"
+        )
+        warnings += (notice.format(files=mask_digits(printable(_(", ").join(own.left_out)))),)
     return LoadedConfig(config, config_digest(root), engine_version(), warnings)
 
 

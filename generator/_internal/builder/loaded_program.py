@@ -30,4 +30,4 @@ def require_unchanged_program(folder: Path) -> None:
                     folders.append(entry.path)
     state = hash(frozenset(seen.items()))
     if _first_seen.setdefault(folder, state) != state:
-        raise SetupError(_("程序在运行的时候改动或升级了，请停下来重新启动"))
+        raise SetupError(_("cunwu was changed or upgraded while it was running; restart it"))

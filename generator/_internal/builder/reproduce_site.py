@@ -75,7 +75,9 @@ def reproduce_site(
     """Build ``commit`` as of the day in the manifest of ``site``, and compare; raises SetupError."""
     published = _manifest_of(site)
     if "as_of" not in published.facts:
-        raise SetupError(_("清单里没有判断日，不能重做"), file=MANIFEST)
+        raise SetupError(
+            _("The manifest has no reference date, so the site cannot be rebuilt"), file=MANIFEST
+        )
     day = date.fromisoformat(published.facts["as_of"])
     repo_root = repository_root(root)
     if repo_root is None:
@@ -94,7 +96,9 @@ def reproduce_site(
         )
         report = run_build(checkout, paths, as_of=day, audit_step=audit_step, workers=workers)
         if report.failures:
-            raise SetupError(_("{name} 没有生成，不能重做").format(name=report.failures[0].name))
+            raise SetupError(
+                _("{name} was not built, so it cannot be rebuilt").format(name=report.failures[0].name)
+            )
         mismatches = list(compare_sites(_files_of(site), _files_of(paths.site)))
         lists = {item.name for item in load_config(checkout).catalogue.private_items()}
         by_lists = [
@@ -107,9 +111,11 @@ def _require_commit(repo_root: Path, commit: str) -> None:
     """Raise SetupError if the repository lacks the commit, with a hint for shallow clones."""
     if resolve_commit(repo_root, commit) is not None:
         return
-    problem = _("这个仓库里没有版本 {commit}").format(commit=commit)
+    problem = _("There is no version {commit} in this repository").format(commit=commit)
     if is_shallow(repo_root):
-        problem += _("：这份克隆只有最近一段历史，git fetch --unshallow 取回全部以后再试")
+        problem += _(
+            ": this is a shallow clone; fetch the full history with git fetch --unshallow, then try again"
+        )
     raise SetupError(problem)
 
 
@@ -186,7 +192,9 @@ def _read(path: Path, display_path: str) -> Manifest:
     try:
         return read_manifest(path.read_bytes())
     except (OSError, ManifestError):
-        raise SetupError(_("不是网站的清单，或被改动过"), file=display_path) from None
+        raise SetupError(
+            _("This is not a site manifest, or it has been modified"), file=display_path
+        ) from None
 
 
 def compare_sites(published: Mapping[str, str], anew: Mapping[str, str]) -> Iterator[SiteMismatch]:

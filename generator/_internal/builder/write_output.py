@@ -133,7 +133,11 @@ def require_own_output(root: Path, folders: Iterable[Path]) -> None:
         metadata, _tab, path = entry.partition("\t")
         if is_below(path, inside):
             raise SetupError(
-                _("这是生成出来的，不能放在仓库里：请用 git rm -r --cached 取出，提交后删去再生成"), file=path
+                _(
+                    "this is build output and must not be kept in the repository: "
+                    "remove it with git rm -r --cached, commit, delete it and build again"
+                ),
+                file=path,
             )
         if metadata.startswith(_LINK):
-            raise SetupError(_("这里不能有链接，请放文件本身"), file=path)
+            raise SetupError(_("links are not allowed here; use the file itself"), file=path)

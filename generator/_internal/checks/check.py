@@ -104,7 +104,7 @@ class Check:
                 for need in (*cls.needs, *(need for key in written for need in cls.needs_with.get(key, ()))):
                     require_written(written, need)
                 if "item" in written and written["item"] not in items:
-                    raise OptionError(_("没有公开项目「{item}」").format(item=written["item"]))
+                    raise OptionError(_("There is no disclosure item “{item}”").format(item=written["item"]))
                 for other in items[str(written["item"])] if "item" in written else [item]:
                     require_references(cls.options(), written, item, other)
                 check.require_columns(item)
@@ -131,10 +131,8 @@ class Rule(Check):
 
         ``default`` is the name to use if the rule checks the main table and not a part.
         """
-        words = _("、").join(word for words in self.where.values() for word in words)
-        return (
-            (self.part or default) + _("（{place}）").format(place=words) if words else self.part or default
-        )
+        words = _(", ").join(word for words in self.where.values() for word in words)
+        return (self.part or default) + _(" ({place})").format(place=words) if words else self.part or default
 
     @classmethod
     def statements(cls, written: Mapping[str, object]) -> Sequence[Mapping[str, object]]:
@@ -147,7 +145,7 @@ class Rule(Check):
             and all(isinstance(rule, dict) for rule in rules)
         ):
             return rules
-        raise OptionError(_("应写成 rules: [{…}, {…}]"))
+        raise OptionError(_("Should be written as rules: [{…}, {…}]"))
 
 
 @dataclass(frozen=True, kw_only=True)

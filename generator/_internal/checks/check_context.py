@@ -112,4 +112,4 @@ def typed_words(column: Field, words: Iterable[str]) -> frozenset[object]:
 
 def cited(basis: str) -> str:
     """Return a legal citation in brackets, to append to a sentence; "" if ``basis`` is empty."""
-    return _("（{basis}）").format(basis=basis) if basis else ""
+    return _(" ({basis})").format(basis=basis) if basis else ""

@@ -312,7 +312,7 @@ def _typed(amount: Decimal, field: Field) -> Decimal | int:
 def _underivable_findings(resource: Resource, field: Field, rows: Sequence[int]) -> Iterator[Finding]:
     """Yield an error for each account's first cell that cannot be computed; later cells depend on it."""
     keys = resource.table.keys(series_columns(resource.item))
-    example = _("，例如 {example}").format(example=field.example) if field.example else ""
+    example = _(", such as {example}").format(example=field.example) if field.example else ""
     for row in sorted({keys[row]: row for row in reversed(rows)}.values()):
         place = Place(resource.path, resource.table.lines[row], field.name)
         yield Finding.of("cell-derived", place, example=example)

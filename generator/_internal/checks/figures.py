@@ -38,4 +38,4 @@ def series_prefix(series: Series, schema: TableSchema, by: Sequence[str]) -> str
     """
     shown = [cell for name, cell in zip(by, series, strict=False) if not schema.field_named(name).privacy]
     title = series_title(tuple(cell for cell in shown if cell not in schema.unnamed_book))
-    return _("{series}：").format(series=title) if title else ""
+    return _("{series}: ").format(series=title) if title else ""

@@ -77,11 +77,11 @@ def _chosen(file: Resource, checked: Resource, old: Resource | None, old_checked
     name), return ``file`` with a finding that explains why the record is taken off the site.
     """
     if old is None:
-        why = _("这份克隆里没有它（是浅克隆，或清除过个人信息）")
+        why = _("this clone does not contain it (the clone is shallow, or personal data was purged)")
     elif old_checked.is_held_back:
-        why = _("它也通不过现在的检查")
+        why = _("it also fails the current checks")
     elif not _is_oversized(file) and drops_a_text(old, file.committed or b""):
-        why = _("这次还删改了文字或票据，可能是要去掉姓名")
+        why = _("this change also alters a text or receipt, perhaps to remove a name")
     else:
         return replace(old, waiting=checked.findings)
     return replace(file, findings=(*file.findings, Finding.of("shown-withdrawn", Place(file.path), why=why)))

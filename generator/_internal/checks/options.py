@@ -65,9 +65,9 @@ def column_named(schema: TableSchema, name: str, *, is_number: bool = False) -> 
     try:
         column = schema.field_named(name)
     except KeyError:
-        raise OptionError(_("没有「{key}」这一列").format(key=name)) from None
+        raise OptionError(_("There is no column “{key}”").format(key=name)) from None
     if is_number and not column.is_numeric:
-        raise OptionError(_("「{key}」这一列不是数字").format(key=name))
+        raise OptionError(_("The column “{key}” is not a number").format(key=name))
     return column
 
 
@@ -75,7 +75,7 @@ def column_with_role(schema: TableSchema, role: str, *, is_number: bool = False)
     """Return the column that plays ``role``; raises OptionError like ``column_named``."""
     name = schema.name_of(role)
     if name is None:
-        raise OptionError(_("没有 role 为「{role}」的列").format(role=role))
+        raise OptionError(_("There is no column with the role “{role}”").format(role=role))
     return column_named(schema, name, is_number=is_number)
 
 
@@ -89,22 +89,24 @@ def _number_column(scope: Scope, name: str) -> None:
 
 def _date_column(scope: Scope, name: str) -> None:
     if column_named(scope.schema, name).type != "date":
-        raise OptionError(_("「{key}」这一列不是日期").format(key=name))
+        raise OptionError(_("The column “{key}” is not a date").format(key=name))
 
 
 def _part(scope: Scope, name: str) -> None:
     if name not in scope.item.parts:
-        raise OptionError(_("没有「{key}」这一部分").format(key=name))
+        raise OptionError(_("There is no part “{key}”").format(key=name))
 
 
 def _share(scope: Scope, text: str) -> None:
     if not _SHARE.fullmatch(text):
-        raise OptionError(_("「{key}」应写成 2/3").format(key=scope.key))
+        raise OptionError(_("“{key}” should be written like 2/3").format(key=scope.key))
 
 
 def _factor(scope: Scope, text: str) -> None:
     if not _FACTOR.fullmatch(text):
-        raise OptionError(_("「{key}」应当是 1 到 999999999 的整数，例如 100").format(key=scope.key))
+        raise OptionError(
+            _('"{key}" must be a whole number from 1 to 999999999, such as 100').format(key=scope.key)
+        )
 
 
 def _column_words(scope: Scope, words: Mapping[str, object]) -> None:
@@ -115,12 +117,14 @@ def _column_words(scope: Scope, words: Mapping[str, object]) -> None:
 def _where(scope: Scope, where: Mapping[str, tuple[str, ...]]) -> None:
     """Refuse words that an enumerated column cannot hold: such a rule would never match."""
     if not where:
-        raise OptionError(_("「{key}」应写成 {{列名: [甲, 乙]}}").format(key=scope.key))
+        raise OptionError(_("“{key}” should be written as “{{列名: [甲, 乙]}}”").format(key=scope.key))
     for name, words in where.items():
         column = column_named(scope.schema, name)
         for word in words:
             if not _can_hold(column, word):
-                raise OptionError(_("「{column}」这一列没有「{word}」").format(column=name, word=word))
+                raise OptionError(
+                    _("The column “{column}” does not have “{word}”").format(column=name, word=word)
+                )
 
 
 def _can_hold(column: Field, word: str) -> bool:
@@ -181,8 +185,8 @@ def read_options(options: Mapping[str, Option], written: Mapping[str, object]) -
     """Return the ``written`` values by attribute; raises OptionError for a wrong key or shape."""
     for key in written:
         if key not in options:
-            problem = _("不认识「{key}」，可以写的有：{allowed}")
-            raise OptionError(problem.format(key=key, allowed=_("、").join(options)))
+            problem = _("Unknown key “{key}”; the allowed keys are: {allowed}")
+            raise OptionError(problem.format(key=key, allowed=_(", ").join(options)))
     for key, option in options.items():
         if option.is_required:
             require_written(written, key)
@@ -192,18 +196,18 @@ def read_options(options: Mapping[str, Option], written: Mapping[str, object]) -
 def require_written(written: Mapping[str, object], need: str) -> None:
     """Raise OptionError unless the option ``need`` has a value. "a|b" requires either of two options."""
     if not any(written.get(key) for key in need.split("|")):
-        raise OptionError(_("缺少「{key}」").format(key=need))
+        raise OptionError(_("“{key}” is missing").format(key=need))
 
 
 def _read(key: str, shape: Shape, value: object) -> object:
     if shape is Shape.VALUE:
         if isinstance(value, str):
             return value
-        raise OptionError(_("「{key}」应当是一个值").format(key=key))
+        raise OptionError(_("“{key}” should be a single value").format(key=key))
     if shape is Shape.LIST:
         if is_list(value):
             return tuple(value)
-        raise OptionError(_("「{key}」应当是一组值，写成 [甲, 乙]").format(key=key))
+        raise OptionError(_("“{key}” should be a list of values, written as [A, B]").format(key=key))
     is_by_column = shape is Shape.WORDS_BY_COLUMN
     if (
         isinstance(value, dict)
@@ -212,8 +216,10 @@ def _read(key: str, shape: Shape, value: object) -> object:
     ):
         return {name: tuple(words) for name, words in value.items()}
     if is_by_column:
-        raise OptionError(_("「{key}」应写成 {{列名: [甲, 乙]}}").format(key=key))
-    raise OptionError(_("「{key}」应写成 {{village: [依据], community: [依据]}}").format(key=key))
+        raise OptionError(_("“{key}” should be written as “{{列名: [甲, 乙]}}”").format(key=key))
+    raise OptionError(
+        _("“{key}” should be written as “{{village: [依据], community: [依据]}}”").format(key=key)
+    )
 
 
 def is_list(value: object) -> TypeGuard[list[str]]:

@@ -67,8 +67,12 @@ def line_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
 
 def _refusal_reason(line: Publication, config: CountyConfig) -> str:
     if config.catalogue.versions[line.item][-1].is_private:
-        return _("这一项列着个人的姓名，图上的遮不住")
-    return _("这一期登记为「本期无」") if line.kind == RegisterKind.NOTHING_TO_REPORT else ""
+        return _("this item lists people's names, and names in an image cannot be masked")
+    return (
+        _("this period is registered as “nothing this period”")
+        if line.kind == RegisterKind.NOTHING_TO_REPORT
+        else ""
+    )
 
 
 def read_with_receipts(

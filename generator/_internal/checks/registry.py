@@ -267,7 +267,9 @@ def require_valid_checks(catalogue: Catalogue) -> None:
                 if name not in CHECK_BY_NAME:
                     with setup_errors(item, name):
                         raise OptionError(
-                            _("没有这条规则，可以写的有：{names}").format(names=_("、").join(CHECK_BY_NAME))
+                            _("There is no such rule; allowed: {names}").format(
+                                names=_(", ").join(CHECK_BY_NAME)
+                            )
                         )
                 if CHECK_BY_NAME[name].looks_across is across:
                     CHECK_BY_NAME[name].validate(item, catalogue.versions)

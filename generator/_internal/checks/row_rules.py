@@ -40,8 +40,11 @@ class Requires(Rule):
     """
 
     name = "requires"
-    title = N_("该填的填了")
-    mistake = N_("该填的没有填：大额的、特别的要写明原因或哪次会议同意")
+    title = N_("All required cells are filled in")
+    mistake = N_(
+        "Something required is not filled in: "
+        "for large or unusual amounts, give the reason or the meeting that agreed"
+    )
     needs = ("filled|above_zero", "where|over|articles|basis")
     needs_with: ClassVar = {"over": ("threshold",), "threshold": ("over",)}
 
@@ -92,11 +95,11 @@ class Requires(Rule):
         """Return the part of the message that explains why this row must fill in the cell."""
         if limit is not None:
             value = money(table.column(self.over)[index])
-            return _("{column}是 {value}，超过 {limit}").format(
+            return _("{column} is {value}, more than {limit}").format(
                 column=self.over, value=value, limit=money(limit)
             )
         cells = (table.column(name)[index] for name in self.where or _row_name_columns(table))
-        return _("、").join(str(cell) for cell in cells if cell is not None) or _("本行")
+        return _(", ").join(str(cell) for cell in cells if cell is not None) or _("This row")
 
 
 def _row_name_columns(table: Table) -> list[str]:
@@ -112,8 +115,8 @@ class RequiredWith(Rule):
     """
 
     name = "required_with"
-    title = N_("有金额的，相关的格子都填了")
-    mistake = N_("写了金额，没有填和它相关的格子")
+    title = N_("Where there is an amount, the related cells are filled in")
+    mistake = N_("An amount is given, but the related cells are empty")
 
     filled: Columns
     amounts: NumberColumns
@@ -125,7 +128,7 @@ class RequiredWith(Rule):
             cause = next((name for name in self.amounts if table.column(name)[index]), None)
             if cause is None:
                 continue
-            reason = _("，因为{column}不是 0").format(column=cause)
+            reason = _(", because {column} is not 0").format(column=cause)
             for name in self.filled:
                 if table.column(name)[index] is None:
                     yield Finding.of("cell-required", rows.place(index, name), example=reason)
@@ -139,8 +142,8 @@ class Forbidden(Rule):
     """
 
     name = "forbidden"
-    title = N_("没有不允许的事项")
-    mistake = N_("写了按规定不应有的事项，没有说明依据")
+    title = N_("No prohibited values")
+    mistake = N_("Something is recorded that the rules do not allow, without stating the grounds")
     needs = ("where",)
 
     articles: Articles
@@ -163,8 +166,8 @@ class Repeated(Rule):
     """
 
     name = "repeated"
-    title = N_("没有重复登记")
-    mistake = N_("同一笔登记了两次")
+    title = N_("No duplicate entries")
+    mistake = N_("The same entry is recorded twice")
 
     columns: Columns
 
@@ -180,7 +183,7 @@ class Repeated(Rule):
             key = tuple([column[index] for column in columns])
             # Treat 0 as empty: bank exports put 0.00 in whichever of income and expense is unused.
             if None not in key and key[-1] != 0 and (first := seen.setdefault(key, index)) != index:
-                message_args = {"columns": _("、").join(self.columns), "line": table.line_of(first, name)}
+                message_args = {"columns": _(", ").join(self.columns), "line": table.line_of(first, name)}
                 yield Finding.of("repeated", rows.place(index, name), **message_args)
 
     def _candidates(self, rows: Rows) -> Sequence[int]:
@@ -217,8 +220,8 @@ class Continuous(Rule):
     """
 
     name = "continuous"
-    title = N_("编号连续")
-    mistake = N_("编号中间缺号：作废的号要在备注里说明")
+    title = N_("Numbers are consecutive")
+    mistake = N_("A gap in the numbers: explain void numbers in the remarks")
 
     column: Column
     by: Columns = ()
@@ -272,8 +275,8 @@ class Ascending(Rule):
     """
 
     name = "ascending"
-    title = N_("按先后排列")
-    mistake = N_("没有按先后排列，多半是日期写错")
+    title = N_("In order")
+    mistake = N_("Not in order; usually a wrong date")
 
     column: Column
     by: Columns = ()
@@ -296,7 +299,9 @@ class Ascending(Rule):
             last[by[index]] = index
             if above is not None and ranks[index] < ranks[above]:
                 message_args = {"column": self.column, "value": column[index], "previous": column[above]}
-                message_args["less"] = _("早") if words or isinstance(column[index], date) else _("小")
+                message_args["less"] = (
+                    _("earlier") if words or isinstance(column[index], date) else _("smaller")
+                )
                 line = rows.table.line_of(above, self.column)
                 yield Finding.of("not-ascending", rows.place(index, self.column), line=line, **message_args)
 
@@ -309,8 +314,8 @@ class Overlaps(Rule):
     """
 
     name = "overlaps"
-    title = N_("期限不重叠")
-    mistake = N_("同一样东西的期限重叠")
+    title = N_("Terms do not overlap")
+    mistake = N_("Terms for the same property overlap")
 
     by: Columns
     from_: DateColumn

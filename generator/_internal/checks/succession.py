@@ -62,7 +62,7 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
         )
         opening = sum((flow.opening for tables in first for r in tables for flow in carried_flows(r)), ZERO)
         if closing != opening:
-            names = _("、").join(package.village.name for package in closed)
+            names = _(", ").join(package.village.name for package in closed)
             message_args = {"villages": names, "opening": money(opening), "closing": money(closing)}
             yield Finding.of("balance-handed-on", Place(first[0][0].path), **message_args)
 
@@ -100,13 +100,13 @@ def outside_text(village: Village, period: Period, county: County) -> str:
     """
     if village.exists_during(period.start, period.end):
         return ""
-    refusal = _("{period}的不能记在它名下。").format(period=period.title)
+    refusal = _(" A record of {period} cannot be filed under it.").format(period=period.title)
     if village.is_closed_on(period.start):
         return ending_text(village, county) + refusal
     earlier = [other for other in county.villages if village.slug in other.successors]
     if not earlier:
         return ""
-    text = _("{village}从 {day} 起才有，以前是{others}。")
+    text = _("{village} exists only from {day}; before that it was {others}.")
     name = _full_names([village], county)
     return text.format(village=name, day=village.valid_from, others=_full_names(earlier, county)) + refusal
 
@@ -114,7 +114,11 @@ def outside_text(village: Village, period: Period, county: County) -> str:
 def ending_text(village: Village, county: County) -> str:
     """Return a sentence that gives a closed village's last date, and the villages that succeed it."""
     heirs = [other for other in county.villages if other.slug in village.successors]
-    text = _("{village}到 {day} 为止，以后由{others}接着公开。") if heirs else _("{village}到 {day} 为止。")
+    text = (
+        _("{village} existed until {day}; later records are published under {others}.")
+        if heirs
+        else _("{village} existed until {day}.")
+    )
     return text.format(
         village=_full_names([village], county), day=village.valid_to, others=_full_names(heirs, county)
     )
@@ -123,6 +127,6 @@ def ending_text(village: Village, county: County) -> str:
 def _full_names(villages: Sequence[Village], county: County) -> str:
     """Join the villages' names, each with its township: a village may keep its name in a new township."""
     townships = {township.folder: township.name for township in county.townships}
-    return _("、").join(
+    return _(", ").join(
         one.name if one.kind == "township" else townships.get(one.township, "") + one.name for one in villages
     )

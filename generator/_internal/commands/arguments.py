@@ -17,7 +17,10 @@ def resolve_village(county: County, name: str) -> Village:
     village = county.village_named(name)
     if village is None:
         raise click.UsageError(
-            _("找不到村「{village}」，请用网址名、12 位代码或不重名的村名").format(village=name)
+            _(
+                "Village “{village}” not found; "
+                "use its slug, its 12-digit code, or its name if that is unique"
+            ).format(village=name)
         )
     return village
 
@@ -27,7 +30,9 @@ def resolve_township(county: County, name: str) -> str:
     folders = {t.folder: t.folder for t in county.townships} | {t.name: t.folder for t in county.townships}
     if name not in folders:
         raise click.UsageError(
-            _("找不到乡镇「{township}」，可以写：{known}").format(township=name, known=_("、").join(folders))
+            _("Township “{township}” not found; choose from: {known}").format(
+                township=name, known=_(", ").join(folders)
+            )
         )
     return folders[name]
 
@@ -44,8 +49,10 @@ def resolve_item(catalogue: Catalogue, wanted: str, covered: Period | None = Non
     if name in versions:
         item = catalogue.governing(name, covered) if covered else versions[name][-1]
     if item is None:
-        names = _("、").join(sorted(versions))
-        raise click.UsageError(_("没有公开项目「{item}」，可以写：{known}").format(item=wanted, known=names))
+        names = _(", ").join(sorted(versions))
+        raise click.UsageError(
+            _("There is no disclosure item “{item}”; choose from: {known}").format(item=wanted, known=names)
+        )
     return item
 
 
@@ -69,19 +76,19 @@ def require_applicable(item: DisclosureItem, village: Village | None, covered: P
     """Raise UsageError for an item that the village does not disclose, or not in such periods."""
     if village is not None and village.kind not in item.applies_to:
         raise click.UsageError(
-            _("{village}不公开「{item}」这一项").format(village=village.name, item=item.title)
+            _("{village} does not disclose “{item}”").format(village=village.name, item=item.title)
         )
     kind = item.period_kind
     if covered is not None and kind is not None and not item.takes(covered.kind):
         example = Period.holding(covered.start, kind).text
         raise click.UsageError(
-            _("「{item}」的期间请写成类似 {example}").format(item=item.title, example=example)
+            _("Periods for “{item}” use the format {example}").format(item=item.title, example=example)
         )
 
 
 def _invalid_period_error(text: str) -> click.UsageError:
     return click.UsageError(
-        _("「{period}」不是一个期间，请写成 2026-03、2026Q1、2026 或 2026-03-15").format(period=text)
+        _("“{period}” is not a period; write it like 2026-03, 2026Q1, 2026 or 2026-03-15").format(period=text)
     )
 
 
@@ -89,5 +96,5 @@ def resolve_mapping(text: str) -> tuple[str, str]:
     """Return the two sides of a value of --map; raises UsageError."""
     left, separator, right = (part.strip() for part in text.partition("="))
     if not separator or not left:
-        raise click.UsageError(_("--map 要写成「表头=列名」，「{text}」不是").format(text=text))
+        raise click.UsageError(_("--map expects HEADING=COLUMN, but got “{text}”").format(text=text))
     return left, right

@@ -6,50 +6,50 @@ from copy import copy
 
 import click
 
-from generator._internal.messages import N_, _, for_user
+from generator._internal.messages import N_, for_user, translate_message
 
 # Click's message → ours. Placeholders that click fills with an English word are left out.
 MESSAGES = {
-    "Usage:": N_("用法："),
-    "Options": N_("选项"),
-    "Commands": N_("命令"),
-    "Positional arguments": N_("参数"),
-    "Show this message and exit.": N_("显示这段说明"),
-    "default: {default}": N_("默认：{default}"),
-    "env var: {var}": N_("环境变量：{var}"),
-    "required": N_("必须写"),
-    "Try '{command} {option}' for help.": N_("怎样写，请看 {command} {option}"),
-    "Error: {message}": N_("有误：{message}"),
-    "Error: invalid input": N_("有误：请照提示回答"),
-    "Aborted!": N_("中断了，没有做完"),
-    "Missing command.": N_("缺少命令。"),
-    "Missing argument": N_("缺少参数"),
-    "Missing option": N_("缺少选项"),
-    "No such command {name!r}.": N_("没有 {name!r} 这个命令。"),
-    "No such option {name!r}.": N_("没有 {name!r} 这个选项。"),
-    "Did you mean {possibility}?": N_("是不是 {possibility}？"),
-    "(Did you mean one of: {possibilities}?)": N_("是不是其中一个：{possibilities}？"),
-    "Got unexpected extra argument ({args})": N_("多写了一个参数：{args}"),
-    "Got unexpected extra arguments ({args})": N_("多写了几个参数：{args}"),
-    "Option {name!r} does not take a value.": N_("选项 {name!r} 后面不写值。"),
-    "Option {name!r} requires an argument.": N_("选项 {name!r} 后面要写一个值。"),
-    "Option {name!r} requires {nargs} arguments.": N_("选项 {name!r} 后面要写 {nargs} 个值。"),
-    "Argument {name!r} takes {nargs} values.": N_("参数 {name!r} 要写 {nargs} 个值。"),
-    "Invalid value for {param_hint}: {message}": N_("{param_hint} 的值不对：{message}"),
-    "Invalid value: {message}": N_("值不对：{message}"),
-    "Choose from:\n\t{choices}": N_("可以写：{choices}"),
-    "{value!r} is not {choice}.": N_("{value!r} 不行，只能写 {choice}。"),
-    "{value!r} is not one of {choices}.": N_("{value!r} 不在 {choices} 之中。"),
-    "{value!r} does not match the format {format}.": N_("{value!r} 不合格式 {format}。"),
-    "{value!r} does not match the formats {formats}.": N_("{value!r} 不合这些格式：{formats}。"),
-    "{value} is not in the range {range}.": N_("{value} 不在范围 {range} 以内。"),
-    "{value!r} is not a valid {number_type}.": N_("{value!r} 不是这里能用的数。"),
-    "{name} {filename!r} does not exist.": N_("{filename!r} 不存在。"),
-    "{name} {filename!r} is a file.": N_("{filename!r} 是文件，这里要文件夹。"),
-    "{name} {filename!r} is a directory.": N_("{filename!r} 是文件夹，这里要文件。"),
-    "{name} {filename!r} is not readable.": N_("没有权限读 {filename!r}。"),
-    "{name} {filename!r} is not writable.": N_("没有权限写 {filename!r}。"),
-    "Could not open file {filename!r}: {message}": N_("打不开文件 {filename!r}：{message}"),
+    "Usage:": N_("Usage:"),
+    "Options": N_("Options"),
+    "Commands": N_("Commands"),
+    "Positional arguments": N_("Positional arguments"),
+    "Show this message and exit.": N_("Show this message and exit."),
+    "default: {default}": N_("default: {default}"),
+    "env var: {var}": N_("env var: {var}"),
+    "required": N_("required"),
+    "Try '{command} {option}' for help.": N_("Try '{command} {option}' for help."),
+    "Error: {message}": N_("Error: {message}"),
+    "Error: invalid input": N_("Error: invalid input"),
+    "Aborted!": N_("Interrupted before finishing"),
+    "Missing command.": N_("Missing command."),
+    "Missing argument": N_("Missing argument"),
+    "Missing option": N_("Missing option"),
+    "No such command {name!r}.": N_("No such command {name!r}."),
+    "No such option {name!r}.": N_("No such option {name!r}."),
+    "Did you mean {possibility}?": N_("Did you mean {possibility}?"),
+    "(Did you mean one of: {possibilities}?)": N_("(Did you mean one of: {possibilities}?)"),
+    "Got unexpected extra argument ({args})": N_("Got unexpected extra argument ({args})"),
+    "Got unexpected extra arguments ({args})": N_("Got unexpected extra arguments ({args})"),
+    "Option {name!r} does not take a value.": N_("Option {name!r} does not take a value."),
+    "Option {name!r} requires an argument.": N_("Option {name!r} requires an argument."),
+    "Option {name!r} requires {nargs} arguments.": N_("Option {name!r} requires {nargs} arguments."),
+    "Argument {name!r} takes {nargs} values.": N_("Argument {name!r} takes {nargs} values."),
+    "Invalid value for {param_hint}: {message}": N_("Invalid value for {param_hint}: {message}"),
+    "Invalid value: {message}": N_("Invalid value: {message}"),
+    "Choose from:\n\t{choices}": N_("Choose from: {choices}"),
+    "{value!r} is not {choice}.": N_("{value!r} is not {choice}."),
+    "{value!r} is not one of {choices}.": N_("{value!r} is not one of {choices}."),
+    "{value!r} does not match the format {format}.": N_("{value!r} does not match the format {format}."),
+    "{value!r} does not match the formats {formats}.": N_("{value!r} does not match the formats {formats}."),
+    "{value} is not in the range {range}.": N_("{value} is not in the range {range}."),
+    "{value!r} is not a valid {number_type}.": N_("{value!r} is not a valid number."),
+    "{name} {filename!r} does not exist.": N_("{filename!r} does not exist."),
+    "{name} {filename!r} is a file.": N_("{filename!r} is a file."),
+    "{name} {filename!r} is a directory.": N_("{filename!r} is a directory."),
+    "{name} {filename!r} is not readable.": N_("{filename!r} is not readable."),
+    "{name} {filename!r} is not writable.": N_("{filename!r} is not writable."),
+    "Could not open file {filename!r}: {message}": N_("Could not open file {filename!r}: {message}"),
 }
 _HELP_TEXTS = ("help", "metavar", "options_metavar", "subcommand_metavar")
 _MODULES = (
@@ -75,17 +75,17 @@ def translated_command(command: click.Command) -> click.Command:
     shown.params = list(map(copy, command.params))
     vars(shown)["_help_option"] = None  # click keeps it, in the language of an earlier run
     shown.epilog = "For English, add --lang en or set CUNWU_LANG=en."
-    shown.options_metavar = N_("[选项]")
+    shown.options_metavar = N_("[OPTIONS]")
     if isinstance(shown, click.Group):
-        shown.subcommand_metavar = N_("命令 [参数]...")
+        shown.subcommand_metavar = N_("COMMAND [ARGS]...")
         shown.commands = {name: translated_command(one) for name, one in shown.commands.items()}
     for part in map(vars, (shown, *shown.params)):
-        part.update({name: for_user(_(part[name])) for name in _HELP_TEXTS if part.get(name)})
+        part.update({name: for_user(translate_message(part[name])) for name in _HELP_TEXTS if part.get(name)})
     return shown
 
 
 def _gettext(message: str) -> str:
-    return for_user(_(MESSAGES[message])) if message in MESSAGES else message
+    return for_user(translate_message(MESSAGES[message])) if message in MESSAGES else message
 
 
 def _ngettext(singular: str, plural: str, count: int) -> str:

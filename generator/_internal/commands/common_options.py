@@ -44,17 +44,20 @@ root_option = click.option(
     "--root",
     type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
     default=county_here,
-    help=N_("县的工作文件夹，默认是当前文件夹所在的县"),
+    help=N_("The county's working folder; defaults to the county that contains the current folder"),
 )
 
 workers_option = click.option(
-    "--workers", type=click.IntRange(1), default=None, help=N_("同时工作的进程数，默认等于处理器核数")
+    "--workers",
+    type=click.IntRange(1),
+    default=None,
+    help=N_("Number of worker processes; defaults to the number of processor cores"),
 )
 output_option = click.option(
     "--output",
     type=click.Path(dir_okay=False, path_type=Path),
     default=None,
-    help=N_("写到这个文件，不写在屏幕上"),
+    help=N_("Write to this file instead of standard output"),
 )
 
 
@@ -98,7 +101,7 @@ def show_progress(done: int, total: int, name: str) -> None:
 def show_pictures_read(done: int, total: int) -> None:
     """Show the progress of reading pictures; outside a terminal only when there are many."""
     if sys.stderr.isatty() or total >= _MANY_PICTURES:
-        show_progress(done, total, _("张图片"))
+        show_progress(done, total, _("pictures"))
 
 
 def settings_without_lists(root: Path) -> Settings:
@@ -107,7 +110,7 @@ def settings_without_lists(root: Path) -> Settings:
 
     settings = load_settings(root)
     if settings.lacks_lists:
-        warn(_("这里没有名单的仓库，不查名单"))
+        warn(_("The private repository is not available, so lists of people were not checked"))
     return settings
 
 
@@ -123,13 +126,15 @@ class DateParam(click.ParamType[date]):
         try:
             return datetime.strptime(value, "%Y-%m-%d").date()
         except ValueError:
-            self.fail(_("日期应写成 2026-01-31"), param, ctx)
+            self.fail(_("Write dates like 2026-01-31"), param, ctx)
 
 
 as_of_option = click.option(
     "--as-of",
     type=DateParam(),
-    help=N_("按哪一天判断是否到期，默认今天（演示的县是 county.yaml 里的 as_of）"),
+    help=N_(
+        "The date against which deadlines are checked; defaults to today (in a demo, to as_of in county.yaml)"
+    ),
 )
 
 
@@ -146,7 +151,12 @@ def day_of_lists(settings: Settings) -> date:
 def report_pinned_day(asked: date | None, settings: Settings) -> None:
     """Warn that ``as_of`` in county.yaml is ignored for the site, unless the county is a demonstration."""
     if asked is None and settings.check_as_of != settings.as_of:
-        warn(_("提醒：county.yaml 里的 as_of 对网站不起作用，网站按今天生成；不是演示请删去这一行"))
+        warn(
+            _(
+                "Note: as_of in county.yaml has no effect on the site, which is built for today; "
+                "delete that line unless this is a demo"
+            )
+        )
 
 
 def china_date(moment: datetime) -> date:

@@ -21,7 +21,7 @@ from generator._internal.commands.common_options import china_date, county_aroun
 from generator._internal.commands.terminal import detail, say, warn
 from generator._internal.config.settings import load_settings
 from generator._internal.formats.ocr.reader import ocr_problem, use_models
-from generator._internal.messages import _, in_user_language, join_texts, ngettext
+from generator._internal.messages import _, in_user_language, join_texts, ngettext, translate_message
 from generator._internal.messages.counts import finding_counts
 from generator._internal.messages.findings.privacy_findings import (
     IN_PICTURE,
@@ -94,7 +94,7 @@ def _git_leaks(
 
     top_folder = find_top(folder)
     if top_folder is None:
-        raise click.UsageError(_("{path} 不在 git 仓库里").format(path=folder))
+        raise click.UsageError(_("{path} is not in a git repository").format(path=folder))
     if message is not None:
         from generator._internal.privacy.scan.scan_message import scan_message
 
@@ -149,9 +149,9 @@ def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
     for leak in leaks:
         if leak.kind != UNREADABLE:
             by_file.setdefault(leak.file, []).append(leak)
-    rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
+    rest = _("{count} more of the same kind not listed [{code}]; list them all with --format json")
     for file, file_leaks in by_file.items():
-        yield file or _(PLACES["commit-message"])
+        yield file or translate_message(PLACES["commit-message"])
         yield from finding_lines(map(_as_finding, file_leaks), rest, SHOWN_ALIKE)
     yield from _unread_lines([leak for leak in leaks if leak.kind == UNREADABLE])
 
@@ -160,9 +160,11 @@ def _as_finding(leak: Leak) -> Finding:
     wording = KINDS[leak.kind]
     hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
     if leak.kind == PERSON_LIST:
-        hint = _(MOVE_NAMED_LIST).format(file=shlex.quote(leak.file))
+        hint = translate_message(MOVE_NAMED_LIST).format(file=shlex.quote(leak.file))
     place = Place(leak.file, label=place_of(leak).strip())
-    return Finding(leak.kind, place, _(wording.message), _(hint), leak.severity)
+    return Finding(
+        leak.kind, place, translate_message(wording.message), translate_message(hint), leak.severity
+    )
 
 
 def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
@@ -170,13 +172,13 @@ def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
         return
     from generator._internal.reports.finding_text import SHOWN_ALIKE, severity_word
 
-    yield _(KINDS[UNREADABLE].message) + _("：") + _(KINDS[UNREADABLE].hint)
+    yield translate_message(KINDS[UNREADABLE].message) + _(": ") + translate_message(KINDS[UNREADABLE].hint)
     # Errors first: they block the commit or the publication.
     ordered = sorted(leaks, key=lambda leak: not leak.is_error)
     for leak in ordered[:SHOWN_ALIKE]:
-        yield f"  {severity_word(_as_finding(leak))}{_('：')}{leak.file} {place_of(leak).rstrip('，, ')}"
+        yield f"  {severity_word(_as_finding(leak))}{_(': ')}{leak.file} {place_of(leak).rstrip('，, ')}"
     if len(leaks) > SHOWN_ALIKE:
-        yield "  " + _("还有 {count} 处没有列出，用 --format json 全部列出").format(
+        yield "  " + _("{count} more not listed; list them all with --format json").format(
             count=len(leaks) - SHOWN_ALIKE
         )
 
@@ -185,24 +187,30 @@ def place_of(leak: Leak) -> str:
     """Return where in its file a leak stands, in words, with a space behind it; "" for the whole file."""
     words = []
     if leak.cell:
-        words.append(_("{cell} 格").format(cell=leak.cell))
+        words.append(_("cell {cell}").format(cell=leak.cell))
     elif leak.line:
-        words.append(_("第 {line} 行").format(line=leak.line))
+        words.append(_("row {line}").format(line=leak.line))
     if leak.column:
-        words.append(_("「{column}」").format(column=leak.column))
+        words.append(_("“{column}”").format(column=leak.column))
     words.append(describe_location(leak.sheet, leak.where))
     return " ".join(word for word in words if word) + " " if any(words) else ""
 
 
 def summary_line(leaks: Sequence[Leak], tally: Tally) -> str:
     """Return the last line of a report: how much was read, what was not, what was found."""
-    summary = ngettext("查了 {files} 个文件", tally.files).format(files=tally.files)
+    summary = ngettext("Checked {files} file", "Checked {files} files", tally.files).format(files=tally.files)
     if tally.unchecked:
-        summary += _("，其中 {unchecked} 个有内容无法检查").format(unchecked=tally.unchecked)
+        summary += _(", of which {unchecked} have content that could not be checked").format(
+            unchecked=tally.unchecked
+        )
     if tally.unseen:
-        message = ngettext("，{count} 张图片上的字没有看（{why}），要人看", tally.unseen)
-        summary += message.format(count=tally.unseen, why=_(ocr_problem()))
+        message = ngettext(
+            "; the text in {count} image was not scanned ({why}) and must be checked by hand",
+            "; the text in {count} images was not scanned ({why}) and must be checked by hand",
+            tally.unseen,
+        )
+        summary += message.format(count=tally.unseen, why=translate_message(ocr_problem()))
     if not leaks:
-        return summary + _("，没有发现不该公开的个人信息")
+        return summary + _("; no restricted personal information was found")
     errors = sum(1 for leak in leaks if leak.is_error)
-    return summary + _("：") + finding_counts(errors=errors, warnings=len(leaks) - errors)
+    return summary + _(": ") + finding_counts(errors=errors, warnings=len(leaks) - errors)

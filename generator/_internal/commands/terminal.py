@@ -82,7 +82,7 @@ def _coloured(text: str, lead: str = "") -> str:
     """Return ``text`` with its ``lead`` in that colour, or else severities, marks and addresses in theirs."""
     if os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb":
         return text
-    error, warning = (re.escape(for_user(word)) for word in (_("错误"), _("提醒")))
+    error, warning = (re.escape(for_user(word)) for word in (_("Error"), _("Warning")))
     marks = (
         rf"(?P<red>\b{error}(?=[:：])|\^+$)|(?P<yellow>\b{warning}(?=[:：]))"
         r"|(?P<blue>^[ \d]{7}\|)|(?P<cyan>https?://[!-~]+)|(?P<green>(?<=→ )[-\d.,]+)"

@@ -22,13 +22,13 @@ def code_owners(everybody: People, content: str, form: str, titles: dict[str, st
     if form == "gitlab-rules":
         # An approval rule has no path, and a request must meet every rule.
         accounts = _accounts((*everybody.reviewers, *everybody.keepers))
-        rule = {"name": _("全县"), "approvals_required": 1, "usernames": accounts}
+        rule = {"name": _("Whole county"), "approvals_required": 1, "usernames": accounts}
         return json.dumps([rule] if accounts else [], ensure_ascii=False, indent=1) + "\n"
-    lines = [f"# {_('由 cunwu owners 根据 site_config/people.yaml 写成，不要手工改')}"]
+    lines = [f"# {_('Written by cunwu owners from site_config/people.yaml; do not edit by hand')}"]
     for title, folder, people in _areas(everybody, titles or {}):
         owners = " ".join(f"@{account}" for account in _accounts(people))
         if not owners:
-            lines.append(f"# {_('{title}：名单里没有人有账号').format(title=title)}")
+            lines.append(f"# {_('{title}: nobody on the list has an account').format(title=title)}")
             continue
         lines.append(f"{_pattern(folder, content, form)} {owners}")
     return "".join(f"{line}\n" for line in lines)
@@ -36,11 +36,11 @@ def code_owners(everybody: People, content: str, form: str, titles: dict[str, st
 
 def _areas(people: People, titles: dict[str, str]) -> Iterator[tuple[str, str, Sequence[Person]]]:
     """Yield each area with its owners, the widest first, since the last matching line wins."""
-    yield _("设置和流水线"), "", people.keepers
+    yield _("Settings and publishing process"), "", people.keepers
     scopes = {scope for person in people.reviewers for scope in person.places}
     for scope in sorted(scopes, key=lambda scope: (scope != EVERYWHERE, scope.count("/"), scope)):
         owners = [person for person in people.reviewers if person.covers(scope)]
-        title = titles.get(scope, _("全县") if scope == EVERYWHERE else scope)
+        title = titles.get(scope, _("Whole county") if scope == EVERYWHERE else scope)
         yield title, scope, owners
 
 

@@ -12,7 +12,7 @@ from typing import Any, NoReturn
 
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlText
-from generator._internal.messages import WORDING, _, join_texts
+from generator._internal.messages import N_, WORDING, _, join_texts, pgettext, translate_message
 from generator._internal.model.finding import SetupError
 from generator._internal.model.size_limits import oversized_finding
 
@@ -37,7 +37,7 @@ def read_config_text(path: Path, root: Path) -> tuple[str, str]:
     try:
         return decode_text(file_name, path.read_bytes())
     except FileNotFoundError:
-        raise SetupError(_("缺少这个文件"), file=file_name) from None
+        raise SetupError(_("This file is missing"), file=file_name) from None
     except OSError:
         raise _unreadable(file_name) from None
 
@@ -54,7 +54,7 @@ def decode_text(file_name: str, content: bytes) -> tuple[str, str]:
 
 
 def _unreadable(file_name: str) -> SetupError:
-    return SetupError(_("读不出来，请存为 UTF-8 编码的文本"), file=file_name)
+    return SetupError(_("Cannot be read; save it as text in UTF-8"), file=file_name)
 
 
 def section_of(file_name: str, text: str) -> Section:
@@ -64,12 +64,13 @@ def section_of(file_name: str, text: str) -> Section:
         problem = document.problems[0]
         wording = WORDING[problem.code]
         message = join_texts(
-            "。", (_(text).format_map(problem.facts) for text in (wording.message, wording.hint))
+            N_(". "),
+            (translate_message(text).format_map(problem.facts) for text in (wording.message, wording.hint)),
         )
-        raise SetupError(message, file=file_name, line=problem.line, key=_("（整个文件）"))
+        raise SetupError(message, file=file_name, line=problem.line, key=_("(whole file)"))
     section = Section(file_name, document, ())
     if not isinstance(document.value, dict):
-        section.fail(_("应当是「名称: 内容」的写法"))
+        section.fail(_("Must be a mapping, in the form “name: value”"))
     return section
 
 
@@ -94,12 +95,12 @@ class Section:
     def fail(self, problem: str, key: str | None = None) -> NoReturn:
         """Raise SetupError naming the file, the line and the key."""
         path = self._path if key is None else (*self._path, key)
-        key_path = ".".join(str(step) for step in path) or _("（整个文件）")
+        key_path = ".".join(str(step) for step in path) or _("(whole file)")
         written = self._value.get(key) if isinstance(self._value, dict) else None
         if isinstance(written, str) and _CHINESE_QUOTES.match(written):
-            problem += _("；这里用的是中文引号，请改成英文引号")
+            problem += _("; replace the Chinese quotation marks with ASCII ones")
         elif isinstance(written, str) and _DASH.match(written):
-            problem += _("；分行写的，每行以「- 」开头：英文短横，后面空一格")
+            problem += _('; for several lines, begin each with "- ": a plain hyphen and a space')
         raise SetupError(problem, file=self.file, line=self._document.line_of(*path), key=key_path)
 
     def _take(self, key: str) -> Any:
@@ -113,10 +114,10 @@ class Section:
             if default is not None:
                 return default
             if key in self:
-                self.fail(_("必须填写"), key)
-            self.fail(_("缺少「{key}」").format(key=key), key)
+                self.fail(pgettext("by law", "Required"), key)
+            self.fail(_("“{key}” is missing").format(key=key), key)
         if not isinstance(value, str):
-            self.fail(_("应当是一个值"), key)
+            self.fail(_("Should be a single value"), key)
         return value
 
     def texts(self, key: str) -> tuple[str, ...]:
@@ -125,21 +126,23 @@ class Section:
         if value is None or value == "":
             return ()
         if not isinstance(value, list) or not all(isinstance(entry, str) for entry in value):
-            self.fail(_("应当是一组值，写成 [甲, 乙]"), key)
+            self.fail(_("Should be a list of values, written [a, b]"), key)
         return tuple(value)
 
     def flag(self, key: str, *, default: bool = False) -> bool:
         """Return the boolean at ``key``."""
         value = self.text(key, "true" if default else "false")
         if value not in ("true", "false"):
-            self.fail(_("只能写 true 或 false"), key)
+            self.fail(_("Only true or false is allowed"), key)
         return value == "true"
 
     def integer(self, key: str, default: int | None = None) -> int:
         """Return the whole number at ``key``."""
         value = self.text(key, None if default is None else str(default))
         if not value.isascii() or not value.isdigit() or len(value) > _INTEGER_DIGITS:
-            self.fail(_("应当是整数，最多 {digits} 位").format(digits=_INTEGER_DIGITS), key)
+            self.fail(
+                _("Should be a whole number of at most {digits} digits").format(digits=_INTEGER_DIGITS), key
+            )
         return int(value)
 
     def decimal(self, key: str) -> Decimal | None:
@@ -152,7 +155,7 @@ class Section:
         except InvalidOperation:
             number = Decimal("NaN")
         if not number.is_finite():
-            self.fail(_("应当是数字"), key)
+            self.fail(_("Should be a number"), key)
         return number
 
     def day(self, key: str) -> date | None:
@@ -165,21 +168,21 @@ class Section:
         except ValueError:
             day = None
         if day is None or len(value) != 10:
-            self.fail(_("日期应写成 2026-01-31"), key)
+            self.fail(_("Write dates like 2026-01-31"), key)
         return day
 
     def choice(self, key: str, allowed: tuple[str, ...], default: str | None = None) -> str:
         """Return the text at ``key``, which must be one of ``allowed``."""
         value = self.text(key, default)
         if value not in allowed:
-            self.fail(_("只能写：{allowed}").format(allowed=_("、").join(allowed)), key)
+            self.fail(_("Only these are allowed: {allowed}").format(allowed=_(", ").join(allowed)), key)
         return value
 
     def choices(self, key: str, allowed: tuple[str, ...]) -> tuple[str, ...]:
         """Return the list of texts at ``key``, each one of ``allowed``."""
         values = self.texts(key)
         if any(value not in allowed for value in values):
-            self.fail(_("只能写：{allowed}").format(allowed=_("、").join(allowed)), key)
+            self.fail(_("Only these are allowed: {allowed}").format(allowed=_(", ").join(allowed)), key)
         return values
 
     def section(self, key: str) -> Section:
@@ -187,7 +190,7 @@ class Section:
         self._read_keys.add(key)
         child = Section(self.file, self._document, (*self._path, key))
         if not isinstance(child._value, dict):
-            child.fail(_("应当是「名称: 内容」的写法"))
+            child.fail(_("Must be a mapping, in the form “name: value”"))
         return child
 
     def sections(self, key: str) -> list[Section]:
@@ -196,13 +199,13 @@ class Section:
         if value in (None, ""):
             return []
         if not isinstance(value, list):
-            self.fail(_("应当是一组条目，每条以「- 」开头"), key)
+            self.fail(_("Should be a list of entries, each beginning with “- ”"), key)
         children = [
             Section(self.file, self._document, (*self._path, key, index)) for index in range(len(value))
         ]
         for child in children:
             if not isinstance(child._value, dict):
-                child.fail(_("应当是「名称: 内容」的写法"))
+                child.fail(_("Must be a mapping, in the form “name: value”"))
         return children
 
     def entries(self) -> Iterator[tuple[str, Section]]:
@@ -222,4 +225,4 @@ class Section:
         """Raise SetupError for a key that was never read, so that a typo does not go unnoticed."""
         unknown = [key for key in self._value if key not in self._read_keys]
         if unknown:
-            self.fail(_("不认识「{key}」，请检查是否写错").format(key=unknown[0]), unknown[0])
+            self.fail(_("Unknown key “{key}”; check the spelling").format(key=unknown[0]), unknown[0])

@@ -58,9 +58,9 @@ def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ..
         entry.close()
         missing = [item for item in institution.items if item not in item_names]
         if missing or not institution.items:
-            entry.fail(_("没有公开项目「{item}」").format(item=_("、").join(missing)), "items")
+            entry.fail(_("There is no disclosure item “{item}”").format(item=_(", ").join(missing)), "items")
         if institution.row in by_row:
-            entry.fail(_("第 {row} 行写了两次").format(row=institution.row), "row")
+            entry.fail(_("Row {row} appears twice").format(row=institution.row), "row")
         by_row[institution.row] = institution
     section.close()
     return tuple(by_row[row] for row in sorted(by_row))
@@ -73,7 +73,7 @@ _LONG_NUMBER = re.compile(r"[0-9]{11,}[0-9Xx]?")
 class CountyConfig:
     """Settings, disclosure items, statutes, profile, institutions and languages of one county.
 
-    ``languages`` are those of its pages, the main one first; empty if it uses only the source language.
+    ``languages`` are those of its pages, the main one first; empty if it uses only simplified Chinese.
     ``everyday_words`` map colloquial words to the words that records use.
     """
 
@@ -158,13 +158,17 @@ def load_config(
     statutes.require((rule.basis for rule in profile.national.values()), profile.source, "items")
     for name in profile.items:
         if name not in catalogue.versions:
-            raise SetupError(_("没有公开项目「{item}」").format(item=name), file=profile.source, key="items")
+            raise SetupError(
+                _("There is no disclosure item “{item}”").format(item=name), file=profile.source, key="items"
+            )
     for key, names in (("items", settings.items), ("doors", settings.doors)):
         for name in names:
             # The default featured items (``doors``) may name items that this county does not have.
             if name not in catalogue.versions and names is not DOORS:
                 raise SetupError(
-                    _("没有公开项目「{item}」").format(item=name), file="site_config/county.yaml", key=key
+                    _("There is no disclosure item “{item}”").format(item=name),
+                    file="site_config/county.yaml",
+                    key=key,
                 )
     _require_thresholds(settings, catalogue)
     return CountyConfig(
@@ -210,9 +214,9 @@ def _require_thresholds(settings: Settings, catalogue: Catalogue) -> None:
     used = used_thresholds(catalogue)
     for name in settings.thresholds:
         if name not in used:
-            problem = _("没有哪个项目用到「{name}」，可以写的有：{allowed}")
+            problem = _("No item uses “{name}”; the allowed values are: {allowed}")
             raise SetupError(
-                problem.format(name=name, allowed=_("、").join(used)),
+                problem.format(name=name, allowed=_(", ").join(used)),
                 file="site_config/county.yaml",
                 key=f"thresholds.{name}",
             )

@@ -10,7 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from generator._internal.config.config_reader import Section, decode_text, load_section, section_of
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 
@@ -102,7 +102,10 @@ def _staff(section: Section) -> People:
     lists = {name: tuple(_people(section, name)) for name in (_EDITORS, _KEEPERS, _REVIEWERS)}
     if _REVIEWERS in section and section.names()[-1] != _REVIEWERS:
         # Enrolling a reviewer in the web app adds a line at the end of the file.
-        section.fail(_("请把 reviewers 移到文件的最后，填报台登记审核人时接着往下写"), _REVIEWERS)
+        section.fail(
+            _("Move reviewers to the end of the file, because the desk appends new reviewers there"),
+            _REVIEWERS,
+        )
     section.close()
     return People(lists[_REVIEWERS], lists[_EDITORS], lists[_KEEPERS])
 
@@ -112,7 +115,7 @@ def _people(section: Section, name: str) -> Iterator[Person]:
     for entry in section.sections(name):
         person = _person(entry, needs_places=name != _KEEPERS)
         if person.name in names:
-            entry.fail(_("「{name}」重复了").format(name=person.name), "name")
+            entry.fail(pgettext("list of people", "“{name}” appears twice").format(name=person.name), "name")
         names.add(person.name)
         yield person
 
@@ -120,17 +123,29 @@ def _people(section: Section, name: str) -> Iterator[Person]:
 def _person(entry: Section, *, needs_places: bool) -> Person:
     name = entry.text("name")
     if not _NAME.fullmatch(name):
-        entry.fail(_("只能用小写字母、数字和短横"), "name")
+        entry.fail(_("Only lower-case letters, digits and hyphens are allowed"), "name")
     role = entry.text("role")
     if len(role) > _ROLE_LENGTH or not role.isprintable():
-        entry.fail(_("最多 {count} 个字，不能有换行").format(count=_ROLE_LENGTH), "role")
+        entry.fail(_("At most {count} characters, without line breaks").format(count=_ROLE_LENGTH), "role")
     scopes = entry.texts("places")
     wrong = [scope for scope in scopes if not _PLACE.fullmatch(scope)]
     if wrong or (needs_places and not scopes):
-        entry.fail(_("写 content 下面的文件夹，如 qingxi/qingshi；整个乡镇写 qingxi；全部写一个点"), "places")
+        entry.fail(
+            _(
+                "Give a folder under content, such as qingxi/qingshi. "
+                "Use qingxi for a whole township, or a single dot for everything"
+            ),
+            "places",
+        )
     accounts = entry.texts("accounts")
     if not all(_ACCOUNT.fullmatch(account) for account in accounts):
-        entry.fail(_("写代码托管平台上的账号，如 @qingshi，或 @组织/小组 的英文名"), "accounts")
+        entry.fail(
+            _(
+                "Give the account name on the code hosting platform, such as @qingshi, "
+                "or @ORGANISATION/TEAM using the names in Latin letters"
+            ),
+            "accounts",
+        )
     entry.close()
     return Person(name, role, scopes, tuple(account.removeprefix("@") for account in accounts))
 
@@ -152,7 +167,9 @@ def is_key_name(text: str) -> bool:
 
 def with_administrator(before: bytes, name: str) -> bytes:
     """Return a new county's people.yaml with ``name`` as its keeper, in place of the example."""
-    entry = f'{_KEEPERS}:\n  - {{name: "{name}", role: {_("县管理员")}, places: ["{EVERYWHERE}"]}}\n'
+    entry = (
+        f'{_KEEPERS}:\n  - {{name: "{name}", role: {_("County administrator")}, places: ["{EVERYWHERE}"]}}\n'
+    )
     return re.sub(rf"# {_KEEPERS}:\n#.*\n", entry, before.decode()).encode()
 
 
@@ -173,7 +190,10 @@ def with_person(before: bytes | None, person: Person) -> bytes:
     places = ", ".join(json.dumps(scope) for scope in person.places)
     role = json.dumps(person.role, ensure_ascii=False)
     line = f"  - {{name: {person.name}, role: {role}, places: [{places}]}}\n"
-    head = _("# 谁可以审核哪些村的公开内容。密钥的公开部分在 allowed_signers 里。")
+    head = _(
+        "# Who may review the disclosures of which villages. "
+        "The public part of the keys is in allowed_signers."
+    )
     text = (before or b"").decode("utf-8-sig")
     if not text.strip():
         return f"{head}\nreviewers:\n{line}".encode()

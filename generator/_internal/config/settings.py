@@ -13,7 +13,7 @@ from pathlib import Path
 from generator._internal.config.catalogue.county_words import FILE, NO_WORDS, CountyWords, county_words
 from generator._internal.config.config_reader import Section, decode_text, load_section, section_of
 from generator._internal.config.site_address import NO_ADDRESS, find_address, is_address
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Contact
@@ -61,16 +61,27 @@ def asking_of(section: Section, contacts: Iterable[Contact]) -> ContactChannels:
     )
     section.close()
     if "reply_days" in section and channels.reply_days < 1:
-        section.fail(_("应当大于零"), "reply_days")
+        section.fail(_("Should be greater than zero"), "reply_days")
     if (channels.reply_days or channels.is_anonymous is not None) and not channels.basis:
-        section.fail(_("写了 reply_days 或 anonymous，就要写明是哪份文件定的"), "basis")
+        section.fail(
+            _("If you set reply_days or anonymous, you must also name the document that establishes it"),
+            "basis",
+        )
     is_url = _URL.fullmatch(channels.form_url) and channels.form_url.count(REF) == 1
     if channels.form_url and not (is_url and not set("<>\"'") & set(channels.form_url)):
-        section.fail(_("应当是 https:// 开头的网址，并且写上 {ref}，问询编号会填在那里"), "form_url")
+        section.fail(
+            _(
+                "Should be an address beginning with https:// and containing {ref}, "
+                "where the inquiry number is filled in"
+            ),
+            "form_url",
+        )
     if channels.email and not _EMAIL.fullmatch(channels.email):
-        section.fail(_("应当是一个邮箱地址"), "email")
+        section.fail(_("Should be an e-mail address"), "email")
     if channels.sms and _digits(channels.sms) not in {_digits(contact.phone) for contact in contacts}:
-        section.fail(_("网页上只放办公电话，这个号码也要列在县里的办公电话里"), "sms")
+        section.fail(
+            _("Pages show office numbers only, so this one must also be among the county's contacts"), "sms"
+        )
     return channels
 
 
@@ -187,7 +198,7 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
     county = section.section("county")
     start = section.day("disclosure_start")
     if start is None:
-        section.fail(_("缺少「{key}」").format(key="disclosure_start"), "disclosure_start")
+        section.fail(_("“{key}” is missing").format(key="disclosure_start"), "disclosure_start")
     categories = section.section("categories")
     private = section.text("private_content", "")
     receipts = section.text("receipts", "")
@@ -235,9 +246,12 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
     section.close()
     _require_plausible(section, county, settings)
     if not settings.content.is_dir():
-        section.fail(_("找不到这个文件夹"), "content")
+        section.fail(_("This folder was not found"), "content")
     if needs_private and settings.is_public_only:
-        problem = _("找不到名单的文件夹。请运行 cunwu sync 取来；县里没有名单的，建一个空的 {folder}")
+        problem = _(
+            "The private lists folder is missing. Run cunwu sync to fetch it; "
+            "if the county has no lists, create an empty {folder}"
+        )
         section.fail(problem.format(folder=private), "private_content")
     return settings
 
@@ -245,24 +259,25 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
 def _require_plausible(section: Section, county: Section, settings: Settings) -> None:
     """Raise SetupError for an implausible name, code, date or address."""
     if not settings.county_name.isprintable() or set("<>") & set(settings.county_name):
-        county.fail(_("应当是县的名称，如 示范县"), "name")
+        county.fail(_("This must be the name of the county, such as “示范县”"), "name")
     if not _CODE.fullmatch(settings.county_code):
-        county.fail(_("应当是 12 位的区划代码，如 999900000000"), "code")
+        county.fail(_("This must be a division code of 12 digits, such as 999900000000"), "code")
     if settings.disclosure_start.year < _FIRST_YEAR:
-        section.fail(_("年份写错了：{day}").format(day=settings.disclosure_start), "disclosure_start")
+        section.fail(_("The year is wrong: {day}").format(day=settings.disclosure_start), "disclosure_start")
     if settings.site_url and not is_address(settings.site_url):
-        section.fail(_(NO_ADDRESS), "site_url")
+        section.fail(translate_message(NO_ADDRESS), "site_url")
     for host in settings.private_hosts:
         if not _HOST.fullmatch(host.strip()):
             section.fail(
-                _("「{host}」不是主机名，只写 git.example.gov.cn 这样").format(host=host), "private_hosts"
+                _("“{host}” is not a host name; use a name such as git.example.gov.cn").format(host=host),
+                "private_hosts",
             )
 
 
 def _language(section: Section) -> str:
     code = section.text("language", "")
     if code and code not in _STAFF_LANGUAGES:
-        section.fail(_("只能写 zh-Hans、zh-Hant 或 en"), "language")
+        section.fail(_("must be zh-Hans, zh-Hant or en"), "language")
     return code
 
 
@@ -271,10 +286,13 @@ def _languages(section: Section) -> tuple[str, ...]:
     for code in codes:
         if not _LANGUAGE.fullmatch(code):
             section.fail(
-                _("「{code}」不是语言代码，写成 zh-Hans、zh-Hant、en、bo 这样").format(code=code), "languages"
+                _("“{code}” is not a language code; use a code such as zh-Hans, zh-Hant, en or bo").format(
+                    code=code
+                ),
+                "languages",
             )
         if codes.count(code) > 1:
-            section.fail(_("「{name}」写了两次").format(name=code), "languages")
+            section.fail(_("“{name}” appears twice").format(name=code), "languages")
     return codes
 
 
@@ -282,7 +300,7 @@ def is_required(section: Section, key: str, usual: str = "optional") -> bool:
     """Return whether the setting ``key`` is "required" rather than "optional"."""
     value = section.text(key, usual)
     if value not in ("optional", "required"):
-        section.fail(_("只能写 optional 或 required"), key)
+        section.fail(_("Only optional or required is allowed"), key)
     return value == "required"
 
 
@@ -309,7 +327,9 @@ def _thresholds(section: Section) -> dict[str, Decimal]:
     for name in section.names():
         amount = section.decimal(name)
         if amount is None or amount < 0:
-            section.fail(_("应当是不小于 0 的金额，单位元；没有规定的不写这一行"), name)
+            section.fail(
+                _("Should be an amount in yuan, not less than 0; leave this line out if none is set"), name
+            )
         thresholds[name] = amount
     section.close()
     return thresholds

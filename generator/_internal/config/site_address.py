@@ -12,7 +12,7 @@ from generator._internal.model.finding import SetupError
 
 # Where a server or a pipeline notes the address that it serves.
 SERVED_AT = "site_config/served_at.yaml"
-NO_ADDRESS = N_("应当是网站的地址，如 https://cunwu.example.gov.cn/")
+NO_ADDRESS = N_("This must be the site's address, such as https://cunwu.example.gov.cn/")
 _ADDRESS = re.compile(r"https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/%-]*)?", re.ASCII)
 
 

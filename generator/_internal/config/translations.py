@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from generator._internal.messages import N_, _
-from generator._internal.messages.languages import ASKED, EXTRA_FACTS, SOURCE, SOURCE_CODES, Language
-from generator._internal.messages.shipped_catalogue import LOCALE, read_shipped
+from generator._internal.messages.languages import ASKED, ENGLISH, EXTRA_FACTS, SOURCE, SOURCE_CODES, Language
+from generator._internal.messages.shipped_catalogue import CHINESE_CATALOGUE, LOCALE, read_shipped
 from generator._internal.messages.translate import user_reads
 from generator._internal.model.finding import HaltError, SetupError
 
@@ -27,9 +27,9 @@ COUNTY = "site_config/locale"
 # In a county's file, entries with this context translate only terms of schemas and settings.
 TERM_CONTEXT = "schemas"
 # The title that ``cunwu init`` gives a county's site.
-USUAL_TITLE = N_("{county}村（居）务公开")
+USUAL_TITLE = N_("{county} Village and Community Disclosure")
 _PLURAL_TABLE_SIZE = 400
-# The lang attribute of pages in the source language.
+# The lang attribute of pages in simplified Chinese.
 _CHINA = "zh-CN"
 _PAGE_LANGUAGE = re.compile(rb'<html lang="([A-Za-z-]+)"')
 _X_HEADER = re.compile(r'^"(X-[A-Za-z-]+): (.*?)\\n"$', re.MULTILINE)
@@ -38,13 +38,13 @@ _NAMED = re.compile(r"%\((\w+)\)s")
 _BARE_PERCENT = re.compile(r"%(?!\(\w+\)s)")
 _TAG = re.compile(r"</?[a-zA-Z][^>]*>")
 # Placeholders that a translation may leave out, since the text before the message has already named them.
-_OPTIONAL_FACTS = {N_("{column}是 {date}，已经过了，还没有写明结果"): frozenset({"column"})}
+_OPTIONAL_FACTS = {N_("{date} has passed, and no outcome is recorded yet"): frozenset({"column"})}
 
 
 def load_languages(root: Path, codes: Sequence[str]) -> tuple[Language, ...]:
     """Return the languages called ``codes``, the county's main one first; none for a county of one language.
 
-    What a language lacks is filled in from the main one, and that from the source language. Raises
+    What a language lacks is filled in from the main one, and that from simplified Chinese. Raises
     SetupError naming file and line or message where a catalogue is broken.
     """
     languages: list[Language] = []
@@ -73,7 +73,10 @@ def load_language(root: Path, code: str) -> Language:
     """Return the language ``code`` as far as it is translated; raises SetupError if it has no file."""
     paths = [path for path in _paths(root, code) if path.is_file()]
     if not paths:
-        problem = _("没有「{code}」的译文：先用 cunwu words {code} 写出 {file}，译好再写进 languages")
+        problem = _(
+            "There is no translation into “{code}”: "
+            "first write {file} with cunwu words {code}, translate it, then add it to languages"
+        )
         raise SetupError(
             problem.format(code=code, file=f"{COUNTY}/{code}.po"),
             file="site_config/county.yaml",
@@ -96,7 +99,7 @@ def printing_in(root: Path, code: str) -> AbstractContextManager[None]:
 
 
 def language_of_page(root: Path, page: bytes) -> Language | None:
-    """Return the language of a published page, None for the source language and for one that is not known."""
+    """Return the language of a published page, None for simplified Chinese and for one that is not known."""
     match = _PAGE_LANGUAGE.search(page)
     code = match[1].decode() if match is not None else _CHINA
     try:
@@ -120,10 +123,10 @@ def read_catalogue(path: Path, file_name: str) -> Catalog:
     except PoFileError as error:
         line = getattr(error, "lineno", None)
         raise SetupError(
-            _("不是完好的 .po 文件：{why}").format(why=error), file=file_name, line=line
+            _("Not a valid .po file: {why}").format(why=error), file=file_name, line=line
         ) from error
     except (OSError, ValueError) as error:
-        raise SetupError(_("读不出来，请存为 UTF-8 编码的文本"), file=file_name) from error
+        raise SetupError(_("Cannot be read; save it as text in UTF-8"), file=file_name) from error
     return catalogue
 
 
@@ -232,11 +235,19 @@ def _shipped_language(code: str) -> tuple[Language, dict[str, str]]:
 
 def shipped_translations(code: str, domain: str) -> tuple[str, dict[str, tuple[str, ...]]]:
     """Return the header of one of the package's catalogues, and the translated forms of each Chinese text."""
+    if code == ENGLISH and domain == MESSAGES:
+        return "", _english_messages()
     path = catalogue_folder(code) / f"{domain}.po"
-    if not path.is_file():
+    if path == CHINESE_CATALOGUE or not path.is_file():
         return "", {}
     header, entries = read_shipped(path)
     return header, {message: tuple(forms) for _context, message, _plural, *forms in entries}
+
+
+def _english_messages() -> dict[str, tuple[str, ...]]:
+    """Return the English forms of each Chinese text, by reading the Chinese catalogue in reverse."""
+    _header, entries = read_shipped(CHINESE_CATALOGUE)
+    return {text: (message, plural) if plural else (message,) for _context, message, plural, text in entries}
 
 
 def _plural_table(expression: str, file_name: str) -> tuple[int, ...]:
@@ -244,7 +255,9 @@ def _plural_table(expression: str, file_name: str) -> tuple[int, ...]:
         rule = gettext.c2py(expression)
         return tuple(int(rule(number)) for number in range(_PLURAL_TABLE_SIZE))
     except (ValueError, ZeroDivisionError) as error:
-        raise SetupError(_("文件头里的 Plural-Forms 看不懂"), file=file_name, key="Plural-Forms") from error
+        raise SetupError(
+            _("The Plural-Forms in the header cannot be understood"), file=file_name, key="Plural-Forms"
+        ) from error
 
 
 def placeholder_problem(message: str, translation: str) -> str:
@@ -254,20 +267,24 @@ def placeholder_problem(message: str, translation: str) -> str:
     if wanted is None:  # the braces are not placeholders: the message is never formatted
         return ""
     if present is None:
-        return _("大括号不成对")
+        return _("The braces do not match")
     extra = EXTRA_FACTS.get(message) or EXTRA_FACTS.get(message.replace(" ", ""), frozenset())
     unknown = present - wanted - extra
     missing = set() if present & extra else wanted - present - _OPTIONAL_FACTS.get(message, frozenset())
     if unknown or missing:
-        names = _("、").join(sorted(f"{{{name}}}" for name in unknown or missing))
-        problem = _("译文里多出 {names}") if unknown else _("译文里缺少 {names}")
+        names = _(", ").join(sorted(f"{{{name}}}" for name in unknown or missing))
+        problem = (
+            _("The translation has {names}, which the source message does not")
+            if unknown
+            else _("The translation lacks {names}")
+        )
         return problem.format(names=names)
     if sorted(set(_NAMED.findall(message))) != sorted(set(_NAMED.findall(translation))):
-        return _("译文里的 %(…)s 和原文不同")
+        return _("The %(…)s placeholders in the translation differ from those in the source message")
     if len(_BARE_PERCENT.findall(message)) != len(_BARE_PERCENT.findall(translation)):
-        return _("译文里的百分号和原文不同")
+        return _("The percent signs in the translation differ from those in the source message")
     if sorted(_TAG.findall(message)) != sorted(_TAG.findall(translation)):
-        return _("译文里的网页标签和原文不同")
+        return _("The HTML tags in the translation differ from those in the source message")
     return ""
 
 

@@ -12,7 +12,7 @@ from generator._internal.messages import N_
 Spot = tuple[int, int]
 """A zero-based line and column."""
 
-CHINESE_COLON = N_("后面是中文冒号「：」")
+CHINESE_COLON = N_("is followed by a Chinese colon “：”")
 _SIZE_LIMIT = 100_000
 _TRIES = 400
 _LINES_BACK = 4
@@ -127,7 +127,7 @@ def _punctuation(line: str, keys: Container[str] | None) -> Iterator[_Step]:
         yield "yaml-dash", {}, line
     key = _KEY.fullmatch(line)
     if key is not None and (keys is None or key[2] in keys):
-        what = CHINESE_COLON if key[3][0] == "：" else N_("的冒号后面没有英文空格")
+        what = CHINESE_COLON if key[3][0] == "：" else N_("has no plain space after its colon")
         line = f"{key[1]}{key[2]}: {key[4]}"
         yield "yaml-colon", {"key": key[2], "what": what}, line
     value = _VALUE.fullmatch(line)
@@ -146,7 +146,7 @@ def _punctuation(line: str, keys: Container[str] | None) -> Iterator[_Step]:
         yield "yaml-quotes", {"what": what}, f"{value[1]}'{inner}'"
     elif " #" in value[3]:
         # A comment cuts off a value that continues on the next line.
-        what = N_("内容里有空格加 #，后面的会被看成备注")
+        what = N_("The text has a space before #; everything after it would be treated as a comment")
         yield "yaml-quotes", {"what": what}, line.replace(" #", "#")
 
 
@@ -160,10 +160,10 @@ def seen_part(text: str) -> str:
 def _needs_quotes(value: str) -> str:
     """Return why a value needs quotes, or "" if it does not."""
     if value[0] in "\"'":
-        return N_("引号没有成对，或者没有括住全部内容")
+        return N_("The quotation marks are not paired, or do not enclose the whole text")
     if value[0] in _SPECIAL:
-        return N_("内容以符号开头，这个符号在这里另有用处")
-    return N_("内容里还有一个冒号加空格") if re.search(r":(?:\s|$)", value) else ""
+        return N_("The text begins with a character that has a special meaning here")
+    return N_("The text contains another colon followed by a space") if re.search(r":(?:\s|$)", value) else ""
 
 
 def _hanging_dash(line: str) -> Iterator[_Step]:
@@ -176,7 +176,7 @@ def _hanging_dash(line: str) -> Iterator[_Step]:
 def _first_indent(lines: Sequence[str], number: int) -> Iterator[_Step]:
     """Yield the first line without its indent, which makes all other lines look outdented."""
     if lines[number][:1] == " " and not any(map(str.strip, lines[:number])):
-        yield "yaml-indent", {"what": N_("是多出来的")}, lines[number].lstrip(" ")
+        yield "yaml-indent", {"what": N_("is superfluous")}, lines[number].lstrip(" ")
 
 
 def _odd_indents(lines: Sequence[str], number: int) -> Iterator[_Step]:
@@ -194,7 +194,11 @@ def _indents(lines: Sequence[str], number: int) -> Iterator[_Step]:
     widths = [len(_indent(other)) for other in neighbours]
     odd = indent.strip(" ")
     what = (
-        N_("是制表符") if "\t" in indent else N_("是全角空格或别的空白") if odd else N_("和上下各行没有对齐")
+        N_("contains tabs")
+        if "\t" in indent
+        else N_("contains full-width or other unusual spaces")
+        if odd
+        else N_("is not aligned with the lines around it")
     )
     for width in dict.fromkeys([*widths, *(width + 2 for width in widths)]):
         if odd or width != len(indent):

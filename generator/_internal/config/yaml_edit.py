@@ -31,7 +31,12 @@ def with_values(content: bytes, values: Mapping[str, object]) -> bytes:
         text = editor.text
     changed = text.encode("utf-8-sig" if content.startswith(b"\xef\xbb\xbf") else "utf-8")
     if values_in(changed) != wanted:
-        raise SetupError(_("这个文件的写法特别，不能自动改，请技术人员手工改"))
+        raise SetupError(
+            _(
+                "This file is written in an unusual way and cannot be changed automatically; "
+                "a technician must edit it"
+            )
+        )
     return changed
 
 

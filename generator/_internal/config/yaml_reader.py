@@ -215,7 +215,11 @@ def _key(event: Any, problems: list[YamlProblem]) -> str | None:
     if event.style or key.isalnum():
         return key
     if key[:1].isspace():
-        problems.append(YamlProblem("yaml-indent", _line(event), {"what": N_("是全角空格或别的空白")}))
+        problems.append(
+            YamlProblem(
+                "yaml-indent", _line(event), {"what": N_("contains full-width or other unusual spaces")}
+            )
+        )
     elif _DASHED.match(key):
         problems.append(YamlProblem("yaml-dash", _line(event)))
     # Invisible characters are not part of a key.

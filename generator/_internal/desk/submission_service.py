@@ -65,7 +65,7 @@ from generator._internal.desk.sync.server_clone import ServerError
 from generator._internal.desk.sync.sync import Sync
 from generator._internal.git.ref_stamp import ref_stamp
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.model.finding import SetupError
 from generator._internal.model.resource import WORDS, WordLine
 from generator._internal.records.find_files import FLAG_FILES, County
@@ -84,9 +84,18 @@ __all__ = [
     "SubmittedTable",
 ]
 
-_NOT_SENT = N_("网站暂时更新不了。交上来的和审核过的都存好了，会自己再试；一直这样，请告诉县里的技术人员。")
-_NOT_PUBLISHED = N_("审核过的都存好了，但网站这次没有更新成。会自己再试；一直这样，请告诉县里的技术人员。")
-_DISK_FULL = N_("服务器的磁盘满了，网站暂时更新不了。已经保存的内容都在，请告诉县里的技术人员。")
+_NOT_SENT = N_(
+    "The site cannot be updated just now. All that was submitted or approved is saved, "
+    "and the desk tries again by itself; if this stays, tell the county's technician."
+)
+_NOT_PUBLISHED = N_(
+    "All that was approved is saved, but the site was not updated this time. The desk tries again by itself; "
+    "if this stays, tell the county's technician."
+)
+_DISK_FULL = N_(
+    "The server's disk is full, so the site cannot be updated for now. All that was saved is there; "
+    "tell the county's technician."
+)
 
 
 class SubmissionService:
@@ -222,7 +231,7 @@ class SubmissionService:
 
     def problem(self) -> str:
         """Return, in words for anybody, what keeps the county's desk from publishing; "" if nothing does."""
-        return _(self._problem) if self._problem else self.unpublished()
+        return translate_message(self._problem) if self._problem else self.unpublished()
 
     def loss(self, today: date) -> str:
         """Return the sentence on postings or keys that the server lately could not have, or ""."""
@@ -263,7 +272,7 @@ class SubmissionService:
             stored = find_submission(self._record_roots.main_repository, self._contents_store, outcome.name)
             overwritten = {one.earlier for one in self.overwritten_by(outcome.name)}
             for name in stored.message.instead:
-                reason = _(OVERWRITTEN if name in overwritten else MERGED)
+                reason = translate_message(OVERWRITTEN if name in overwritten else MERGED)
                 self._revert.undo(name, new_submission.role, reason, moment)
 
     def overwritten_by(self, name: str) -> list[Overwritten]:
@@ -473,10 +482,15 @@ class SubmissionService:
             earlier = [one for one in others if not set(one.about).isdisjoint(request.about)]
             waiting = [one for one in earlier if one.is_open]
             if not all(set(one.about) <= set(request.about) for one in waiting):
-                raise GitRefusedError(_("这一份已经和别的表一起登记了张贴，在等签字。要改，请先收回那一份。"))
+                raise GitRefusedError(
+                    _(
+                        "A posting for this and other tables awaits a signature. "
+                        "To change it, take that one back first."
+                    )
+                )
             asked = store_request(self._contents_store, request, effects, earlier)
             for one in waiting:
-                self._revert.undo(one.name, request.role, _("另交了一份"), request.moment)
+                self._revert.undo(one.name, request.role, _("Another was submitted"), request.moment)
             return asked
 
     def sign_at_once(
@@ -492,7 +506,7 @@ class SubmissionService:
     def decline(self, name: str, role: str, moment: datetime) -> None:
         """Return a posting or a revert without reason or signature, as the desks of earlier releases did."""
         with self._locked():
-            self._revert.decline(name, _("没有写原因"), CommitAuthor(role, moment))
+            self._revert.decline(name, pgettext("submission", "No reason given"), CommitAuthor(role, moment))
 
     def _withdraw_lapsed(self, signed: Submission) -> None:
         """Withdraw the requests of which a signature has left nothing; failing that, their page says so."""
@@ -502,7 +516,7 @@ class SubmissionService:
                     try:
                         self.effects_of(record.submission)
                     except LapsedError as lapse:
-                        self._revert.undo(record.number, _("填报台"), str(lapse), signed.moment)
+                        self._revert.undo(record.number, _("Desk"), str(lapse), signed.moment)
 
     def undo(
         self,
@@ -561,14 +575,16 @@ class SubmissionService:
         with self._locked(is_atomic=False):
             files = {log: with_step(log.read_bytes() if log.is_file() else b"", step)}
             files |= {log.parent / FLAG_FILES / name: content for name, content in (attached or {}).items()}
-            write_directly(self._record_roots, files, _("记下一步问答"), CommitAuthor(_("填报台"), moment))
+            write_directly(
+                self._record_roots, files, _("Note a step of a question"), CommitAuthor(_("Desk"), moment)
+            )
 
     def write_evidence(
         self, make: Callable[[], Mapping[Path, bytes | None]], role: str, moment: datetime, subject: str = ""
     ) -> None:
         """Commit the bank's files, or others, that ``make`` returns; no other write comes between the two."""
         with self._locked():
-            write_directly(self._record_roots, make(), subject or _("银行对账"), CommitAuthor(role, moment))
+            write_directly(self._record_roots, make(), subject or _("The bank"), CommitAuthor(role, moment))
 
     def push(self) -> str:
         """Push the main branch and the waiting submissions, and return a message for the user."""
@@ -587,7 +603,7 @@ class SubmissionService:
     def unpublished(self) -> str:
         """Return why the server did not publish the last push, or "" if it did."""
         if self._is_county_desk:
-            return _(_NOT_PUBLISHED) if self._publisher.state.has_failed else ""
+            return translate_message(_NOT_PUBLISHED) if self._publisher.state.has_failed else ""
         return self._sync.unpublished()
 
     def bundle(self, folder: Path, today: date) -> tuple[Path, ...]:

@@ -125,7 +125,7 @@ def _unreadable_amount(table: TextTable, schema: TableSchema) -> CompareProblem 
     for row, line in zip(table.rows(), table.lines, strict=True):
         for name, cell in zip(table.columns, row, strict=True):
             if name in numeric and not are_readable(cell):
-                return CompareProblem(_("金额不明"), line, name)
+                return CompareProblem(_("amount unknown"), line, name)
     return None
 
 

@@ -178,7 +178,11 @@ def compare_states(
         subject = parse_record_path(path, config).holding(new or old)
         unread = MISSING if is_lost else None
         if new is not None and (other := now[record_key(path)]) != path:
-            unread = FileChanges(refusal=CompareProblem(_("同一期间已有 {other}").format(other=other)))
+            unread = FileChanges(
+                refusal=CompareProblem(
+                    _("There is already a file for this period: {other}").format(other=other)
+                )
+            )
         file_diff = _compared(old, new, former, subject, names, unread)
         if file_diff is None:
             alike += 1

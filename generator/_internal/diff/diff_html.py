@@ -47,14 +47,14 @@ def html_comparison(comparison: SnapshotDiff) -> str:
     Derived cells, and files that were added or removed, are only summarised.
     """
     files = map(_file_view, comparison.files)
-    return render_report("diff.html.j2", _("记录的变动"), summary_lines(comparison), files=files)
+    return render_report("diff.html.j2", _("Changes to the records"), summary_lines(comparison), files=files)
 
 
 def _file_view(file: FileDiff) -> _FileView:
     changes = file.changes
     refusal = ""
     if changes.refusal is not None:
-        refusal = _("没有比较：{reason}").format(reason=refusal_text(changes.refusal, changes.unread))
+        refusal = _("Not compared: {reason}").format(reason=refusal_text(changes.refusal, changes.unread))
     status = " · ".join(filter(None, (file.subject.path, file_status(file))))
     return _FileView(file.title, status, refusal, [_table_view(file, table) for table in changes.tables])
 

@@ -25,7 +25,7 @@ _LENGTH_LIMIT = 60_000
 
 def markdown_comparison(comparison: SnapshotDiff) -> str:
     """Return a diff as Markdown; files beyond the length limit are only counted."""
-    lines = [MARKER, f"## {quoted(_('记录的变动'))}", ""]
+    lines = [MARKER, f"## {quoted(_('Changes to the records'))}", ""]
     lines += [f"{quoted(line)}  " for line in summary_lines(comparison)]
     length = sum(len(line) + 1 for line in lines)
     for index, file in enumerate(comparison.files):
@@ -35,7 +35,11 @@ def markdown_comparison(comparison: SnapshotDiff) -> str:
             rest = len(comparison.files) - index
             lines += [
                 "",
-                ngettext("还有 {count} 个文件没有列出，请运行 cunwu diff 查看", rest).format(count=rest),
+                ngettext(
+                    "{count} more file not listed; run cunwu diff to see it",
+                    "{count} more files not listed; run cunwu diff to see them",
+                    rest,
+                ).format(count=rest),
             ]
             break
         lines += section
@@ -49,7 +53,7 @@ def _file(file: FileDiff) -> Iterator[str]:
     if file.changes.refusal is not None:
         yield ""
         reason = refusal_text(file.changes.refusal, file.changes.unread)
-        yield f"⚠️ {quoted(_('没有比较：{reason}').format(reason=reason))}"
+        yield f"⚠️ {quoted(_('Not compared: {reason}').format(reason=reason))}"
     for table in file.changes.tables:
         yield ""
         if table.part:
@@ -71,12 +75,12 @@ def _rows(table: TableChange) -> Iterator[str]:
     if not (manual.added or manual.removed or manual.changed):
         return
     yield ""
-    head = (_("行"), _("列"), _("原来"), _("现在"))
+    head = (_("Row"), _("Column"), _("Before"), _("Now"))
     yield f"| {' | '.join(map(quoted, head))} |"
     yield "|---|---|---|---|"
     for row in manual.removed:
         label = row_label(row, difference, table.schema)
-        yield f"| ➖ {quoted(label)} | {quoted(_('整行'))} | {quoted(filled_cells(row, difference))} | |"
+        yield f"| ➖ {quoted(label)} | {quoted(_('whole row'))} | {quoted(filled_cells(row, difference))} | |"
     for change in manual.changed:
         label = row_label(change.after, difference, table.schema)
         for cell in change.cells:
@@ -84,4 +88,4 @@ def _rows(table: TableChange) -> Iterator[str]:
             yield f"| {' | '.join(map(quoted, cells))} |"
     for row in manual.added:
         label = row_label(row, difference, table.schema)
-        yield f"| ➕ {quoted(label)} | {quoted(_('整行'))} | | {quoted(filled_cells(row, difference))} |"
+        yield f"| ➕ {quoted(label)} | {quoted(_('whole row'))} | | {quoted(filled_cells(row, difference))} |"

@@ -11,7 +11,7 @@ from generator._internal.diff.match_columns import ColumnMatch
 from generator._internal.diff.running_numbers import step_between
 from generator._internal.diff.table_diff import CellChange, RowAt, TableDiff
 from generator._internal.diff.text_table import CompareProblem
-from generator._internal.messages import _, glossed, ngettext, translate_again, translate_term
+from generator._internal.messages import _, glossed, ngettext, pgettext, translate_again, translate_term
 from generator._internal.model.item import TableSchema
 
 _MONEY = "元"
@@ -31,7 +31,7 @@ def named_cell(column: str, text: str) -> str:
 
 def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
     """Return a row's label: its line, its key and its description (the column with the role "lead")."""
-    parts = [_("第 {line} 行").format(line=row.line)] if row.line else []
+    parts = [_("row {line}").format(line=row.line)] if row.line else []
     parts += [
         named_cell(name, cell) for name, cell in zip(difference.key, difference.key_of(row), strict=True)
     ]
@@ -42,13 +42,13 @@ def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
         and description_column in difference.columns.names
     ):
         description = row.cells[difference.columns.names.index(description_column)]
-        parts += [_("「{about}」").format(about=description)] if description else []
+        parts += [_("“{about}”").format(about=description)] if description else []
     return " ".join(parts)
 
 
 def cell_text(cell: CellChange) -> str:
     """Return one cell as old → new, with a placeholder for an empty value."""
-    nothing = _("（空）")
+    nothing = _("(empty)")
     return _("{column} {before} → {after}").format(
         column=translate_term(cell.column),
         before=glossed(cell.before) or nothing,
@@ -60,17 +60,17 @@ def filled_cells(row: RowAt, difference: TableDiff) -> str:
     """Return a row's cells as text, without its key and its empty cells."""
     cells = zip(difference.columns.names, row.cells, strict=True)
     parts = [named_cell(name, cell) for name, cell in cells if cell and name not in difference.key]
-    return _("，").join(parts)
+    return pgettext("clauses", ", ").join(parts)
 
 
 def column_lines(columns: ColumnMatch) -> Iterator[str]:
     """Yield one line for each added, removed or renamed column."""
     for name in columns.added:
-        yield _("多了一列「{column}」").format(column=name)
+        yield _("Column “{column}” added").format(column=name)
     for name in columns.removed:
-        yield _("少了一列「{column}」").format(column=name)
+        yield _("Column “{column}” removed").format(column=name)
     for old, new in columns.renamed:
-        yield _("列「{old}」改名为「{new}」").format(old=old, new=new)
+        yield _("Column “{old}” renamed “{new}”").format(old=old, new=new)
 
 
 def renumbered_lines(cells: Iterable[CellChange]) -> Iterator[str]:
@@ -84,10 +84,10 @@ def renumbered_lines(cells: Iterable[CellChange]) -> Iterator[str]:
         else:
             runs.append([cell])
     for column, runs in columns.items():
-        listed = _("，").join(map(_run_text, runs[:_MOST_RUNS]))
+        listed = pgettext("clauses", ", ").join(map(_run_text, runs[:_MOST_RUNS]))
         if len(runs) > _MOST_RUNS:
-            listed = _("{rows}等 {count} 处").format(rows=listed, count=len(runs))
-        yield _("{column}重编了：{numbers}").format(column=translate_term(column), numbers=listed)
+            listed = _("{rows} and others, {count} in total").format(rows=listed, count=len(runs))
+        yield _("{column} renumbered: {numbers}").format(column=translate_term(column), numbers=listed)
 
 
 def _run_text(run: Sequence[CellChange]) -> str:
@@ -101,12 +101,12 @@ def counts_text(added: int, removed: int, changed: int) -> str:
     """Return how many rows were added, removed and changed, in few words."""
     parts = []
     if added:
-        parts.append(ngettext("新增 {count} 行", added).format(count=added))
+        parts.append(ngettext("{count} row added", "{count} rows added", added).format(count=added))
     if removed:
-        parts.append(ngettext("删去 {count} 行", removed).format(count=removed))
+        parts.append(ngettext("{count} row deleted", "{count} rows deleted", removed).format(count=removed))
     if changed:
-        parts.append(ngettext("改动 {count} 行", changed).format(count=changed))
-    return _("，").join(parts)
+        parts.append(ngettext("{count} row changed", "{count} rows changed", changed).format(count=changed))
+    return pgettext("clauses", ", ").join(parts)
 
 
 def moves_text(moves: Iterable[AmountChange]) -> str:
@@ -116,26 +116,32 @@ def moves_text(moves: Iterable[AmountChange]) -> str:
         part = f"{translate_term(move.column)} {signed(move.net, move.unit)}"
         if abs(move.net) != move.moved:
             moved = f"{move.moved:,.2f}" if move.unit == _MONEY else f"{move.moved:,f}"
-            part += _("（增减合计 {moved}）").format(moved=f"{moved} {translate_term(move.unit)}".strip())
+            part += _(" (total movement {moved})").format(
+                moved=f"{moved} {translate_term(move.unit)}".strip()
+            )
         parts.append(part)
-    return _("，").join(parts)
+    return pgettext("clauses", ", ").join(parts)
 
 
 def effect_text(effect: BalanceChange, later: int = 0) -> str:
     """Describe the effect on one balance, such as "closing balance +72.00 yuan, and 2 later periods"."""
     closing = signed(effect.closing, effect.unit)
     series = f"{translate_term(effect.series)} " if effect.series.strip() else ""
-    text = _("影响{series}本期结余 {closing}").format(series=series, closing=closing)
+    text = _("Effect on {series}closing balance: {closing}").format(series=series, closing=closing)
     if effect.opening and not effect.is_typed:
         opening = signed(effect.opening, effect.unit)
-        text = _("{series}上期结余带来 {opening}，本期结余 {closing}").format(
+        text = _("{series}opening balance carried over {opening}, closing balance {closing}").format(
             series=series, opening=opening, closing=closing
         )
-    return text + (ngettext("，及此后 {count} 期", later).format(count=later) if later else "")
+    return text + (
+        ngettext(", and on {count} later period", ", and on {count} later periods", later).format(count=later)
+        if later
+        else ""
+    )
 
 
 def refusal_text(refusal: CompareProblem, unread: str = "") -> str:
     """Return why tables were not compared, and where."""
-    version = {"before": _("前一版"), "after": _("后一版")}.get(unread, "")
-    where = _("第 {line} 行：").format(line=refusal.line) if refusal.line and unread else ""
+    version = {"before": _("Earlier version "), "after": _("Later version ")}.get(unread, "")
+    where = _("row {line}: ").format(line=refusal.line) if refusal.line and unread else ""
     return f"{version}{where}{translate_again(refusal.reason)}"

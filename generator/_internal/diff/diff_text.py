@@ -18,7 +18,7 @@ from generator._internal.diff.diff_phrases import (
 )
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.manual_changes import AmountChange
-from generator._internal.messages import _, glossed, join_texts, ngettext, translate_term
+from generator._internal.messages import _, glossed, join_texts, ngettext, pgettext, translate_term
 
 
 def comparison_lines(comparison: SnapshotDiff) -> Iterator[str]:
@@ -35,27 +35,29 @@ def file_heading(file: FileDiff) -> str:
     status = file_status(file)
     title = file.title if file.title != file.subject.path else ""
     return join_texts(
-        " ", filter(None, (file.subject.path, title, status and _("（{file}）").format(file=status)))
+        " ", filter(None, (file.subject.path, title, status and _("({file})").format(file=status)))
     )
 
 
 def file_status(file: FileDiff) -> str:
     """Return the note that a file was added, removed or renamed; "" if it only changed."""
     notes = {
-        FileChangeKind.ADDED: _("新文件"),
-        FileChangeKind.REMOVED: _("已删去的文件"),
+        FileChangeKind.ADDED: _("new file"),
+        FileChangeKind.REMOVED: _("deleted file"),
         FileChangeKind.CHANGED: "",
     }
-    return _("原来是 {former}").format(former=file.former) if file.former else notes[file.kind]
+    return _("formerly {former}").format(former=file.former) if file.former else notes[file.kind]
 
 
 def file_lines(file: FileDiff) -> Iterator[str]:
     """Yield the lines that describe one file's changes."""
     if file.changes.refusal is not None:
-        yield _("没有比较：{reason}").format(reason=refusal_text(file.changes.refusal, file.changes.unread))
+        yield _("Not compared: {reason}").format(
+            reason=refusal_text(file.changes.refusal, file.changes.unread)
+        )
     for table in file.changes.tables:
         if table.part:
-            yield _("〔{part}〕").format(part=translate_term(table.part))
+            yield _("[{part}]").format(part=translate_term(table.part))
         yield from table_summary(table, file.followed_by)
         if file.kind == FileChangeKind.CHANGED:
             yield from diff_row_lines(table)
@@ -67,18 +69,31 @@ def edits_text(table: TableChange) -> str:
     """Describe how many rows of a table were edited and how its amounts changed; "" if none were edited."""
     manual = table.entered
     if table.is_list_summary:
-        return _("名单改了；这里只比户数和合计，看不出改了几行") if manual.changed else ""
+        return (
+            _(
+                "The list was changed. "
+                "Only its row count and totals are compared here, so the number of changed rows is not known"
+            )
+            if manual.changed
+            else ""
+        )
     parts = (
-        _("整份换了") if table.is_replaced else "",
+        _("replaced entirely") if table.is_replaced else "",
         counts_text(len(manual.added), len(manual.removed), len(manual.changed)),
         moves_text(manual.moves),
         _unreadable_text(manual.unreadable),
     )
-    return _("；").join(filter(None, parts))
+    return _("; ").join(filter(None, parts))
 
 
 def _unreadable_text(count: int) -> str:
-    return ngettext("有 {count} 格金额读不出，没有算在里面", count).format(count=count) if count else ""
+    return (
+        ngettext(
+            "{count} unreadable amount not counted", "{count} unreadable amounts not counted", count
+        ).format(count=count)
+        if count
+        else ""
+    )
 
 
 def table_summary(table: TableChange, followed_by: int) -> Iterator[str]:
@@ -87,13 +102,15 @@ def table_summary(table: TableChange, followed_by: int) -> Iterator[str]:
     if summary := edits_text(table):
         yield summary
     elif manual.effects and not manual:
-        yield _("没有直接改动，只是随前面的期间变动")
+        yield _("No direct changes, only those carried over from earlier periods")
     for balance in manual.effects:
         yield effect_text(balance, followed_by if manual else 0)
     if manual.followed:
-        yield ngettext("另有 {count} 格余额和合计随之变动，不逐格列出", manual.followed).format(
-            count=manual.followed
-        )
+        yield ngettext(
+            "{count} recalculated balance or total is not listed",
+            "{count} recalculated balances and totals are not listed",
+            manual.followed,
+        ).format(count=manual.followed)
 
 
 def diff_row_lines(table: TableChange) -> Iterator[str]:
@@ -105,26 +122,28 @@ def diff_row_lines(table: TableChange) -> Iterator[str]:
 
 def edited_row_lines(table: TableChange) -> Iterator[str]:
     """Yield every manually changed row, in order of line."""
-    whole = {"removed": _("－ {label}：{cells}"), "added": _("＋ {label}：{cells}")}
+    whole = {"removed": _("− {label}: {cells}"), "added": _("+ {label}: {cells}")}
     for kind, row, cells in table.entered.by_line():
         if table.is_of_fields:
             label = translate_term(row.cells[0], "1")
             values = " → ".join(map(glossed, (*(cell.before for cell in cells), row.cells[-1])))
         else:
             label = row_label(row, table.difference, table.schema)
-            values = _("；").join(map(cell_text, cells)) or filled_cells(row, table.difference)
-        yield whole.get(kind, _("改 {label}：{cells}")).format(label=label, cells=values)
+            values = _("; ").join(map(cell_text, cells)) or filled_cells(row, table.difference)
+        yield whole.get(kind, _("Changed {label}: {cells}")).format(label=label, cells=values)
 
 
 def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
     """Yield the summary of all files: counts, amounts and the largest changes."""
     names = {"before": comparison.before, "after": comparison.after}
     if not comparison.files:
-        yield _("{before} 和 {after} 之间，记录没有不同").format(**names)
+        yield _("No differences in the records between {before} and {after}").format(**names)
     else:
         counts = _overall_counts(comparison)
         yield ngettext(
-            "从 {before} 到 {after}：{files} 个文件有不同，{counts}", len(comparison.files)
+            "From {before} to {after}: {counts}; {files} file differs",
+            "From {before} to {after}: {counts}; {files} files differ",
+            len(comparison.files),
         ).format(files=len(comparison.files), counts=counts, **names)
     moves = [
         AmountChange(column, unit, net, moved) for (column, unit), (net, moved) in comparison.money.items()
@@ -132,21 +151,30 @@ def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
     if moves:
         unreadable = sum(one.entered.unreadable for file in comparison.files for one in file.changes.tables)
         parts = filter(None, (moves_text(moves), _unreadable_text(unreadable)))
-        yield _("数额变动：{moves}").format(moves=_("；").join(parts))
+        yield _("Amounts changed: {moves}").format(moves=_("; ").join(parts))
     if len(comparison.largest) > 1:
-        yield _("变动最大的几处：")
+        yield _("Largest changes:")
         for change in comparison.largest:
             yield f"  {largest_text(change)}"
     if comparison.alike:
         yield ngettext(
-            "另有 {count} 个文件只是写法不同（编码、换行、引号、行列顺序），记录一样", comparison.alike
+            "{count} more file differs only in formatting (encoding, line breaks, quotes, "
+            "order of rows and columns); the records are the same",
+            "{count} more files differ only in formatting (encoding, line breaks, quotes, "
+            "order of rows and columns); the records are the same",
+            comparison.alike,
         ).format(count=comparison.alike)
     if comparison.refused:
-        yield ngettext("有 {count} 个文件没有比较，原因写在各自下面", comparison.refused).format(
-            count=comparison.refused
-        )
+        yield ngettext(
+            "{count} file was not compared; the reason is given below it",
+            "{count} files were not compared; the reason is given below each",
+            comparison.refused,
+        ).format(count=comparison.refused)
     if comparison.is_shallow:
-        yield _("注意：这份克隆只有最近一段历史（浅克隆），更早的版本看不到")
+        yield _(
+            "Note: this clone has only the most recent history (shallow clone); "
+            "earlier versions cannot be seen"
+        )
     yield from comparison.notes
 
 
@@ -160,14 +188,18 @@ def _overall_counts(comparison: SnapshotDiff) -> str:
         sum(len(manual.changed) for manual in edits),
     )
     list_count = sum(table.is_list_summary for table in tables)
-    lists = ngettext("涉及 {count} 份名单", list_count).format(count=list_count) if list_count else ""
-    return _("，").join(filter(None, (rows, lists))) or _("没有直接改动的行")
+    lists = (
+        ngettext("{count} list affected", "{count} lists affected", list_count).format(count=list_count)
+        if list_count
+        else ""
+    )
+    return pgettext("clauses", ", ").join(filter(None, (rows, lists))) or _("no rows changed directly")
 
 
 def largest_text(largest: LargestChange) -> str:
     """Describe one of the largest changes: its amount, its file and its row."""
     table = largest.table
     label = row_label(largest.row, table.difference, table.schema)
-    return _("{amount} 元：{title} {label}").format(
+    return _("{amount} yuan: {title} {label}").format(
         amount=f"{largest.weight:,.2f}", title=largest.compared.title, label=label
     )

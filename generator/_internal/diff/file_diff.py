@@ -24,7 +24,7 @@ from generator._internal.diff.text_table import (
 )
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
-from generator._internal.messages import N_, WORDING, _, translate_term
+from generator._internal.messages import N_, WORDING, _, translate_message, translate_term
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
@@ -42,9 +42,9 @@ from generator._internal.records.stored_files import COMMITMENT_SUFFIX, format_o
 # The tables in one version of a file. The key is the name of a document's list, or "" for the main table.
 Tables = Mapping[str, TextTable]
 # The label for the checksum of a list of persons, which changes whenever any cell of the list does.
-LIST_DIGEST = N_("名单校验值")
-LIST_COUNT = N_("户数（人数）")
-LIST_TOTAL = N_("{name}合计")
+LIST_DIGEST = N_("Checksum of list")
+LIST_COUNT = N_("Households (people)")
+LIST_TOTAL = N_("{name} in total")
 _DIGEST_DIGITS = 12
 
 
@@ -107,7 +107,10 @@ class FileChanges:
 
 
 # The result for a version whose content is not in this git clone, or is too large to read.
-MISSING = FileChanges(refusal=CompareProblem(N_("这份克隆里没有这一版的内容，或者文件太大")), unread="after")
+MISSING = FileChanges(
+    refusal=CompareProblem(N_("This clone lacks the content of this version, or the file is too large")),
+    unread="after",
+)
 
 
 def compare_versions(
@@ -215,7 +218,9 @@ def tables_by_part(
     try:
         text = detect_and_decode(content)[1]
     except TextProblem as problem:
-        return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
+        return CompareProblem(
+            translate_message(WORDING[problem.code].message).format_map(problem.facts), problem.line
+        )
     is_list = subject.item is not None and subject.item.is_private
     if format_of(subject.path) != "csv" or (subject.item is not None and subject.item.is_document):
         return {} if is_list else _document(text, subject.path, subject.item)
@@ -243,7 +248,7 @@ def _known_columns(table: TextTable, schema: TableSchema) -> TextTable | Compare
     known = Vocabulary(schema)
     kept = [at for at, name in enumerate(table.columns) if known.field_called(name) or known.is_amount(name)]
     if not kept:
-        return CompareProblem(_("这份文件不是一份填好的记录"), 1)
+        return CompareProblem(_("This file is not a filled-in record"), 1)
     rows = [tuple(row[at] for at in kept) for row in table.rows()]
     return TextTable(tuple(table.columns[at] for at in kept), rows, table.lines)
 
@@ -260,7 +265,7 @@ def respelt_table(content: bytes, schema: TableSchema, path: str) -> TextTable |
 
 
 def _fact_columns() -> tuple[str, str]:
-    return _("字段"), _("内容")
+    return _("Field"), _("Content")
 
 
 def _facts_table(rows: list[Row]) -> TextTable:
@@ -270,14 +275,14 @@ def _facts_table(rows: list[Row]) -> TextTable:
 
 def list_total_title(name: str) -> str:
     """Return the label for the total of column ``name`` in the public summary of a list of persons."""
-    return _(LIST_TOTAL).format(name=translate_term(name))
+    return translate_message(LIST_TOTAL).format(name=translate_term(name))
 
 
 def _list_facts(count: int, totals: Mapping[str, Decimal | str], root: str = "") -> list[Row]:
     """Return the public summary of a list of persons: its row count, its totals and its checksum."""
-    facts: list[Row] = [(_(LIST_COUNT), str(count))]
+    facts: list[Row] = [(translate_message(LIST_COUNT), str(count))]
     facts += [(list_total_title(name), str(total)) for name, total in totals.items()]
-    return [*facts, (_(LIST_DIGEST), root[:_DIGEST_DIGITS])] if root else facts
+    return [*facts, (translate_message(LIST_DIGEST), root[:_DIGEST_DIGITS])] if root else facts
 
 
 def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal | str]:
@@ -287,7 +292,9 @@ def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal | str]:
         if is_summed and column.name in table.columns:
             index = table.columns.index(column.name)
             cells = [row[index] for row in table.rows()]
-            sums[column.name] = sum(map(cell_number, cells), ZERO) if are_readable(*cells) else _("金额不明")
+            sums[column.name] = (
+                sum(map(cell_number, cells), ZERO) if are_readable(*cells) else _("amount unknown")
+            )
     return sums
 
 
@@ -300,12 +307,14 @@ def _document(text: str, path: str, item: DisclosureItem | None) -> dict[str, Te
     document = typed_document(text, path, item.schema, item.parts) if item else read_yaml(text)
     if document.problems:
         problem = document.problems[0]
-        return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
+        return CompareProblem(
+            translate_message(WORDING[problem.code].message).format_map(problem.facts), problem.line
+        )
     if item is not None and item.is_document:
         document = full_form(document, item.schema, item.parts)
     value: object = document.value
     if not isinstance(value, dict):
-        return CompareProblem(_("这份文件不是一份填好的记录"), 1)
+        return CompareProblem(_("This file is not a filled-in record"), 1)
     if item is not None and item.is_document:
         value = known_values(value, item.schema, item.parts)
     facts: list[Row] = []

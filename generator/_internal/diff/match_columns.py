@@ -71,11 +71,11 @@ def match_columns(
     """Return how the columns correspond, or a CompareProblem if a version has the same column twice."""
     old = _field_names(before, schema)
     new = _field_names(after, schema)
-    for version, names, written in ((_("前一版"), old, before), (_("后一版"), new, after)):
+    for version, names, written in ((_("Earlier version "), old, before), (_("Later version "), new, after)):
         twice = next((name for position, name in enumerate(names) if name in names[:position]), None)
         if twice is not None:
             column = written[names.index(twice)]
-            reason = _("{version}有两列都是「{column}」，不能确定用哪一列")
+            reason = _("{version}has two columns “{column}”; it is unclear which to use")
             return CompareProblem(reason.format(version=version, column=twice), 1, column)
     spellings = dict(zip(old, before, strict=True))
     renamed = [

@@ -127,5 +127,5 @@ class _PlainTable:
 def _cell_or_note(row: RowAt, index: int) -> str:
     """Return a cell, or a note if its text was emptied, so that it does not read as having been empty."""
     if index in row.hidden and not row.cells[index]:
-        return _("（文字不再显示）")
+        return _("(text no longer shown)")
     return row.cells[index]

@@ -11,12 +11,12 @@ from generator._internal.diff.file_diff import FileChanges
 from generator._internal.diff.manual_changes import ManualChanges
 from generator._internal.diff.table_diff import CellChange, RowAt, RowChange, TableDiff
 from generator._internal.diff.text_table import Row, TextTable
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, translate_message
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.named_facts import revealing_cells
 
 NO_OFFICES: frozenset[str] = frozenset()
-HIDDEN = N_("（像是个人信息，不显示）")
+HIDDEN = N_("(looks like personal information, not shown)")
 _Rows = TypeVar("_Rows", TableDiff, ManualChanges)
 
 
@@ -26,7 +26,7 @@ def redact_text(text: str, heading: str = "", offices: frozenset[str] = NO_OFFIC
     The diff of a correction that removes a leak must not repeat the leak. ``offices`` are phone numbers that
     are public anyway.
     """
-    return _(HIDDEN) if text and detect(text, heading, offices=offices) else text
+    return translate_message(HIDDEN) if text and detect(text, heading, offices=offices) else text
 
 
 def without_names(changes: FileChanges) -> FileChanges:
@@ -97,7 +97,7 @@ def _hide(row: RowAt, indexes: set[int]) -> RowAt:
     hidden = {n for n in indexes if row.cells[n]}
     if not hidden:
         return row
-    cells = tuple(_(HIDDEN) if n in hidden else cell for n, cell in enumerate(row.cells))
+    cells = tuple(translate_message(HIDDEN) if n in hidden else cell for n, cell in enumerate(row.cells))
     return RowAt(row.line, cells, row.hidden | hidden)
 
 
@@ -105,8 +105,8 @@ def _hide_texts(cell: CellChange, hides: Callable[[str], object]) -> CellChange:
     hides_before, hides_after = (text and hides(text) for text in (cell.before, cell.after))
     if not (hides_before or hides_after):
         return cell
-    before = _(HIDDEN) if hides_before else cell.before
-    after = _(HIDDEN) if hides_after else cell.after
+    before = translate_message(HIDDEN) if hides_before else cell.before
+    after = translate_message(HIDDEN) if hides_after else cell.after
     return CellChange(cell.column, before, after, is_hidden=True)
 
 

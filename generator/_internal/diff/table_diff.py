@@ -112,7 +112,7 @@ def compare_tables(
     if not len(before) or not len(after):
         return replace(matcher.by_content(), key=tuple(name for name in wanted if name in columns.names))
     if missing := [name for name in wanted if name not in columns.common]:
-        reason = _("少了主键列「{column}」，不能确定哪一行对应哪一行")
+        reason = _("The key column “{column}” is missing, so it is unclear which row matches which")
         return CompareProblem(reason.format(column=missing[0]), 1, missing[0])
     return matcher.by_key(wanted, is_running=is_running) if wanted else matcher.by_content()
 
@@ -277,9 +277,12 @@ class _Matcher:
         for index, row_key in enumerate(keys):
             if row_key in seen:
                 first = lines[seen[row_key]]
-                reason = _("{version}第 {first} 行和第 {line} 行的「{key}」相同，不能确定哪一行对应哪一行")
-                version = _("后一版") if side else _("前一版")
-                joined = _("、").join(key)
+                reason = _(
+                    "{version}rows {first} and {line} have the same “{key}”, "
+                    "so it is unclear which row matches which"
+                )
+                version = _("Later version ") if side else _("Earlier version ")
+                joined = _(", ").join(key)
                 return CompareProblem(
                     reason.format(version=version, first=first, line=lines[index], key=joined),
                     lines[index],

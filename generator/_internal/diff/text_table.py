@@ -131,7 +131,9 @@ def _read_across_lines(text: str) -> TextTable | CompareProblem:
     try:
         rows.extend(map(tuple, csv.reader(io.StringIO(text, newline=""), strict=True)))
     except csv.Error:
-        return CompareProblem(_("这一行的引号不成对，后面的内容读不出来"), len(rows) + 1)
+        return CompareProblem(
+            _("The quotation marks in this row are not paired; what follows cannot be read"), len(rows) + 1
+        )
     if not rows:
         return EMPTY
     filled = [(row, line) for line, row in enumerate(rows[1:], start=2) if any(row)]
@@ -163,7 +165,10 @@ def _ragged(table: TextTable) -> CompareProblem | None:
     if set(widths) <= {width}:
         return None
     index, cells = next((i, count) for i, count in enumerate(widths) if count != width)
-    reason = _("这一行有 {cells} 格，表头有 {width} 列，分不清哪一格是哪一列")
+    reason = _(
+        "This row has {cells} cells but the heading has {width} columns, "
+        "so it is unclear which cell belongs to which column"
+    )
     columns = len(table.columns)
     return CompareProblem(reason.format(cells=cells + columns - width, width=columns), table.lines[index])
 

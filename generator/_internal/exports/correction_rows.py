@@ -93,7 +93,7 @@ def _details(correction: Correction, offices: frozenset[str]) -> Row:
 
 def _changes(correction: Correction, offices: frozenset[str]) -> Iterator[_Change]:
     """Yield every directly edited cell of a correction."""
-    titles = {"removed": _("删去"), "changed": _("改动"), "added": _("新增")}
+    titles = {"removed": _("Deleted"), "changed": _("Changed"), "added": _("Added")}
     for table in correction.changes.tables:
         for kind, row, cells in _edited_rows(table):
             place = row_place(table, kind, row) if row else None

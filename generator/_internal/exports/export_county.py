@@ -113,7 +113,7 @@ def export_county(
     With ``query_lines`` the auditors' queries are written beside a SQLite database.
     """
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
-        raise SetupError(_("{folder} 不是空文件夹").format(folder=target))
+        raise SetupError(_("{folder} is not an empty folder").format(folder=target))
     config = load_config(root)
     require_valid_checks(config.catalogue)
     require_private_root(config)

@@ -96,7 +96,7 @@ def _period(village_data: VillageData, resource: Resource) -> Row:
     period, is_held = resource.period, resource.is_held_back
     return (
         *(resource.item.name, period.text, resource.slug, resource.title, period.start, period.end),
-        _("待更正") if is_held else _("已公开"),
+        _("Awaiting correction") if is_held else _("Published"),
         None if is_held else len(resource.table),
         *(canonical_path(resource.path), resource.sha256, village_data.resource_url(resource)),
     )

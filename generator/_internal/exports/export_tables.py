@@ -67,20 +67,28 @@ class ExportTable:
 # The table of each item and part. The part of a file's own rows is "".
 ItemTables = Mapping[tuple[str, str], ExportTable]
 _OF_VILLAGE = (
-    ExportColumn(_SLUG, note=N_("村在网站上的固定地址，永不改变")),
-    ExportColumn("村代码", note=N_("行政区划代码，12 位；合并后的新村可能沿用旧村的代码，所以不作主键")),
+    ExportColumn(_SLUG, note=N_("The village's fixed address on the website; it never changes")),
+    ExportColumn(
+        "村代码",
+        note=N_(
+            "Administrative division code, 12 digits; "
+            "a merged village may keep the code of an old one, so it is not a primary key"
+        ),
+    ),
     ExportColumn("村名"),
 )
 _TO_VILLAGE = ((_SLUG, VILLAGES, "标识"),)
 _OF_RECORD = (
     *_OF_VILLAGE,
     ExportColumn("期间"),
-    ExportColumn("分表", note=N_("同一期间有几张表时，文件名里 -- 后面的代号")),
-    ExportColumn("行号", INTEGER, note=N_("在文件里的第几行；文档写第几条")),
+    ExportColumn("分表", note=N_("Where one period has several tables, the code after -- in the file name")),
+    ExportColumn("行号", INTEGER, note=N_("Row number in the file; for documents, the article number")),
 )
 # A line number cannot be the key: one line of a file may give several rows, and a computed total has no line
 # of its own.
-POSITION = ExportColumn("表内次序", INTEGER, note=N_("是这张表的第几条；文件的一行可以有几条"))
+POSITION = ExportColumn(
+    "表内次序", INTEGER, note=N_("The row's position in its table; one line of a file may give several rows")
+)
 
 
 def fixed_tables() -> tuple[ExportTable, ...]:
@@ -89,7 +97,7 @@ def fixed_tables() -> tuple[ExportTable, ...]:
     return (
         ExportTable(
             VILLAGES,
-            _("村"),
+            _("Village"),
             (
                 *(ExportColumn(name) for name in ("标识", "代码", "村名", "类别", "乡镇", "曾用代码")),
                 *(ExportColumn(name, DATE) for name in ("起", "止")),
@@ -98,16 +106,19 @@ def fixed_tables() -> tuple[ExportTable, ...]:
             ("标识",),
         ),
         ExportTable(
-            TABLES, _("各表说明"), tuple(map(ExportColumn, ("表", "名称", "项目", "部分", "说明"))), ("表",)
+            TABLES,
+            _("Notes on the tables"),
+            tuple(map(ExportColumn, ("表", "名称", "项目", "部分", "说明"))),
+            ("表",),
         ),
         ExportTable(
             PERIODS,
-            _("各期"),
+            _("Periods"),
             (
                 *of_period,
                 ExportColumn("名称"),
                 *(ExportColumn(name, DATE) for name in ("起", "止")),
-                ExportColumn("状态", note=_("待更正的表，内容不导出")),
+                ExportColumn("状态", note=_("Content of tables awaiting correction is not exported")),
                 ExportColumn("行数", INTEGER),
                 *(ExportColumn(name) for name in ("文件", "校验值", "网页")),
             ),
@@ -116,7 +127,7 @@ def fixed_tables() -> tuple[ExportTable, ...]:
         ),
         ExportTable(
             PUBLICATIONS,
-            _("公开登记簿"),
+            _("Disclosure register"),
             (
                 *of_period,
                 ExportColumn("行号", INTEGER),
@@ -130,7 +141,7 @@ def fixed_tables() -> tuple[ExportTable, ...]:
         ),
         ExportTable(
             CORRECTIONS,
-            _("更正记录"),
+            _("Corrections log"),
             (
                 *of_period,
                 ExportColumn("序号", INTEGER),
@@ -145,7 +156,7 @@ def fixed_tables() -> tuple[ExportTable, ...]:
         ),
         ExportTable(
             LOG,
-            _("公开日志"),
+            _("Disclosure log"),
             (
                 ExportColumn("序号", INTEGER),
                 *(ExportColumn(name) for name in ("类别", "时间")),
@@ -156,7 +167,7 @@ def fixed_tables() -> tuple[ExportTable, ...]:
         ),
         ExportTable(
             LOG_CHANGES,
-            _("公开日志登记的改动"),
+            _("Changes recorded in the publication log"),
             (ExportColumn("序号", INTEGER), ExportColumn("文件"), ExportColumn("校验值")),
             ("序号", "文件"),
             (("序号", LOG, "序号"),),
@@ -192,9 +203,13 @@ def _tables_behind_views() -> tuple[ExportTable, ...]:
         ExportColumn("amount", NUMBER),
     )
     return (
-        ExportTable(ROW_VERSIONS, _("更正过的行的各个版本"), versions, ("village", "number"), to_village),
-        ExportTable(ROW_KINDS, _("可以相加的行"), kinds, (*record, "source", "position"), to_village),
-        ExportTable(LIST_TOTALS, _("补贴名单的合计"), totals, record, to_village),
+        ExportTable(
+            ROW_VERSIONS, _("Versions of corrected rows"), versions, ("village", "number"), to_village
+        ),
+        ExportTable(
+            ROW_KINDS, _("Rows that can be added up"), kinds, (*record, "source", "position"), to_village
+        ),
+        ExportTable(LIST_TOTALS, _("Totals of subsidy lists"), totals, record, to_village),
     )
 
 

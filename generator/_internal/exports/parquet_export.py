@@ -87,6 +87,6 @@ def _pyarrow() -> tuple[Any, Any]:
         import pyarrow.parquet
     except ImportError:
         raise SetupError(
-            _("导出 parquet 要先安装 pyarrow：pip install 'cunwu-….whl[export]'；或改用 --format sqlite")
+            _("Exporting parquet needs pyarrow: pip install 'cunwu-….whl[export]'; or use --format sqlite")
         ) from None
     return pyarrow, pyarrow.parquet

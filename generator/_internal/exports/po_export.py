@@ -96,7 +96,10 @@ def po_text(state: TranslationStatus) -> str:
     buffer = io.BytesIO()
     write_po(buffer, catalogue, omit_header=True, width=0, include_lineno=False)
     lines = "".join(f'"{name}: {value}\\n"\n' for name, value in state.header)
-    title = _("把每一条的 msgstr 写成译文；大括号、%(…)s 和网页标签照抄。没有译的，网页上用主要语言。")
+    title = _(
+        "Write each translation into msgstr; copy braces, %(…)s and tags as they are. "
+        "Untranslated messages are shown in the main language."
+    )
     return f'# {title}\nmsgid ""\nmsgstr ""\n{lines}\n{buffer.getvalue().decode()}'
 
 

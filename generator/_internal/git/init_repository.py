@@ -18,7 +18,7 @@ _BRANCH = "main"
 def require_recent_git() -> None:
     """Raise SetupError if git is missing, or lacks the options that we use."""
     if tuple(map(int, re.findall("[0-9]+", git_text(Path("/"), "version")))) < (2, 31):
-        raise SetupError(_("git 太旧，需要 2.31 以上"))
+        raise SetupError(_("git is too old; 2.31 or later is needed"))
 
 
 def hash_option(peer: Path) -> str:
@@ -71,7 +71,7 @@ def author_options(root: Path, role: str = "") -> tuple[str, ...]:
     """Return git's options that name a role as the author, where no user is configured."""
     if git_output(root, "config", "user.email"):
         return ()
-    name = role or os.environ.get("GIT_AUTHOR_NAME") or _("县管理员")
+    name = role or os.environ.get("GIT_AUTHOR_NAME") or _("County administrator")
     return ("-c", f"user.name={name}", "-c", "user.email=role@desk.invalid")
 
 

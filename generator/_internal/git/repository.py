@@ -48,12 +48,19 @@ class GitRefusedError(WordedError):
 
 def busy_error(detail: str) -> GitRefusedError:
     """Return the error for a repository that another program is writing to."""
-    return GitRefusedError(_("这会儿正忙，没有办成，已经保存的内容都在。请过一会儿再按一次。"), detail=detail)
+    return GitRefusedError(
+        _("The desk was too busy to do that. Your saved work is safe; try again in a moment."), detail=detail
+    )
 
 
 def damaged_key_error() -> GitRefusedError:
     """Return the error for a reviewer's key file that cannot be read."""
-    return GitRefusedError(_("这把签名的密钥用不了（文件坏了，或两半不配套），请审核人重新登记"))
+    return GitRefusedError(
+        _(
+            "This signing key cannot be used (the file is damaged, "
+            "or the public and private keys do not match); the reviewer must register again"
+        )
+    )
 
 
 @frozen
@@ -99,7 +106,9 @@ class Repository:
 
     def __init__(self, repo_root: Path) -> None:
         if not has_git():
-            raise GitRefusedError(detail=_("没有安装 git，不能提交。请安装 git 后再试。"))
+            raise GitRefusedError(
+                detail=_("git is not installed, so nothing can be submitted. Install git and try again.")
+            )
         self.repo_root = repo_root
         # Git's last answers, which hold while its files say the same: a hand-in asks dozens of times.
         self._branch: str | None = None
@@ -116,7 +125,8 @@ class Repository:
         if busy:
             raise GitRefusedError(
                 detail=_(
-                    "{folder} 里有没做完的 git 操作（合并或变基），请管理员先完成或取消，再来提交。"
+                    "{folder} has an unfinished git operation (merge or rebase). "
+                    "Ask the administrator to finish or cancel it, then submit."
                 ).format(folder=self.repo_root.name)
             )
         branch = self._branch
@@ -125,14 +135,15 @@ class Repository:
         if branch is None:
             raise GitRefusedError(
                 detail=_(
-                    "{folder} 现在不在任何分支上（游离的 HEAD），请管理员先用 git switch 回到主分支。"
+                    "{folder} is not on any branch now (detached HEAD). "
+                    "Ask the administrator to go back to the main branch with git switch."
                 ).format(folder=self.repo_root.name)
             )
         if self.find(branch) is None:
             raise GitRefusedError(
                 detail=_(
-                    "{folder} 还没有一次提交。请管理员先把现有内容提交一次"
-                    "（git add . 和 git commit），再来用。"
+                    "{folder} has no commits yet. Ask the administrator "
+                    "to commit the existing content once (git add . and git commit), then try again."
                 ).format(folder=self.repo_root.name)
             )
         return branch
@@ -154,7 +165,7 @@ class Repository:
         """Return the full id of the commit called ``name``; SetupError where there is none."""
         commit = self.find(name)
         if commit is None:
-            raise SetupError(_("这个仓库里没有提交「{name}」").format(name=name))
+            raise SetupError(_("There is no commit “{name}” in this repository").format(name=name))
         return commit
 
     def read(self, names: Sequence[str]) -> list[bytes | None]:
@@ -272,12 +283,15 @@ class Repository:
                 time.sleep(_PAUSE)
             if result.returncode and self.dirty_paths(paths):
                 raise GitRefusedError(
-                    _("已经记进历史，但文件夹里的文件没有跟着更新。请告诉县里的技术人员。"),
+                    _(
+                        "The change was committed, but the files in the folder were not updated. "
+                        "Please tell the county’s technician."
+                    ),
                     detail=_(
-                        "已经记进历史，但文件夹里的文件没有跟着更新（可能正被别的程序占用）。"
-                        "请关掉打开这些文件的程序，再请管理员运行 "
-                        "git restore --staged --worktree 更新：{files}"
-                    ).format(files=_("、").join(names)),
+                        "The change was committed, but files in the folder were not updated (another program "
+                        "may be using them). Close the programs that have these files open, then ask the "
+                        "administrator to update them with git restore --staged --worktree: {files}"
+                    ).format(files=_(", ").join(names)),
                 )
 
     def is_locked(self) -> bool:

@@ -25,8 +25,9 @@ def require_git(*folders: Path) -> None:
     if not has_git() and any(_lies_in_a_repository(folder) or (folder / LOG).is_file() for folder in folders):
         raise SetupError(
             _(
-                "没有安装 git，读不到版本历史和更正记录。没有改动任何东西：请安装 git，再运行一次；"
-                "已经安装的，请让 PATH 里有它（定时任务的 PATH 和平时的不同）"
+                "git is not installed, so neither history nor corrections can be read. "
+                "Nothing was changed: install git, then run this again; "
+                "if it is installed, check that it is on PATH (scheduled jobs have a PATH of their own)"
             )
         )
 
@@ -48,7 +49,10 @@ def require_settled(folder: Path) -> None:
     store = git_output(folder, "rev-parse", "--absolute-git-dir")
     if store and any((Path(store) / name).exists() for name in ("rebase-merge", "rebase-apply")):
         raise SetupError(
-            _("变基（git rebase）还没有做完，后面的提交不在历史里。请先做完（--continue）或取消（--abort）")
+            _(
+                "A git rebase is not finished, and later commits are not in the history. "
+                "Finish it (--continue) or cancel it (--abort) first"
+            )
         )
 
 
@@ -79,11 +83,11 @@ def _require_never_committed(folder: Path) -> None:
         if git_output(folder, "for-each-ref", "--count=1", "refs/heads"):
             raise SetupError(
                 _(
-                    "HEAD 指向的分支没有了，或在上面还没有提交过。没有改动任何东西："
-                    "请用 git switch 回到记录所在的分支，再运行一次"
+                    "HEAD points to a branch that no longer exists or has no commits. Nothing was changed. "
+                    "Switch back to the records branch with git switch, then run the command again"
                 )
             )
-        raise SetupError(corruption_message(_("HEAD 指向的分支没有了")))
+        raise SetupError(corruption_message(_("HEAD points to a branch that no longer exists")))
 
 
 def _lies_in_a_repository(folder: Path) -> bool:

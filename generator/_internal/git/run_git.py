@@ -75,7 +75,7 @@ def outside_git(folder: Path) -> SetupError:
     """Return the error that ``folder`` is in no repository, or that git is missing."""
     if not has_git():
         return not_installed("git")
-    return SetupError(_("{folder} 不在 git 仓库里").format(folder=folder))
+    return SetupError(_("{folder} is not in a git repository").format(folder=folder))
 
 
 def try_git(
@@ -176,25 +176,28 @@ def corruption_message(problem: str) -> str:
     """Return what to do where git cannot read its own files, as ``problem`` says."""
     if _BAD_INDEX.search(problem):
         return _(
-            "git 的暂存区坏了（{problem}）。提交过的都还在，没有改动任何东西："
-            "请删去 .git/index，运行 git reset，再运行一次"
+            "git's staging area is damaged ({problem}). Everything committed is still there "
+            "and nothing was changed: delete .git/index, run git reset, then run again"
         ).format(problem=problem)
     if _LOOKUP_FILES.search(problem):
         return _(
-            "git 为了快而记的索引坏了（{problem}）。提交过的都还在，没有改动任何东西："
-            "请删去 .git/objects/pack/multi-pack-index 和 .git/objects/info/commit-graph，再运行一次"
+            "one of git's cache indexes is damaged ({problem}). "
+            "Everything committed is still there and nothing was changed: "
+            "delete .git/objects/pack/multi-pack-index and .git/objects/info/commit-graph, then run again"
         ).format(problem=problem)
     return _(
-        "版本历史有损坏的文件（{problem}）。没有改动任何东西：请从别处的克隆或备份取回仓库"
-        "（git fsck 列出坏了哪些，git clone 取一份好的），再运行一次"
+        "the git history contains damaged files ({problem}). "
+        "Nothing was changed: fetch the repository from another clone "
+        "or a backup (git fsck lists what is broken, git clone fetches a good one), then run again"
     ).format(problem=problem)
 
 
 def origin_unreachable_message() -> str:
     """Return what to do where a partial clone lacks what only its origin has, which does not answer."""
     return _(
-        "这是部分克隆，旧版本要从远端（origin）取，现在连不上。没有改动任何东西：请接通后再运行一次；"
-        "要以后不再依赖远端，运行 git fetch --refetch --no-filter 取回全部"
+        "This is a partial clone whose old versions come from the remote (origin), "
+        "which cannot be reached now. Nothing was changed: run this again when it is reachable; "
+        "to work without the remote, fetch everything with git fetch --refetch --no-filter"
     )
 
 
@@ -209,23 +212,24 @@ def git_error_message(error: bytes) -> str:
     problem = error.decode("utf-8", "replace").strip()
     if foreign := _FOREIGN.search(problem):
         return _(
-            "仓库 {folder} 属于另一个用户，git 不肯读。请用那个用户运行；"
-            "确实可信的，先运行 git config --global --add safe.directory {folder}"
+            "The repository {folder} belongs to another user, and git refuses to read it. Run this as "
+            "that user; if it can be trusted, first run git config --global --add safe.directory {folder}"
         ).format(folder=foreign[1] or foreign[2])
     if gone := _GONE.search(problem):
         return _(
-            "这里是另一个仓库的工作文件夹或子模块，版本历史在 {folder}，那里没有了。没有改动任何东西："
-            "请把那个仓库放回原处（移动过的，在那里运行 git worktree repair），或重新克隆"
+            "This is a work tree or submodule of another repository, "
+            "whose history was at {folder} and is gone. Nothing was changed: "
+            "put that repository back (if it was moved, run git worktree repair there), or clone again"
         ).format(folder=gone[1])
     if _PARTIAL_CLONE.search(problem):
         return origin_unreachable_message()
     if _BAD_CONFIG.search(problem):
-        return _("git 的设置有读不懂的地方（{problem}）。没有改动任何东西：请改好，再运行一次").format(
-            problem=last_line(error)
-        )
+        return _(
+            "git cannot read its own settings ({problem}). Nothing was changed: fix them, then run this again"
+        ).format(problem=last_line(error))
     if _DAMAGE.search(problem):
         return corruption_message(last_line(error))
-    return _("git 出错：{problem}").format(problem=problem)
+    return _("git failed: {problem}").format(problem=problem)
 
 
 def require_readable(error: bytes) -> None:

@@ -9,7 +9,7 @@ from datetime import datetime
 from pathlib import Path
 
 from generator._internal.git.run_git import git_output
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import run_program
@@ -18,15 +18,18 @@ PURGE = "cunwu-purge"
 _PROBE = b"cunwu"
 _LITERAL = ("ssh-", "ecdsa-", "sk-")
 _OTHER_USE = "not permitted for use"
-_UNLISTED = N_("签名所用的密钥不在名单里")
+_UNLISTED = N_("The signing key is not on the list")
 # Phrases in ssh-keygen's output, each with our message for it.
 _CAUSES = (
-    ("namespace does not match", N_("签名是为别的用途做的")),
-    (_OTHER_USE, N_("这把密钥没有获准签署这类内容（见 allowed_signers 的 namespaces）")),
-    ("expired", N_("签名所用的密钥已过有效期")),
-    ("not yet valid", N_("签名所用的密钥还没有生效")),
-    ("revoked", N_("签名所用的密钥已经作废")),
-    ("incorrect signature", N_("内容与签名不符，签名后被改动过")),
+    ("namespace does not match", N_("The signature was made for another purpose")),
+    (
+        _OTHER_USE,
+        N_("This key is not allowed to sign this kind of content (see namespaces in allowed_signers)"),
+    ),
+    ("expired", N_("The signing key has expired")),
+    ("not yet valid", N_("The signing key is not valid yet")),
+    ("revoked", N_("The signing key has been revoked")),
+    ("incorrect signature", N_("The content does not match the signature; it was changed after signing")),
 )
 
 
@@ -62,7 +65,7 @@ class Signer:
             result = _keygen(("-Y", "sign", "-f", key, "-n", namespace), content)
         if result.returncode or not result.stdout:
             problem = result.stderr.decode("utf-8", "replace").strip()
-            raise SetupError(_("这把密钥不能签名：{problem}").format(problem=problem))
+            raise SetupError(_("This key cannot sign: {problem}").format(problem=problem))
         return result.stdout
 
 
@@ -71,7 +74,10 @@ def find_signer(root: Path, key: Path | None, allowed: Path, namespace: str = PU
     signers_file = "site_config/allowed_signers"
     if not allowed.is_file():
         raise SetupError(
-            _('没有这个文件；每行写：名称 namespaces="{namespace}" 公钥').format(namespace=namespace),
+            _(
+                "This file does not exist. "
+                'Create it with one line per key: name namespaces="{namespace}" public-key'
+            ).format(namespace=namespace),
             file=signers_file,
         )
     chosen = str(key) if key is not None else _configured_key(root)
@@ -82,14 +88,17 @@ def find_signer(root: Path, key: Path | None, allowed: Path, namespace: str = PU
     if not name:
         problem = _cause(result)
         if not problem:
-            advice = _('{problem}。请添一行：名称 namespaces="{namespace}" 公钥，提交并推送')
-            problem = advice.format(problem=_(_UNLISTED), namespace=namespace)
+            advice = _(
+                '{problem}. Add a line: name namespaces="{namespace}" public-key, then commit and push'
+            )
+            problem = advice.format(problem=translate_message(_UNLISTED), namespace=namespace)
         raise SetupError(problem, file=signers_file)
     verdict = verify_signature(_PROBE, signature, name, allowed, namespace)
     if verdict.is_for_other_use:
         problem = _(
-            "「{name}」的密钥登记过，但那一行的 namespaces 里没有 {namespace}，没有获准签署这类内容。"
-            '请在引号里添上，如 namespaces="git,{namespace}"，提交并推送'
+            "The key for “{name}” is listed, but its namespaces do not include {namespace}, "
+            "so it cannot sign this type of content. "
+            'Add the namespace inside the quotes, as in namespaces="git,{namespace}", then commit and push'
         )
         raise SetupError(problem.format(name=name, namespace=namespace), file=signers_file)
     if not verdict.holds:
@@ -111,7 +120,7 @@ def verify_signature(
     be valid at ``moment``, by default now.
     """
     if not allowed.is_file():
-        return Verdict(False, _("没有 site_config/allowed_signers，不能核对签名"))
+        return Verdict(False, _("There is no site_config/allowed_signers, so signatures cannot be verified"))
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "signature"
         path.write_bytes(signature)
@@ -121,7 +130,9 @@ def verify_signature(
         result = _keygen(("-Y", "verify", *options, *(("-O", at) if at else ())), content)
     if result.returncode == 0:
         return Verdict(True)
-    unknown = _("签名不成立：不是「{signer}」签的，或不是签名文件").format(signer=signer)
+    unknown = _("Signature not valid: not signed by “{signer}”, or not a signature file").format(
+        signer=signer
+    )
     output = _output(result)
     is_expired = "key has expired" in output
     is_stranger = not is_expired and _is_unlisted(signature, allowed)
@@ -144,7 +155,7 @@ def _find_principals(signature: bytes, allowed: Path) -> subprocess.CompletedPro
 
 def _cause(result: subprocess.CompletedProcess[bytes]) -> str:
     output = _output(result)
-    return _(next((problem for words, problem in _CAUSES if words in output), ""))
+    return translate_message(next((problem for words, problem in _CAUSES if words in output), ""))
 
 
 def _output(result: subprocess.CompletedProcess[bytes]) -> str:
@@ -158,7 +169,9 @@ def _configured_key(root: Path) -> str:
         return literal
     path = Path(key).expanduser()
     if not key or not path.is_file():
-        raise SetupError(_("没有可用的签名密钥：用 --key 指定 SSH 私钥，或设置 git 的 user.signingkey"))
+        raise SetupError(
+            _("No usable signing key: give an SSH private key with --key, or set user.signingkey in git")
+        )
     return str(path)
 
 

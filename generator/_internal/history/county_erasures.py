@@ -71,8 +71,9 @@ def stale_lists_problem(entries: Iterable[LogEntry], held: Container[str], redon
             and entry.record.encode() not in redone
         ):
             return _(
-                "公开日志第 {number} 条清除过名单（{reason}），这里的名单是清除以前的。"
-                "请在清除以后的名单克隆里运行 git push --force。那样的克隆都没有了的："
-                "在现有的名单里再清除一次，把 {digest} 写进名单仓库最上层的 {file}，提交并强制推送"
+                "Publication log entry {number} records a purge of the private lists ({reason}), "
+                "but the lists here predate it. Run git push --force from a purged clone of the private "
+                "repository. If no such clone exists, purge the existing lists again, "
+                "add {digest} to {file} in the root of the private repository, then commit and force-push"
             ).format(number=entry.number, reason=entry.reason, digest=entry.record, file=REDONE)
     return ""

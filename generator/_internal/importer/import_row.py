@@ -27,7 +27,7 @@ from generator._internal.importer.staging.preview_checks import public_phone_num
 from generator._internal.importer.staging.table_csv import difference, parse_table_rows
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.row_references import referred_keys
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import _, ngettext, npgettext, translate_term
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
@@ -143,7 +143,10 @@ def import_row(
         table.findings += meanwhile
     if not so_far.is_open:
         table.state = ImportState.HELD
-        text = _("这张表另有一份在等审核。填的已经存着，等那一份审核完或退回，再来交这一条")
+        text = _(
+            "Another submission of this table is waiting for review. What you typed is saved; "
+            "submit it once that one is approved or returned"
+        )
         table.findings.append(_error(text))
     if table.state == ImportState.REPLACED:
         table.update = update_text(item, so_far.published, table.target.content, so_far.file)
@@ -157,11 +160,20 @@ def _why_closed(
     draft: RowDraft, rows: Sequence[Mapping[str, str]] | None, package: Package, config: CountyConfig
 ) -> str:
     if rows is None or is_outside(draft.path(config), config.settings.content):
-        return _("原来的表读不懂，不能往里加。请把整张表重新交一次，或告诉县里")
+        return _(
+            "The existing table cannot be read, so nothing can be added to it. "
+            "Submit the whole table again, or tell the county"
+        )
     if draft.key and sum(key_of(draft.item.schema, row) == draft.key for row in rows) != 1:
-        return _("要改的这一条现在不在表里了，或者有两条同号的。请丢弃这一份，从单子里重新选")
+        return _(
+            "The row to be changed is no longer in the table, or two rows have its number. "
+            "Discard this draft and choose again from the list"
+        )
     if not rows and any(line.stem == draft.stem for line in nil_lines(package, draft.item.name)):
-        return _("这一期登记过「本期无」。请先在「已公开」里撤回那次登记，再来交这一条")
+        return _(
+            "This period is registered as having nothing to report. "
+            "Revert that under Published first, then submit this row"
+        )
     return ""
 
 
@@ -174,10 +186,16 @@ def _changed_meanwhile(draft: RowDraft, rows: Sequence[Mapping[str, str]]) -> It
     row = next((row for row in rows if draft.key and key_of(draft.item.schema, row) == draft.key), {})
     for name, now in row.items():
         if name in draft.cells and now not in (draft.shown.get(name, now), draft.cells[name]):
-            text = _("您填的时候，{column}是「{old}」；后来别处改过，现在是「{now}」").format(
-                column=translate_term(name), old=draft.shown[name] or _("（空）"), now=now or _("（空）")
+            text = _(
+                "When you filled this in, {column} was “{old}”; "
+                "it has since been changed elsewhere and is now “{now}”"
+            ).format(
+                column=translate_term(name), old=draft.shown[name] or _("(empty)"), now=now or _("(empty)")
             )
-            hint = _("格子里是您填的。请核对哪个对，把对的留在格子里，再按「下一步」")
+            hint = _(
+                "The field holds what you typed. "
+                "Check which is right, leave that in the field, and press Next"
+            )
             yield _error(text, name, hint)
 
 
@@ -187,8 +205,17 @@ def _taken_key(draft: RowDraft, rows: Sequence[Mapping[str, str]], index: int) -
     keys = [key_of(draft.item.schema, row) for row in rows]
     if draft.key or not names or not any(keys[index]) or keys.count(keys[index]) == 1:
         return None
-    text = _("表里已经有一条用了这个{column}").format(column=_("、").join(map(translate_term, names)))
-    return _error(text, names[0], _("是新的一条，请换一个；要改原来那一条，请丢弃这一份，从单子里选它"))
+    text = _("The table already has a row with this {column}").format(
+        column=_(", ").join(map(translate_term, names))
+    )
+    return _error(
+        text,
+        names[0],
+        _(
+            "For a new row, choose another; "
+            "to change the existing row, discard this draft and pick it from the list"
+        ),
+    )
 
 
 def without_lost_number(draft: RowDraft, rows: Sequence[Mapping[str, str]]) -> RowDraft:
@@ -289,14 +316,20 @@ def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None,
     if changes.removed or not all(are_updates(item, cells) for cells in rows):
         return ""
     columns = list(dict.fromkeys(cell.column for cells in rows for cell in cells))
-    listed = _("、").join(columns[:_NAMED_COLUMNS]) + ("…" if len(columns) > _NAMED_COLUMNS else "")
+    listed = _(", ").join(columns[:_NAMED_COLUMNS]) + ("…" if len(columns) > _NAMED_COLUMNS else "")
     phrases = (
-        [ngettext("新增 {count} 条", len(changes.added)).format(count=len(changes.added))]
+        [
+            npgettext("import", "{count} row added", "{count} rows added", len(changes.added)).format(
+                count=len(changes.added)
+            )
+        ]
         if changes.added
         else []
     )
     if rows:
         phrases.append(
-            ngettext("{count} 条有新情况：{columns}", len(rows)).format(count=len(rows), columns=listed)
+            ngettext("{count} row updated ({columns})", "{count} rows updated ({columns})", len(rows)).format(
+                count=len(rows), columns=listed
+            )
         )
-    return _("；").join(phrases)
+    return _("; ").join(phrases)

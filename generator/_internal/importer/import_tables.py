@@ -88,7 +88,7 @@ def _leave_out_statements(
     report.findings += warnings
     in_use = {(file, draft.sheet) for file, draft in drafts}
     left_out = {(file, warning.sheet) for file, warning in warnings} - in_use
-    why = _("银行流水")
+    why = _("Bank statement")
     for file, draft in found:
         if (file, draft.sheet) in left_out:
             lines = (record.row + 1 for record in draft.records)

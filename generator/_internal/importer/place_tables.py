@@ -223,8 +223,12 @@ def _difference(draft: ParsedTable, other: ParsedTable) -> str:
     """Return a remark that quotes how the titles and names of two tables differ, without persons; or ""."""
     person = draft.item.schema.name_of("person")
     persons = {record.cells[person] for record in (*draft.records, *other.records) if person} - {""}
-    words = _("、").join(w for w in differing_words(draft, other) if not any(name in w for name in persons))
-    return _("（标题或名字差在「{words}」）").format(words=words) if words and not detect(words) else ""
+    words = _(", ").join(w for w in differing_words(draft, other) if not any(name in w for name in persons))
+    return (
+        _(" (their titles or names differ by “{words}”)").format(words=words)
+        if words and not detect(words)
+        else ""
+    )
 
 
 def _needs_commitment(table: ImportedTable, read_package: Callable[[Village], Package]) -> bool:

@@ -1,7 +1,4 @@
-"""User-facing text: translation functions, and the message template of each finding.
-
-Chinese is the source language; ``generator/locale/cunwu.pot`` is extracted from the ``_`` calls.
-"""
+"""User-facing text: translation functions, and the message template of each finding."""
 
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
 from generator._internal.messages.findings.import_findings import SHEETS
@@ -13,6 +10,7 @@ from generator._internal.messages.findings.record_findings import RECORDS
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 from generator._internal.messages.translate import (
     N_,
+    NP_,
     WordedError,
     Wording,
     _,
@@ -21,7 +19,12 @@ from generator._internal.messages.translate import (
     in_user_language,
     join_texts,
     ngettext,
+    npgettext,
+    pgettext,
+    stored_word,
     translate_again,
+    translate_counted,
+    translate_message,
     translate_term,
     use_language,
 )
@@ -32,6 +35,7 @@ WORDING: dict[str, Wording] = {
 }
 
 __all__ = [
+    "NP_",
     "N_",
     "WORDING",
     "WordedError",
@@ -42,7 +46,12 @@ __all__ = [
     "in_user_language",
     "join_texts",
     "ngettext",
+    "npgettext",
+    "pgettext",
+    "stored_word",
     "translate_again",
+    "translate_counted",
+    "translate_message",
     "translate_term",
     "use_language",
 ]

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from generator._internal.messages.translate import join_texts, ngettext
+from generator._internal.messages.translate import NP_, join_texts, ngettext
 
 
 def finding_counts(errors: int, warnings: int) -> str:
     """Return how many findings there are, such as "1 error, 2 warnings"."""
     counts = (
-        ngettext("错误 {count} 处", errors).format(count=errors),
-        ngettext("提醒 {count} 处", warnings).format(count=warnings),
+        ngettext("{count} error", "{count} errors", errors).format(count=errors),
+        ngettext("{count} warning", "{count} warnings", warnings).format(count=warnings),
     )
-    return join_texts("，", counts)
+    return join_texts(NP_("clauses", ", "), counts)

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+# Simplified Chinese: the language of stored text, and the one that counties translate from.
 SOURCE = "zh-Hans"
 ENGLISH = "en"
 # The variable that names the language of what is printed; the system's locale does not count.
 ASKED = "CUNWU_LANG"
-# The values of that variable which mean the source language.
+# The values of that variable which mean simplified Chinese.
 SOURCE_CODES = ("", "zh", "zh-CN", SOURCE)
 # Extra placeholders that a translation may use, since languages write numbers and months differently.
 EXTRA_FACTS: Mapping[str, frozenset[str]] = {

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import json
 import re
+from functools import cache
 from pathlib import Path
 
 from generator._internal import PACKAGE_FOLDER
 
 LOCALE = PACKAGE_FOLDER / "locale"
+CHINESE_CATALOGUE = LOCALE / "zh_Hans" / "cunwu.po"
 # The context, the message, its plural, and then each form of the translation. An absent part is "".
 Entry = list[str]
 _ENTRY = re.compile(
@@ -20,6 +22,25 @@ _ENTRY = re.compile(
     rb'\nmsgstr(?:\[0\])? "(.+)"((?:\nmsgstr.*)*)'
 )
 _NEXT_FORM = re.compile(rb"\nmsgstr\[\d\] ")
+_ENCODER = json.JSONEncoder(ensure_ascii=False)
+
+
+@cache
+def chinese_text(message: str, context: str = "") -> str:
+    """Return the Chinese text of an English message, or ``message`` if the catalogue does not have it."""
+    escaped = _ENCODER.encode(message)[1:-1]
+    found = _chinese_entries().get((context.encode(errors="replace"), escaped.encode(errors="replace")))
+    if found is None:
+        return message
+    text = found.decode()
+    return json.loads(f'"{text}"') if "\\" in text else text
+
+
+@cache
+def _chinese_entries() -> dict[tuple[bytes, bytes], bytes]:
+    """Return the Chinese catalogue undecoded: a command uses few messages, and decoding all is slow."""
+    _header, entries = _read_undecoded(CHINESE_CATALOGUE)
+    return {(context, message): text for context, message, _plural, text, _other_forms in entries}
 
 
 def read_shipped(path: Path) -> tuple[str, list[Entry]]:

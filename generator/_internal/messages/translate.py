@@ -1,5 +1,8 @@
 """Translates messages into the current language, at once or later.
 
+The source has each message in English, and ``locale/zh_Hans`` has its Chinese text. From there on, the Chinese
+text identifies the message: it is what we store and sign, and the key of all other catalogues.
+
 What is printed follows the user; what is stored follows the county. For a user of another language a verb
 runs under ``lazy_messages``, so every text is still Chinese, and only ``for_user`` words it anew. A text that
 loses its template on the way (in an f-string, in ``str.join``) is printed in Chinese.
@@ -18,8 +21,9 @@ from types import MappingProxyType
 from typing import Any, TypeVar
 
 from generator._internal.messages.languages import EXTRA_FACTS, Language
+from generator._internal.messages.shipped_catalogue import chinese_text
 
-# None means the source language, simplified Chinese: a county with one language pays for no lookups.
+# None means simplified Chinese, which needs no further lookup.
 _translator: ContextVar[Callable[[str], str] | None] = ContextVar("translator", default=None)
 _language: ContextVar[Language | None] = ContextVar("language", default=None)
 _terms: ContextVar[Mapping[str, str]] = ContextVar("terms", default=MappingProxyType({}))
@@ -35,23 +39,60 @@ _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 def _(message: str) -> str:
-    """Return ``message`` in the current language.
+    """Return an English ``message`` in the current language.
 
-    Call it where the text is used. No language is set at import time, so use ``N_`` there.
+    Pass only a literal, and call this where the text is used. No language is set at import time, so use ``N_``
+    there.
     """
+    # Pages call this very often, so it does not go through ``translate_message``.
+    text = chinese_text(message)
+    translate = _translator.get()
+    return text if translate is None else translate(text)
+
+
+def pgettext(context: str, message: str) -> str:
+    """Return ``message`` as ``_`` does; ``context`` selects among several Chinese texts for the same English."""
+    return translate_message(chinese_text(message, context))
+
+
+def ngettext(singular: str, _plural: str, number: int) -> str:
+    """Return the form of an English message for ``number``, in the current language."""
+    return translate_counted(chinese_text(singular), number)
+
+
+def npgettext(context: str, singular: str, _plural: str, number: int) -> str:
+    """Return a message that has a context as ``ngettext`` does."""
+    return translate_counted(chinese_text(singular, context), number)
+
+
+def N_(message: str) -> str:
+    """Return the Chinese text of an English ``message``, which ``translate_message`` translates later."""
+    return chinese_text(message)
+
+
+def NP_(context: str, message: str) -> str:
+    """Return a message that has a context as ``N_`` does."""
+    return chinese_text(message, context)
+
+
+def stored_word(word: str, _english: str, *, context: str = "") -> str:
+    """Return a Chinese ``word`` that files contain, so that no edit to a catalogue can change it.
+
+    The other arguments are extracted as its message, which lets ``translate_message`` translate the word.
+    """
+    return word
+
+
+def translate_message(message: str) -> str:
+    """Return the Chinese text of a message in the current language. English text is never looked up."""
     translate = _translator.get()
     return message if translate is None else translate(message)
 
 
-def N_(message: str) -> str:
-    """Mark ``message`` for extraction and return it unchanged; ``_`` translates it later."""
-    return message
-
-
-def ngettext(message: str, number: int) -> str:
-    """Return the plural form of ``message`` for ``number``, in the current language."""
+def translate_counted(message: str, number: int) -> str:
+    """Return the Chinese text of a message in the current language, in the form for ``number``."""
     language = _language.get()
-    text = _(message) if language is None else language.counted(message, number)
+    text = translate_message(message) if language is None else language.counted(message, number)
     if isinstance(text, LazyMessage):
         text.number = number
     return text
@@ -73,20 +114,23 @@ def glossed(text: str) -> str:
     if user_language() is None or _language.get() is not user_language():
         return text
     if isinstance(text, JoinedMessage):
-        return _(text.mark).join(format(glossed(part)) for part in text.parts)
+        return translate_message(text.mark).join(format(glossed(part)) for part in text.parts)
     meaning = text if isinstance(text, LazyText) else translate_term(text)
     return text if meaning == text else f"{text} ({meaning})"
 
 
 def desk_term(name: str) -> str:
     """Return the name of a column as an accountant says it; files keep the schema's."""
-    plain = {N_("主体"): N_("核算单位"), N_("公开主体"): N_("公开单位")}
+    plain = {
+        stored_word("主体", "Entity"): NP_("at the desk", "Entity"),
+        stored_word("公开主体", "Disclosed by"): NP_("at the desk", "Disclosed by"),
+    }
     term = translate_term(name)
-    return _(plain[term]) if term in plain else term
+    return translate_message(plain[term]) if term in plain else term
 
 
 def current_language() -> Language | None:
-    """Return the current language; None is the source language."""
+    """Return the current language; None is simplified Chinese."""
     return _language.get()
 
 
@@ -130,13 +174,13 @@ def use_wording(translator: Callable[[str], str] | None, language: Language | No
 
 
 def use_language(language: Language | None) -> AbstractContextManager[None]:
-    """Make ``language`` (None: the source language) the current language for the block."""
+    """Make ``language`` (None: simplified Chinese) the current language for the block."""
     return use_wording(language.say if language is not None else None, language)
 
 
 @contextmanager
 def use_terms(terms: Mapping[str, str]) -> Iterator[None]:
-    """Within the block, say ``terms`` of the source language in other words."""
+    """Within the block, say ``terms`` of simplified Chinese in other words."""
     token = _terms.set(terms)
     try:
         yield
@@ -145,7 +189,7 @@ def use_terms(terms: Mapping[str, str]) -> Iterator[None]:
 
 
 def lazy_messages() -> AbstractContextManager[None]:
-    """Within the block, return messages in the source language that keep their template and arguments.
+    """Within the block, return messages in simplified Chinese that keep their template and arguments.
 
     Records are thus checked once, and ``translate_again`` gives their findings in each language.
     """
@@ -168,7 +212,7 @@ def user_reads(language: Language) -> Iterator[None]:
 
 @contextmanager
 def reader_reads(language: Language | None) -> Iterator[None]:
-    """Do what ``user_reads`` does, but for the calling thread alone. None is the source language."""
+    """Do what ``user_reads`` does, but for the calling thread alone. None is simplified Chinese."""
     token = _reader_language.set(language and replace(language))
     try:
         with lazy_messages():
@@ -178,7 +222,7 @@ def reader_reads(language: Language | None) -> Iterator[None]:
 
 
 def user_language() -> Language | None:
-    """Return the language in which ``for_user`` words messages; None is the source language."""
+    """Return the language in which ``for_user`` words messages; None is simplified Chinese."""
     return _reader_language.get(_user_language)
 
 
@@ -203,7 +247,7 @@ def in_current_language(text: str) -> str:
 
 
 class LazyText(str):
-    """A source-language text that knows what it was made of, also after ``+``."""
+    """A Chinese text that knows what it was made of, also after ``+``."""
 
     __slots__ = ()
 
@@ -287,7 +331,7 @@ class JoinedMessage(LazyText):
 
 
 class SubstitutedMessage(JoinedMessage):
-    """A source-language text whose translation is that of another message, its only part."""
+    """A Chinese text whose translation is that of another message, its only part."""
 
     __slots__ = ()
 
@@ -306,7 +350,7 @@ def _placeholders(message: str) -> tuple[str, ...]:
 
 def join_texts(mark: str, parts: Iterable[str]) -> str:
     """Return ``mark.join(parts)``, in which the parts keep their templates."""
-    return _(mark).join(map(format, parts) if _language.get() else parts)
+    return translate_message(mark).join(map(format, parts) if _language.get() else parts)
 
 
 def translated_as(text: str, other: str) -> str:
@@ -331,14 +375,18 @@ def _reworded(fact: object, *, guesses_terms: bool) -> object:
             facts[name] = _reworded(shown, guesses_terms=guesses_terms or name in _TERM_FACTS)
         number = getattr(fact.message, "number", None)
         message = str(fact.message)
-        return (_(message) if number is None else ngettext(message, number)).format(**facts)
+        return (translate_message(message) if number is None else translate_counted(message, number)).format(
+            **facts
+        )
     if isinstance(fact, JoinedMessage):
-        return _(fact.mark).join(str(_reworded(part, guesses_terms=guesses_terms)) for part in fact.parts)
+        return translate_message(fact.mark).join(
+            str(_reworded(part, guesses_terms=guesses_terms)) for part in fact.parts
+        )
     if isinstance(fact, WordedError):
         return _reworded(str(fact), guesses_terms=guesses_terms)
     if isinstance(fact, str if guesses_terms else LazyMessage):
         text = str(fact)
-        return translate_term(text) if (translated := _(text)) == text else translated
+        return translate_term(text) if (translated := translate_message(text)) == text else translated
     return fact
 
 

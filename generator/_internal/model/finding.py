@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import field
 from enum import StrEnum
 
-from generator._internal.messages import WORDING, WordedError, _, translate_again
+from generator._internal.messages import WORDING, WordedError, _, pgettext, translate_again, translate_message
 from generator._internal.messages.translate import desk_term, translated_as
 from generator._internal.model.frozen import frozen
 
@@ -58,8 +58,8 @@ class Finding:
         return cls(
             code=code,
             place=place,
-            message=_(wording.message).format_map(facts),
-            hint=_(wording.hint).format_map(facts),
+            message=translate_message(wording.message).format_map(facts),
+            hint=translate_message(wording.hint).format_map(facts),
             severity=Severity(wording.severity),
             facts=facts,
         )
@@ -68,9 +68,11 @@ class Finding:
         """Return the message and the hint in the current language."""
         wording = WORDING.get(self.code)
         if wording is None or not self.facts:
-            return _(self.message), _(self.hint)
+            return translate_message(self.message), translate_message(self.hint)
         facts = {name: translate_again(fact) for name, fact in self.facts.items()}
-        return _(wording.message).format_map(facts), _(wording.hint).format_map(facts)
+        return translate_message(wording.message).format_map(facts), translate_message(
+            wording.hint
+        ).format_map(facts)
 
     @property
     def desk_message(self) -> str:
@@ -97,7 +99,7 @@ class Finding:
 
     def _hint_from(self, template: str) -> str:
         # A finding that was read back from JSON has no facts.
-        return _(template).format_map(defaultdict(str, self.facts)) if template else self.hint
+        return translate_message(template).format_map(defaultdict(str, self.facts)) if template else self.hint
 
     @property
     def is_error(self) -> bool:
@@ -124,9 +126,9 @@ class SetupError(WordedError):
         self.file = file
         self.line = line
         self.key = key
-        parts = (file, _("第 {line_number} 行").format(line_number=line) if line else "", key)
-        where = _("，").join(part for part in parts if part)
-        super().__init__(_("{where}：{problem}").format(where=where, problem=problem) if where else problem)
+        parts = (file, _("line {line_number}").format(line_number=line) if line else "", key)
+        where = pgettext("clauses", ", ").join(part for part in parts if part)
+        super().__init__(_("{where}: {problem}").format(where=where, problem=problem) if where else problem)
 
 
 class HaltError(SetupError):

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, ClassVar, NamedTuple, Protocol, Self, TypeVar
 
-from generator._internal.messages import N_, _, translate_term
+from generator._internal.messages import _, stored_word, translate_term
 from generator._internal.model.answer_rule import AnswerRule, InForce
 from generator._internal.model.frozen import frozen
 from generator._internal.model.nature import Nature
@@ -34,8 +34,12 @@ FALSE_TEXTS = ("否", "false", "False", "FALSE", "0")
 FORMATS = ("csv", "yaml", "md", "txt")
 CADENCES = ("monthly", "quarterly", "half_yearly", "yearly", "event", "standing")
 # The posts of a committee that the statute names. No schema lists them, because a village may have others.
-STATUTORY_POSTS = (N_("主任"), N_("副主任"), N_("委员"))
-_GENERAL_ELECTION = N_("换届选举")
+STATUTORY_POSTS = (
+    stored_word("主任", "Chair"),
+    stored_word("副主任", "Deputy chair"),
+    stored_word("委员", "Member"),
+)
+_GENERAL_ELECTION = stored_word("换届选举", "Elections", context="general")
 CADENCE_KINDS = {"monthly": "month", "quarterly": "quarter", "half_yearly": "half", "yearly": "year"}
 
 
@@ -393,7 +397,7 @@ class DisclosureItem:
         The item 换届选举 (general election) also holds by-elections and recalls, so pages call it 选举
         (elections). The schema keeps its title, because the publication log has a digest of it.
         """
-        return _("选举") if self.title == _GENERAL_ELECTION else translate_term(self.title)
+        return _("Elections") if self.title == _GENERAL_ELECTION else translate_term(self.title)
 
     @property
     def all_fields(self) -> tuple[Field, ...]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import lru_cache
 
-from generator._internal.messages.translate import N_, _, cached_per_language
+from generator._internal.messages.translate import N_, _, cached_per_language, pgettext, translate_message
 
 _FORMS = re.compile(
     r"(?P<year>[12]\d{3})"
@@ -17,8 +17,8 @@ _FORMS = re.compile(
 _MONTHS = {"month": 1, "quarter": 3, "half": 6, "year": 12}
 _STEM = re.compile(r"(?P<period>[0-9A-Z]+(?:-[0-9]{2}){0,2})(?:--(?P<slug>[a-z0-9][a-z0-9-]{0,99}))?")
 _MONTH_NAMES = (
-    *(N_("一月"), N_("二月"), N_("三月"), N_("四月"), N_("五月"), N_("六月")),
-    *(N_("七月"), N_("八月"), N_("九月"), N_("十月"), N_("十一月"), N_("十二月")),
+    *(N_("January"), N_("February"), N_("March"), N_("April"), N_("May"), N_("June")),
+    *(N_("July"), N_("August"), N_("September"), N_("October"), N_("November"), N_("December")),
 )
 
 
@@ -120,18 +120,18 @@ def _title_of(start: date, kind: str) -> str:
     year, month = start.year, start.month
     match kind:
         case "day":
-            return _("{year}年{month}月{day}日").format(
+            return _("{day} {month_name} {year}").format(
                 year=year, month=month, day=start.day, month_name=month_name(month)
             )
         case "month":
-            return _("{year}年{month}月").format(year=year, month=month, month_name=month_name(month))
+            return _("{month_name} {year}").format(year=year, month=month, month_name=month_name(month))
         case "quarter":
-            return _("{year}年第{quarter}季度").format(
+            return _("{year} Q{number}").format(
                 year=year, quarter="一二三四"[(month - 1) // 3], number=(month + 2) // 3
             )
         case "half":
-            return (_("{year}年上半年") if month == 1 else _("{year}年下半年")).format(year=year)
-    return _("{year}年").format(year=year)
+            return (_("first half of {year}") if month == 1 else _("second half of {year}")).format(year=year)
+    return pgettext("date", "{year}").format(year=year)
 
 
 # All villages disclose the same periods.
@@ -156,4 +156,4 @@ def stem_of(period: Period, slug: str) -> str:
 
 def month_name(month: int) -> str:
     """Return the name of a month (1 to 12)."""
-    return _(_MONTH_NAMES[month - 1])
+    return translate_message(_MONTH_NAMES[month - 1])

@@ -34,5 +34,7 @@ class Reading:
         if self.is_closing_written is None:
             return self.figures
         if self.is_closing_written:
-            return _("{figures}（与表上的结余相符）").format(figures=self.figures)
-        return _("{figures}（结余是算出来的，请和存折对一下）").format(figures=self.figures)
+            return _("{figures} (matches the closing balance in the file)").format(figures=self.figures)
+        return _("{figures} (the closing balance is computed; compare it with the passbook)").format(
+            figures=self.figures
+        )

@@ -136,8 +136,8 @@ class Resource:
         """Return ``text``, with what tells this file from the others of its period."""
         if not self.position:
             return text
-        name = translate_term(self.owner) if self.owner else _("第 {number} 份").format(number=self.position)
-        return _("{name}（{unit}）").format(name=text, unit=name)
+        name = translate_term(self.owner) if self.owner else _("part {number}").format(number=self.position)
+        return _("{name} ({unit})").format(name=text, unit=name)
 
 
 def publishable(resources: Iterable[Resource]) -> list[Resource]:
@@ -157,7 +157,7 @@ def without_lists(resources: Iterable[Resource]) -> list[Resource]:
 
 @cached_per_language(4_096)
 def _titled(period: str, what: str) -> str:
-    return _("{period} {what}").format(period=period, what=what)
+    return _("{what}, {period}").format(period=period, what=what)
 
 
 @frozen

@@ -7,7 +7,7 @@ from dataclasses import field
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.messages import N_
+from generator._internal.messages import stored_word
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 
@@ -15,7 +15,7 @@ ZERO = Decimal(0)
 # The label of a row that is part of the row above it, and so must not be added to it.
 OF_WHICH = "其中"
 # What a purge leaves in place of a value. It is stored in records, which are Chinese in every language.
-ERASED = N_("【已清除】")
+ERASED = stored_word("【已清除】", "“【已清除】”")
 
 
 def known_sum(amounts: Iterable[Decimal | None], factor: Decimal | int = 1) -> Decimal | None:

@@ -89,7 +89,7 @@ def load_allowances(root: Path) -> Allowlist:
     for entry in section.sections("allow"):
         file = entry.text("file")
         if not _LITERAL_CHAR.search(file):
-            entry.fail(_("不能放行全部文件，请写明文件夹或文件名"), "file")
+            entry.fail(_("An exception cannot cover all files; specify a folder or file"), "file")
         entries.append(
             AllowlistEntry(
                 file,

@@ -11,7 +11,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.finding import SetupError
 from generator._internal.system.atomic_write import write_atomic
 
@@ -81,8 +81,12 @@ def make_locked_key(path: Path, name: str, passphrase: str) -> str:
     from cryptography.hazmat.primitives.serialization import Encoding, PrivateFormat, PublicFormat
 
     if not passphrase or path.exists():
-        problem = _("{path} 已经有了").format(path=path.name) if passphrase else _("没有密码")
-        raise SetupError(_("做不出签名的密钥：{problem}").format(problem=problem))
+        problem = (
+            pgettext("key file", "{path} already exists").format(path=path.name)
+            if passphrase
+            else _("there is no passphrase")
+        )
+        raise SetupError(_("Could not create a signing key: {problem}").format(problem=problem))
     key = Ed25519PrivateKey.generate()
     lock = PrivateFormat.OpenSSH.encryption_builder().kdf_rounds(ROUNDS).build(passphrase.encode())
     public = key.public_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH).decode()

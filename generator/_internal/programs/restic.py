@@ -166,19 +166,28 @@ class Restic:
     def _problem(self, lines: Sequence[str]) -> str:
         stderr = "\n".join(lines)
         if "wrong password" in stderr:
-            text = _("密钥打不开 {place} 里的备份。请用建立这份备份时抄走的密钥；备份没有改动")
+            text = _(
+                "This key cannot decrypt the backups at {place}. "
+                "Use the key that you saved when they were set up. The backups were not changed"
+            )
         elif _FULL.search(stderr):
-            text = _("磁盘满了（{said}）。{place} 里以前的备份都还在：请腾出空间，再运行一次")
+            text = _(
+                "The disk is full ({said}). The earlier backups at {place} are intact. "
+                "Free up space and run this again"
+            )
         elif "Is there a repository at" in stderr:
             text = _(
-                "{place} 里找不到备份（{said}）。请看磁盘挂上没有、那台机器连不连得上；"
-                "换了新磁盘的，运行 cunwu backup 仓库 --to 新的地方"
+                "There is no backup at {place} ({said}). Check whether the disk is mounted "
+                "and the host is reachable; for a new disk, run cunwu backup REPOSITORY --to PLACE"
             )
         elif "already locked" in stderr:
-            text = _("另一个 restic 正在用 {place}。请等它做完，再运行一次")
+            text = _("Another restic is using {place}. Wait until it has finished, and run this again")
         elif _DAMAGED.search(stderr):
-            text = _("{place} 里的备份有损坏（{said}）。请换一块磁盘备份；恢复时可以用 --snapshot 换一份")
+            text = _(
+                "The backups at {place} are damaged ({said}). Back up to another disk; "
+                "when restoring, --snapshot chooses another backup"
+            )
         else:
-            text = _("restic 在 {place} 没有做完：{said}")
+            text = _("restic did not finish at {place}: {said}")
         causes = (line for line in lines if _FULL.search(line) or line.startswith("Fatal:"))
         return text.format(place=without_password(self.place), said=next(causes, lines[-1])[:300])

@@ -9,7 +9,7 @@ import tempfile
 from datetime import UTC, datetime
 from pathlib import Path
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import run_program
@@ -18,8 +18,14 @@ _TIME = re.compile(r"^Time stamp: (\w{3} +\d{1,2} \d\d:\d\d:\d\d)(?:\.\d+)? (\d{
 _DUMP = re.compile(r"^ {4}[0-9a-f]{4} - ((?:[0-9a-f]{2}[ -]?)+)", re.M)
 # Phrases in OpenSSL's output, each with our message for it.
 _CAUSES = (
-    ("message imprint mismatch", N_("内容与时间戳不符，盖时间戳后被改动过")),
-    ("certificate verify error", N_("盖时间戳的机构不是给出的证书认可的")),
+    (
+        "message imprint mismatch",
+        N_("The content does not match the timestamp; it was changed after stamping"),
+    ),
+    (
+        "certificate verify error",
+        N_("The timestamp was not issued by an authority that the given certificate trusts"),
+    ),
 )
 
 
@@ -48,7 +54,7 @@ def query_for(content: bytes) -> bytes:
         source.write_bytes(content)
         result = _openssl("-query", "-data", str(source), "-sha256", "-cert", "-out", str(query))
         if result.returncode:
-            raise SetupError(_("openssl 出错：{problem}").format(problem=_output(result).strip()))
+            raise SetupError(_("openssl failed: {problem}").format(problem=_output(result).strip()))
         return query.read_bytes()
 
 
@@ -75,9 +81,11 @@ def verify_timestamp(token: bytes, content: bytes, authority: Path) -> Timestamp
     """
     timestamp = read_timestamp(token)
     if timestamp is None:
-        return TimestampVerdict(False, _("不是时间戳"))
+        return TimestampVerdict(False, _("Not a timestamp"))
     if timestamp.digest != hashlib.sha256(content).hexdigest():
-        return TimestampVerdict(False, _("内容与时间戳不符，盖时间戳后被改动过"))
+        return TimestampVerdict(
+            False, _("The content does not match the timestamp; it was changed after stamping")
+        )
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "token"
         stamped = Path(folder) / "content"
@@ -91,7 +99,9 @@ def verify_timestamp(token: bytes, content: bytes, authority: Path) -> Timestamp
     if result.returncode == 0:
         return TimestampVerdict(True)
     output = _output(result)
-    problem = _(next((problem for words, problem in _CAUSES if words in output), N_("时间戳不成立")))
+    problem = translate_message(
+        next((problem for words, problem in _CAUSES if words in output), N_("Timestamp not valid"))
+    )
     return TimestampVerdict(False, problem, "certificate verify error" in output)
 
 

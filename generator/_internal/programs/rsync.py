@@ -70,7 +70,7 @@ def rsync_release(folder: Path, address: str, name: str, ssh: str) -> RsyncResul
     host, path = _host_and_path(address)
     for program in ("rsync", shlex.split(ssh)[0]):
         if shutil.which(program) is None:
-            raise SetupError(_("没有安装 {program}").format(program=program))
+            raise SetupError(_("{program} is not installed").format(program=program))
     ssh_command = _ssh_command(ssh)
     quoted = {"path": shlex.quote(path), "name": shlex.quote(name)}
     _run_remotely(ssh_command, host, _PREPARE_SCRIPT.format(**quoted))
@@ -121,7 +121,7 @@ def can_log_in(folder: Path, address: str, ssh: str, variables: Mapping[str, str
 def _host_and_path(address: str) -> tuple[str, str]:
     match = _ADDRESS.fullmatch(address)
     if match is None:
-        raise SetupError(_("rsync 的地址写成 用户@机器:/文件夹，文件夹从 / 写起"))
+        raise SetupError(_("write the rsync address as user@host:/folder, with an absolute folder path"))
     return match["host"], match["path"].rstrip("/") or "/"
 
 
@@ -136,7 +136,9 @@ def _remote_command(ssh_command: list[str], host: str, script: str) -> list[str]
 def _run_remotely(ssh_command: list[str], host: str, script: str) -> None:
     result = run_program(_remote_command(ssh_command, host, script))
     if result.returncode == _NOT_OURS:
-        raise SetupError(_("{host} 的那个文件夹里有别的东西，请给一个空文件夹").format(host=host))
+        raise SetupError(
+            _("that folder on {host} contains other files; choose an empty one").format(host=host)
+        )
     if result.returncode:
         raise SetupError(_problem(host, result))
 
@@ -144,7 +146,8 @@ def _run_remotely(ssh_command: list[str], host: str, script: str) -> None:
 def _problem(host: str, result: subprocess.CompletedProcess[bytes]) -> str:
     output = [line.strip() for line in result.stderr.decode("utf-8", "replace").splitlines() if line.strip()]
     return _(
-        "没有传到 {host}，那里的网站保持不动；本机已经发布，接通以后再运行一次即可。对方说：{problem}"
+        "not sent to {host}; the site there stays as it was. It is published on this machine: "
+        "run again when the connection is back. The remote machine reported: {problem}"
     ).format(host=host, problem=output[0] if output else result.returncode)
 
 

@@ -99,9 +99,12 @@ def log_program(command: Sequence[str]) -> None:
 def not_installed(program: str) -> SetupError:
     """Return the error for a missing program."""
     if program == "ssh-keygen":
-        return SetupError(_("没有安装 ssh-keygen（Debian 软件包 openssh-client）"))
+        return SetupError(_("ssh-keygen is not installed (Debian package openssh-client)"))
     if program == "openssl":
         return SetupError(
-            _("没有安装 openssl，时间戳要靠它（Debian 软件包 openssl；Windows 上用完整版 Git 的 Git Bash）")
+            _(
+                "openssl is not installed, and timestamps need it (Debian package openssl; "
+                "on Windows use Git Bash from the full Git installation)"
+            )
         )
-    return SetupError(_("没有安装 {program}").format(program=program))
+    return SetupError(_("{program} is not installed").format(program=program))

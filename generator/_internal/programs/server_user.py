@@ -36,7 +36,7 @@ def find_user(name: str) -> ServerUser:
     except KeyError:
         raise SetupError(
             _(
-                "这台机器上没有用户 {name}。先建立："
+                "This machine has no user {name}. Create it first: "
                 "useradd --system --create-home --home-dir /srv/{name} --shell /usr/bin/git-shell {name}"
             ).format(name=name)
         ) from None
@@ -76,7 +76,7 @@ def _add_user(name: str, home_folder: Path, *more: str) -> ServerUser:
     result = run_program([shutil.which("useradd") or "/usr/sbin/useradd", *options, "--", name])
     if result.returncode:
         problem = result.stderr.decode("utf-8", "replace").strip()
-        raise SetupError(_("没能建立用户 {name}：{problem}").format(name=name, problem=problem))
+        raise SetupError(_("Could not create the user {name}: {problem}").format(name=name, problem=problem))
     return find_user(name)
 
 
@@ -103,9 +103,10 @@ def run_as(user: ServerUser, command: Sequence[str]) -> int:
         ).returncode
     except PermissionError:
         raise SetupError(
-            _("用户 {user} 不能运行 {program}。请把程序装在大家读得到的地方，如 /opt/cunwu").format(
-                user=user.name, program=command[0]
-            )
+            _(
+                "The user {user} cannot run {program}. "
+                "Install cunwu in a location that all users can read, such as /opt/cunwu"
+            ).format(user=user.name, program=command[0])
         ) from None
 
 
@@ -136,7 +137,10 @@ def require_owner(folder: Path) -> None:
         return
     words = shlex.join(["cunwu", *sys.argv[1:]])
     raise SetupError(
-        _("{folder} 属于用户 {owner}，现在是 root：没有改动任何东西。请这样运行：{command}").format(
+        _(
+            "{folder} belongs to the user {owner}, and you are root: nothing was changed. "
+            "Run it like this: {command}"
+        ).format(
             folder=folder, owner=owner.name, command=f"su {owner.name} -s /bin/sh -c {shlex.quote(words)}"
         )
     )

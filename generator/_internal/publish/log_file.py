@@ -162,8 +162,9 @@ def open_log(root: Path, served: Path | None) -> LogFile:
         return _parse(published)
     raise SetupError(
         _(
-            "正在公开的日志和仓库里的日志各有各的行，不能继续记。"
-            "请用 git pull 取回最新的日志；仍不行，用 cunwu verify {folder} 看从哪一行起不同"
+            "the live site's log and the repository's log have diverged, so no entry can be added. "
+            "Fetch the latest log with git pull; "
+            "if that does not help, run cunwu verify {folder} to see where they diverge"
         ).format(folder=served),
         file=LOG,
     )
@@ -226,7 +227,13 @@ def _with_signer_and_reason(entry: LogEntry, root: Path, note: ErasureNote) -> L
 def _parse(stored: LogFile) -> LogFile:
     entries, faults = read_log(stored.log)
     if faults:
-        raise SetupError(_("公开日志接不上，不能继续记。先运行 cunwu verify 看是哪一行"), file=LOG)
+        raise SetupError(
+            _(
+                "The publication log has a broken chain and cannot be continued. "
+                "First run cunwu verify to see which line is at fault"
+            ),
+            file=LOG,
+        )
     # A killed publisher may have signed and time-stamped an entry that it never wrote. The next entry gets
     # that number and would not match, so drop such signatures and time stamps.
     timestamps = {timestamp_path(entry.number) for entry in entries}
@@ -267,7 +274,7 @@ def request_timestamp(line: bytes, address: str) -> bytes:
     from generator._internal.publish.http_client import http_request
 
     if urllib.parse.urlsplit(address).scheme not in ("http", "https"):
-        raise TimestampError(_("时间戳机构的地址应当以 http:// 或 https:// 开头"))
+        raise TimestampError(_("The address of a timestamp authority should begin with http:// or https://"))
     try:
         headers = {"Content-Type": _QUERY}
         token = http_request(address, query_for(line), headers, seconds=_SECONDS, largest=_LARGEST).content
@@ -276,12 +283,12 @@ def request_timestamp(line: bytes, address: str) -> bytes:
         raise TimestampError(str(error)) from None
     except (OSError, http.client.HTTPException, ValueError) as error:
         raise TimestampError(
-            _("连不上 {address}：{problem}").format(address=address, problem=error)
+            _("Cannot connect to {address}: {problem}").format(address=address, problem=error)
         ) from None
     if timestamp is None:
-        raise TimestampError(_("{address} 没有给时间戳").format(address=address))
+        raise TimestampError(_("{address} gave no timestamp").format(address=address))
     if timestamp.digest != hashlib.sha256(line).hexdigest():
-        raise TimestampError(_("{address} 给的时间戳不是这一条的").format(address=address))
+        raise TimestampError(_("The timestamp from {address} is not for this entry").format(address=address))
     return token
 
 
@@ -338,10 +345,17 @@ def commit_lines(
     git_text(root, "add", "--", _FILES)
     if try_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
         body = "".join(f"\n{name}: {value}" for name, value in (trailers or {}).items() if value)
-        subject = _("登记第 {number} 次公开").format(number=number)
+        subject = _("Register publication {number}").format(number=number)
         message = f"{subject}{mark}\n\n{ENTRY_TRAILER}{number}{body}{seal and _SEAL + seal}"
         git_text(
-            root, *author_options(root, _("发布")), "commit", "--quiet", "--message", message, "--", _FILES
+            root,
+            *author_options(root, _("Publishing")),
+            "commit",
+            "--quiet",
+            "--message",
+            message,
+            "--",
+            _FILES,
         )
 
 
@@ -360,8 +374,9 @@ def require_own_commits(root: Path, remote: str, upstream: str) -> None:
         is_own = not resolve_commit(root, upstream) and upstream_branch(root, branch) == upstream
     if not is_own:
         problem = _(
-            "这里不是 {branch} 分支，没有向 {remote} 推送。"
-            "只是试看的，请在合并以前撤掉登记公开日志的那个提交；要正式发布，请先并进 {branch}，在那里运行"
+            "This is not the branch {branch}, so nothing was pushed to {remote}. "
+            "If this was a trial, drop the commit that records the publication log before merging; "
+            "to publish, merge into {branch} first and run it there"
         )
         raise HaltError(problem.format(branch=name, remote=remote))
 
@@ -376,10 +391,12 @@ def push_lines(root: Path, remote: str, upstream: str) -> str:
     for _try in range(_TRIES):
         push = try_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment)
         if not push.returncode:
-            told = _("这里的提交和公开日志都已推送到 {remote} 的 {branch} 分支")
+            told = _(
+                "The commits here and the publication log were pushed to the branch {branch} of {remote}"
+            )
             return told.format(remote=remote, branch=upstream.removeprefix("refs/heads/"))
         pull = ("pull", "--quiet", "--rebase", "--autostash", remote, upstream)
-        if try_git(root, *author_options(root, _("发布")), *pull, extra=with_prompts()).returncode:
+        if try_git(root, *author_options(root, _("Publishing")), *pull, extra=with_prompts()).returncode:
             try_git(root, "rebase", "--abort")
             break
     raise HaltError(git_error_message(push.stderr))

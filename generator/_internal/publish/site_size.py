@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from pathlib import Path
 
 from generator._internal.config.settings import Settings
-from generator._internal.messages import N_, _, join_texts
+from generator._internal.messages import N_, _, join_texts, translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 
@@ -36,9 +36,11 @@ class SizeLimit:
 
 
 HOST_LIMITS = {
-    "github": SizeLimit(1024, N_("GitHub Pages 的上限")),
+    "github": SizeLimit(1024, N_("the GitHub Pages limit")),
     # GitLab's 100 MB must also hold the compressed copy of each page.
-    "gitlab": SizeLimit(85, N_("GitLab Pages 默认的上限（已扣除压缩副本）"), is_binding=False),
+    "gitlab": SizeLimit(
+        85, N_("the default GitLab Pages limit (after allowing for compressed copies)"), is_binding=False
+    ),
 }
 
 
@@ -88,16 +90,23 @@ class HostUsage:
     @property
     def message(self) -> str:
         """Return the size, the limit, and the month in which the limit will be reached."""
-        figures = {"size": self.size.megabytes, "name": _(self.limit.name), "limit": self.limit.megabytes}
-        state = _("网站有 {size} MB，{name}是 {limit} MB").format(**figures)
-        return join_texts("；", (state, self._forecast()))
+        figures = {
+            "size": self.size.megabytes,
+            "name": translate_message(self.limit.name),
+            "limit": self.limit.megabytes,
+        }
+        state = _("The site is {size} MB, and {name} is {limit} MB").format(**figures)
+        return join_texts(N_("; "), (state, self._forecast()))
 
     @property
     def advice(self) -> str:
         """Return what to do if less than a year is left, otherwise ""."""
         if self.years_left >= 1:
             return ""
-        return _("请照手册的「放到别处」改用对象存储或自己的服务器；上限能放宽的，放宽后写进 size_limit_mb")
+        return _(
+            "Move to a bucket or your own server, as the hosting guide describes. "
+            "If the limit can be raised, raise it and set size_limit_mb"
+        )
 
     def refusal(self) -> Finding:
         """Return the finding with which a site beyond the limit is refused."""
@@ -107,11 +116,13 @@ class HostUsage:
 
     def _forecast(self) -> str:
         if self.is_over:
-            return _("已经超过")
+            return _("the limit is exceeded")
         if self.years_left > _HORIZON_YEARS:
-            return _("估计 {years} 年内不会满").format(years=_HORIZON_YEARS)
+            return _("it is not expected to reach the limit within {years} years").format(
+                years=_HORIZON_YEARS
+            )
         full = self.day + timedelta(days=self.years_left * _YEAR_DAYS)
-        text = _("按每年增加约 {growth:.1f} MB 估计，{month} 前后会满")
+        text = _("at an estimated growth of {growth:.1f} MB a year, it will reach the limit around {month}")
         return text.format(growth=self.growth / MB, month=f"{full:%Y-%m}")
 
 
@@ -122,7 +133,7 @@ def size_limit(settings: Settings, host: str) -> SizeLimit | None:
         return of_host
     if of_host and of_host.is_binding and of_host.megabytes <= settings.size_limit_mb:
         return of_host
-    return SizeLimit(settings.size_limit_mb, N_("本县定的上限（size_limit_mb）"))
+    return SizeLimit(settings.size_limit_mb, N_("the county's limit (size_limit_mb)"))
 
 
 def host_usage(

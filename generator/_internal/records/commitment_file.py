@@ -98,7 +98,10 @@ def commitment_text(commitment: ListCommitment) -> str:
     return "".join(
         (
             # This header is never translated, because the publication log records the file's hash.
-            N_("# 名单的承诺，由 cunwu privacy seal 写出，请勿手改。名单在不公开的目录里，公示期满后删除。"),
+            N_(
+                "# Commitment of a list, written by cunwu privacy seal; do not edit by hand. "
+                "The list is in the private folder and is deleted when its display period ends."
+            ),
             f'\nrows: "{commitment.rows}"\n',
             _block("totals", commitment.totals) or "totals: {}\n",
             _block("standard", commitment.standard),

@@ -49,7 +49,7 @@ def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
             found.append(lacking[0])
         elif missing:
             place = replace(place, column=next(iter(missing)))
-            found += [Finding.of("header-missing", place, column=_("、").join(missing)), *own]
+            found += [Finding.of("header-missing", place, column=_(", ").join(missing)), *own]
     if len(readings) > 1 and not found and not (are_accounts(readings) or _are_two_sides(readings)):
         found.append(
             Finding.of("row-unread", Place(readings[1].reporter.file, readings[1].table.heading.row + 1))

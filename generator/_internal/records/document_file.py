@@ -13,7 +13,7 @@ from generator._internal.config.catalogue.describe_field import is_form_comment
 from generator._internal.config.yaml_causes import CHINESE_COLON
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlProblem, YamlText
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.conflict_markers import without_markers
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
@@ -194,7 +194,7 @@ def _read_tables(
     ]
     if not isinstance(document.value, dict):
         if not document.problems:
-            findings.append(Finding.of("document-empty", Place(file), fields=_("、").join([*names, *parts])))
+            findings.append(Finding.of("document-empty", Place(file), fields=_(", ").join([*names, *parts])))
         return Table.empty(head.schema), {}, findings
     record = document.value
     schemas = {name: reader.schema for name, reader in parts.items()}
@@ -274,7 +274,9 @@ def _without_unstated(
 def _yaml_finding(problem: YamlProblem, file: str, reader: TableReader, keys: Container[str]) -> Finding:
     """Return a YAML problem as a finding that quotes no personal data."""
     message_args = {
-        name: _(argument) if name in _TRANSLATED_ARGUMENTS or argument in keys else reader.shown(argument)
+        name: translate_message(argument)
+        if name in _TRANSLATED_ARGUMENTS or argument in keys
+        else reader.shown(argument)
         for name, argument in problem.facts.items()
     }
     return Finding.of(problem.code, Place(file, problem.line), **message_args)
@@ -295,7 +297,7 @@ def _chinese_colon_findings(
         name, colon, _value = row.partition("：") if isinstance(row, str) else ("", "", "")
         if colon and name.strip() in keys:
             place = Place(file, document.line_of(part, index))
-            yield Finding.of("yaml-colon", place, key=name.strip(), what=_(CHINESE_COLON))
+            yield Finding.of("yaml-colon", place, key=name.strip(), what=translate_message(CHINESE_COLON))
 
 
 def _non_scalar_findings(

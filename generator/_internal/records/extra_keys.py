@@ -10,7 +10,7 @@ from typing import Any
 from generator._internal.config.yaml_causes import CHINESE_COLON
 from generator._internal.config.yaml_result import YamlText
 from generator._internal.formats.cells.compounds import keys_of
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.records.document_keys import field_for, leaves, main_list
@@ -106,13 +106,16 @@ def _judged(
         shown = reader.shown(key)
         if field and colon:
             yield Finding.of(
-                "yaml-colon", replace(place, column=None), key=name.strip(), what=_(CHINESE_COLON)
+                "yaml-colon",
+                replace(place, column=None),
+                key=name.strip(),
+                what=translate_message(CHINESE_COLON),
             )
         elif field and field.name in present - remarks and any(texts[key]):
             yield Finding.of("yaml-duplicate-key", place, key=field.name)
         elif key in inline and not any(texts[key]):
             # In {votes: 1,203}, YAML ends the value at the comma and reads 203 as another key.
-            yield Finding.of("yaml-quotes", place, what=_("内容里有英文逗号"))
+            yield Finding.of("yaml-quotes", place, what=_("the value contains a comma"))
         elif key.lower() not in schema.unshown and (known := _counted(key, texts[key], schema, present)):
             yield Finding.of("key-unknown", place, key=shown, known=known)
         else:

@@ -37,7 +37,7 @@ def link_findings(content: bytes, file: str) -> Iterator[Finding]:
     """Yield a warning for each line that cannot be read."""
     for line, entry, _row in _lines(content):
         if entry is None:
-            yield Finding.of("links-unread", Place(file, line), columns=_("、").join(HEADER))
+            yield Finding.of("links-unread", Place(file, line), columns=_(", ").join(HEADER))
 
 
 def with_line(

@@ -47,12 +47,16 @@ def misnamed_finding(file: SourceFile, village: Village, config: CountyConfig) -
         return duplicate_finding(file, replace(file, display_path=str(shown)), config)
     if statement := income_statement_finding(file, village, config):
         return statement
-    advice = _("请另存为 .{suffix} 文件，只改名字是不行的").format(suffix=item.formats[0])
+    advice = _("Please save it as a .{suffix} file; renaming alone is not enough").format(
+        suffix=item.formats[0]
+    )
     if suffix in _IMPORTED:
         words = ["cunwu", "import", _from_root(file, config), "--village", village.slug, "--item", item.name]
         if file.stem and (slug := read_stem(file.stem)[1]):
             words += ("--slug", slug)
-        advice = _("请导入它，再把它移出仓库：{command}").format(command=_command(*words))
+        advice = _("Import it, then move it out of the repository: {command}").format(
+            command=_command(*words)
+        )
     return Finding.of("file-type", place, item=item.title, suffix=item.formats[0], advice=advice)
 
 
@@ -73,14 +77,17 @@ def income_statement_finding(file: SourceFile, village: Village, config: CountyC
 
 def duplicate_finding(file: SourceFile, other: SourceFile, config: CountyConfig) -> Finding:
     """Return the finding for a file that is skipped because ``other`` covers the same period."""
-    advice = _("要更正，请改那一个，删去这一个；是同一期的另一份，请在文件名末尾加上 --2")
+    advice = _(
+        "To correct it, edit that file and delete this one; "
+        "for a second record of the period, end the name with --2"
+    )
     own, guest = sorted((placed(one, config) for one in (file, other)), key=lambda one: one.item != file.item)
     if own.item != guest.item:
         folder = _from_root(guest, config).parent.with_name(guest.item)
         command = _move_command(guest, folder / guest.name, config)
         if not (config.root / folder).is_dir():
             command = f"{_command('mkdir', folder)}; {command}"
-        advice = _("请把汇总表移到它自己的文件夹：{command}").format(command=command)
+        advice = _("Move the statement to its own folder: {command}").format(command=command)
     return Finding.of("period-duplicate", Place(file.display_path), other=other.display_path, advice=advice)
 
 
@@ -105,8 +112,10 @@ def _rename_advice(file: SourceFile, item: DisclosureItem, config: CountyConfig)
     free = next(stem for stem in stems if stem not in taken)
     command = _move_command(file, _from_root(file, config).with_stem(free), config)
     if stated:
-        return _("照里面的日期，请改名：{command}").format(command=command)
-    return _("请把期间写进文件名，例如是{period}的：{command}").format(period=period.title, command=command)
+        return _("Rename it to match the dates in it: {command}").format(command=command)
+    return _("Put the period into the file's name; if it is for {period}: {command}").format(
+        period=period.title, command=command
+    )
 
 
 def _stated_period(file: SourceFile, item: DisclosureItem) -> Period | None:

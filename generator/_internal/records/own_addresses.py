@@ -16,13 +16,13 @@ def require_free_addresses(config: CountyConfig, county: County) -> None:
     """Raise SetupError if the URL of a custom page, or of a file that it links to, is already taken."""
     own = MkDocsFile(config.root)
     ours = (*(RESERVED_SLUGS - {"assets"}), *PORTAL_FILES, *config.settings.languages)
-    owners = dict.fromkeys(ours, _("程序自己的网页"))
+    owners = dict.fromkeys(ours, _("the program's own pages"))
     owners |= {township.folder: township.name for township in county.townships}
     owners |= {village.slug: village.name for village in county.villages}
     for name, address in _addresses(own).items():
         # Compare in lower case, because some file systems are case-insensitive.
         if owner := owners.get(address.lower()) or owners.get(address.lower().partition("/")[0]):
-            problem = _("它的网址 {address} 已经归「{owner}」用了，请给这个文件或它的文件夹换个名字")
+            problem = _("its address {address} is taken by “{owner}”; rename this file or its folder")
             file = config.display_path(own.files[name])
             raise SetupError(problem.format(address=address, owner=owner), file=file)
         owners[address.lower()] = name

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import cast
 
 from generator._internal.config.county_config import CountyConfig, mask_digits
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.list_commitment import ListCommitment
@@ -62,7 +62,7 @@ class PackageReader:
 
         Pass the ``listing`` that the privacy gate scanned, so that no file is opened twice.
         """
-        log_step(_("读 {folder}").format(folder=village.folder))
+        log_step(_("Reading {folder}").format(folder=village.folder))
         listing = listing or list_files(village, self._config)
         findings = list(listing.findings)
         resources: list[Resource] = []
@@ -287,7 +287,9 @@ class PackageReader:
         try:
             period, slug = read_stem(file.stem)
         except ValueError:
-            return Finding.of("period-unknown", place, name=mask_digits(file.name), advice=_(PERIOD_FORMS))
+            return Finding.of(
+                "period-unknown", place, name=mask_digits(file.name), advice=translate_message(PERIOD_FORMS)
+            )
         item = self._config.catalogue.governing(file.item, period)
         if item is None:
             title = self._config.catalogue.versions[file.item][-1].title
@@ -370,7 +372,7 @@ def _path_findings(
     place = Place(file.display_path)
     suffix = suffix_of(item)
     if format_of(ending) not in item.formats:
-        advice = _("请另存为 .{suffix} 文件，只改名字是不行的").format(suffix=suffix)
+        advice = _("Please save it as a .{suffix} file; renaming alone is not enough").format(suffix=suffix)
         yield Finding.of("file-type", place, item=item.title, suffix=suffix, advice=advice)
     if village.kind not in item.applies_to:
         yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from generator._internal.config.catalogue.schemas import Catalogue
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
@@ -23,7 +23,8 @@ NOTE = "说明"
 # The columns that identify a row of publications.csv: item, period, attempt and kind.
 IDENTITY = ("项目", PERIOD, "次", KIND)
 PERIOD_FORMS = N_(
-    "请写成 2026-03、2026Q1、2026H1、2026 或 2026-03-15；后面可加 --名称，名称只用小写字母、数字和短横"
+    "Use a format such as 2026-03, 2026Q1, 2026H1, 2026 or 2026-03-15; "
+    "you may add --name, with only lower-case letters, digits and hyphens"
 )
 
 
@@ -60,7 +61,7 @@ def _publications(
         item = names.get(record["项目"])
         if item is None:
             place = Place(file, line, "项目")
-            titles = _("、").join(versions[-1].title for versions in catalogue.versions.values())
+            titles = _(", ").join(versions[-1].title for versions in catalogue.versions.values())
             value = reader.shown(record["项目"])
             findings.append(Finding.of("register-item", place, value=value, titles=titles))
             continue
@@ -84,7 +85,9 @@ def _wrong_period(file_stem: str, item: DisclosureItem, place: Place, reader: Ta
     try:
         period, _slug = read_stem(file_stem)
     except ValueError:
-        return Finding.of("period-unknown", place, name=reader.shown(file_stem), advice=_(PERIOD_FORMS))
+        return Finding.of(
+            "period-unknown", place, name=reader.shown(file_stem), advice=translate_message(PERIOD_FORMS)
+        )
     if item.period_kind is not None and not item.takes(period.kind):
         example = Period.holding(period.start, item.period_kind).text
         return Finding.of("period-kind", place, item=item.title, name=file_stem, example=example)

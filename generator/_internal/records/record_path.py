@@ -63,7 +63,7 @@ class RecordPath:
     def title(self) -> str:
         """Return the file's display title (its period and item), or its path if the item is unknown."""
         if self.item is None:
-            return _("公开登记簿") if self.path.endswith(_REGISTER) else self.path
+            return _("Disclosure register") if self.path.endswith(_REGISTER) else self.path
         return record_title(self.item, self.stem)
 
     def saved_as(self, path: str) -> RecordPath:
@@ -85,7 +85,7 @@ class RecordPath:
 def record_title(item: DisclosureItem, stem: str) -> str:
     """Return a record's display title, such as 2026年5月 财务收支 (May 2026 income and expenses)."""
     period, slug = read_stem(stem)
-    return _("{period} {what}").format(
+    return _("{what}, {period}").format(
         period=period.title, what=translate_term(item.scheme_named(slug)) or item.shown_title
     )
 
@@ -94,7 +94,7 @@ def numbered_subject(item: DisclosureItem, slug: str) -> str:
     """Return the title of a record's subsidy scheme or item, adding "no. 2" for a numeric slug such as 2."""
     if slug in item.schemes or not slug.isdecimal():
         return item.scheme_named(slug) or item.title
-    return _("{name}（{unit}）").format(name=item.title, unit=_("第 {number} 份").format(number=slug))
+    return _("{name} ({unit})").format(name=item.title, unit=_("part {number}").format(number=slug))
 
 
 def parse_record_path(path: str, config: CountyConfig) -> RecordPath:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages import _, join_texts, pgettext, translate_term
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 
@@ -36,7 +36,7 @@ def lines_with_category(cells: Mapping[str, str], schema: TableSchema) -> list[d
     )
     common = {date: cells.get(date) or "2026-10-08", lead: "……", income: "", expense: ""}
     # Only the clerk knows the category. A real one in the example would be copied, and might be false.
-    common[category] = _("它的类别")
+    common[category] = pgettext("of a row", "CATEGORY")
     lines = (common | {side: cells[side]} for side in (income, expense) if cells[side])
     return [{name: text for name, text in line.items() if name} for line in lines]
 
@@ -47,15 +47,22 @@ def row_doubt(place: Place, what: str, lines: Sequence[Mapping[str, str]], role:
     ``lines`` show how to write the row as an entry. They are empty if the table is not a ledger.
     """
     if not lines:
-        answer = _("请在表的最后加一行「合计」，把它算在内")
+        answer = _("add a last row “Total” that includes it")
     elif len(lines) > 1:
         answer = _(
-            "请把收入和支出分写成两行，各写上「类别」，没有这一列的加一列。例如表头是 {heading}，写 {line}"
+            "write income and expense in two rows, each with its “category”, adding the column if need be. "
+            "For example, with the header {heading}, write {line}"
         )
     elif role is Role.OPENING:
-        answer = _("请写上它的「类别」，没有这一列的加一列。例如表头是 {heading}，这一行写 {line}")
+        answer = _(
+            "write its “category”, adding the column if need be. "
+            "For example, with the header {heading}, write {line}"
+        )
     else:
-        answer = _("请写上它的「类别」或「余额」，没有这一列的加一列。例如表头是 {heading}，这一行写 {line}")
+        answer = _(
+            "write its “category” or “balance”, adding the column if need be. "
+            "For example, with the header {heading}, write {line}"
+        )
     written = join_texts(" / ", (join_texts(",", map(translate_term, line.values())) for line in lines))
     answer = answer.format(
         heading=join_texts(",", map(translate_term, lines[0] if lines else ())), line=written
@@ -63,8 +70,8 @@ def row_doubt(place: Place, what: str, lines: Sequence[Mapping[str, str]], role:
     # Suggest labelling the row rather than deleting it. A labelled total or balance is checked, and so can
     # reveal a forgotten entry.
     words = _NAMES.get(role, ())[: None if lines else 1]
-    names = _("或").join(_("「{about}」").format(about=translate_term(word)) for word in words)
-    remedy = _("请把它的名称写成{names}").format(names=names) if names else _("请删去这一行")
+    names = _(" or ").join(_("“{about}”").format(about=translate_term(word)) for word in words)
+    remedy = _("call it {names}").format(names=names) if names else _("delete the row")
     return Finding.of("row-doubt", place, what=what, remedy=remedy, answer=answer)
 
 
@@ -85,7 +92,10 @@ def limit_notes(findings: Sequence[Finding]) -> list[Finding]:
     """Return a note for each of today's limits that an already published file exceeds."""
     return [
         Finding.of(
-            NOTE, Place(one.place.file), problem=_("文件的大小或行列数超过了现在的上限"), answer=one.hint
+            NOTE,
+            Place(one.place.file),
+            problem=_("The file exceeds the current limit on size, rows or columns"),
+            answer=one.hint,
         )
         for one in findings
         if one.code in _ABOVE_A_LIMIT

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from generator._internal.formats.cells.amounts import number_form
 from generator._internal.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN, damage_of
 from generator._internal.formats.cells.quoting import is_long_number, quoted, quoted_heading
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import ERASED, Table
@@ -21,7 +21,7 @@ from generator._internal.records.frictionless_adapter import FrictionlessValidat
 if TYPE_CHECKING:
     from generator._internal.formats.cells.header_names import Vocabulary
 
-HIDDEN = N_("（内容不显示）")
+HIDDEN = N_("(content not shown)")
 _CONSTRAINT_CODES = {
     "required": "cell-required",
     "enum": "cell-enum",
@@ -32,10 +32,10 @@ _CONSTRAINT_CODES = {
     "pattern": "cell-pattern",
     "type": "cell-type",
 }
-_EXAMPLES = {"number": "1234.50", "integer": "12", "date": "2026-03-05", "boolean": N_("是")}
+_EXAMPLES = {"number": "1234.50", "integer": "12", "date": "2026-03-05", "boolean": N_("Yes")}
 # Matches a well-formed amount, which may still have too many decimal places.
 _PLAIN = re.compile(r"-?(?:0|[1-9][0-9]{0,14})(?:\.[0-9]{1,8})?")
-_CHARACTER_NAMES = {"\t": N_("制表符"), "\r": N_("回车符")}
+_CHARACTER_NAMES = {"\t": N_("tab character"), "\r": N_("carriage return character")}
 
 
 class TableReader:
@@ -183,7 +183,7 @@ class TableReader:
             value=self._quotable(field, text),
             expected=_expected(field),
             example=_example(field),
-            allowed=_("、").join(constraints.get("enum", ())),
+            allowed=_(", ").join(constraints.get("enum", ())),
             minimum=constraints.get("minimum", ""),
             reversal=_refund_hint(field),
             maximum=constraints.get("maximum", ""),
@@ -223,7 +223,7 @@ class TableReader:
                 continue
             seen.add((index, names))
             place = Place(file, table.lines[index], names[0])
-            yield Finding.of("key-duplicate", place, key=_("、").join(names), line=table.lines[first])
+            yield Finding.of("key-duplicate", place, key=_(", ").join(names), line=table.lines[first])
 
 
 def _forbidden_text(text: str, place: Place) -> Iterator[Finding]:
@@ -232,7 +232,9 @@ def _forbidden_text(text: str, place: Place) -> Iterator[Finding]:
         yield Finding.of("cell-too-long", place, limit=CELL_LIMIT)
         return
     if FORMULA.match(text):
-        yield Finding.of("cell-formula", place, start=_(_CHARACTER_NAMES.get(text[0], text[0])))
+        yield Finding.of(
+            "cell-formula", place, start=translate_message(_CHARACTER_NAMES.get(text[0], text[0]))
+        )
         return
     unseen = UNSEEN.search(text)
     if unseen is not None:
@@ -257,28 +259,32 @@ def _first_rows(cells: Sequence[tuple[Any, ...]]) -> dict[tuple[Any, ...], int]:
 
 def _length_limit(constraint: str, constraints: Mapping[str, Any]) -> str:
     if constraint == "minLength":
-        return _("至少 {count} 个字").format(count=constraints["minLength"])
-    return _("最多 {count} 个字").format(count=constraints.get("maxLength", CELL_LIMIT))
+        return _("at least {count} characters").format(count=constraints["minLength"])
+    return _("at most {count} characters").format(count=constraints.get("maxLength", CELL_LIMIT))
 
 
 def _expected(field: Field) -> str:
     if field.notation:
-        return _("「{notation}」格式的值").format(notation=field.notation)
+        return _("a value in the format “{notation}”").format(notation=field.notation)
     return {
-        "number": _("数字"),
-        "integer": _("整数"),
-        "date": _("日期"),
-        "boolean": _("是或否"),
-        "string": _("文字"),
+        "number": _("a number"),
+        "integer": _("a whole number"),
+        "date": _("a date"),
+        "boolean": _("yes or no"),
+        "string": _("text"),
     }.get(field.type, field.type)
 
 
 def _refund_hint(field: Field) -> str:
     """Return the hint that refunds belong in the ledger, for money columns of other tables."""
     is_ledger_side = field.role in ("income", "expense")
-    return _("；冲销和退款在财务收支里写成负数") if field.unit == "元" and not is_ledger_side else ""
+    return (
+        _("; reversals and refunds are written as negative amounts in the ledger")
+        if field.unit == "元" and not is_ledger_side
+        else ""
+    )
 
 
 def _example(field: Field) -> str:
-    example = field.example or _(_EXAMPLES.get(field.type, ""))
-    return _("，例如 {example}").format(example=example) if example else ""
+    example = field.example or translate_message(_EXAMPLES.get(field.type, ""))
+    return _(", such as {example}").format(example=example) if example else ""

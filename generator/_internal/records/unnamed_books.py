@@ -47,8 +47,8 @@ def _continued(ledger: Resource, before: Resource) -> Resource:
         for key in set(table.keys(stated))
     }
     if any(len(fitting) != 1 for fitting in books.values()):
-        names = _("、").join(" ".join(map(str, book)) for book in dict.fromkeys(before.table.keys(by)))
-        finding = Finding.of("book-unnamed", Place(ledger.path), columns=_("、").join(unnamed), books=names)
+        names = _(", ").join(" ".join(map(str, book)) for book in dict.fromkeys(before.table.keys(by)))
+        finding = Finding.of("book-unnamed", Place(ledger.path), columns=_(", ").join(unnamed), books=names)
         return replace(ledger, findings=(*ledger.findings, finding))
     rows = [next(iter(books[key])) for key in table.keys(stated)]
     filled = dict(zip(unnamed, map(list, zip(*rows, strict=True)), strict=True))

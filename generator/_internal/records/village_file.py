@@ -118,14 +118,14 @@ def _split_texts(section: Section, key: str) -> tuple[str, ...]:
 def _name(section: Section) -> str:
     name = section.text("name")
     if FORMULA.match(name) or has_unseen(name):
-        section.fail(_("不能以等号、加号这样的符号开头，也不能有看不见的字符"), "name")
+        section.fail(_("must not begin with =, + or a similar sign, or contain invisible characters"), "name")
     return name
 
 
 def _code(section: Section, key: str) -> str:
     code = section.text(key)
     if len(code) != _CODE_DIGITS or not code.isascii() or not code.isdigit():
-        section.fail(_("应当是 12 位数字，写在引号里"), key)
+        section.fail(_("Should be 12 digits, in quotation marks"), key)
     return code
 
 

@@ -13,23 +13,23 @@ SHOWN_ALIKE = 20  # findings listed per file and code; the rest are only counted
 
 def severity_word(finding: Finding) -> str:
     """Return the word for a finding's severity."""
-    return _("错误") if finding.is_error else _("提醒")
+    return _("Error") if finding.is_error else _("Warning")
 
 
 def where_of(finding: Finding) -> str:
     """Return where in its file a finding is: the sheet and cell of a clerk, else line and column."""
     place = finding.place
-    column = _("「{column}」").format(column=translate_term(place.column)) if place.column else ""
-    line = _("第 {line} 行").format(line=place.line) if place.line else ""
+    column = _("“{column}”").format(column=translate_term(place.column)) if place.column else ""
+    line = _("row {line}").format(line=place.line) if place.line else ""
     start = place.label or line
     return (
-        _("{first}{second}").format(first=start, second=column) if start and column else start + column
+        _("{first} {second}").format(first=start, second=column) if start and column else start + column
     ).strip()
 
 
 def finding_line(finding: Finding) -> str:
     """Return where in its file a finding is, what is wrong, what to write instead, and its code."""
-    text = severity_word(finding) + _("：") + finding.message + _("。") + finding.hint + f" [{finding.code}]"
+    text = severity_word(finding) + _(": ") + finding.message + _(". ") + finding.hint + f" [{finding.code}]"
     where = where_of(finding)
     return where + " " + text if where else text
 

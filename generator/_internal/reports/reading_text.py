@@ -24,26 +24,31 @@ def readings_report(readings: Sequence[Reading], *, unread: int = 0) -> Iterator
             yield reading.title
             yield from _warning_lines(reading)
     if rest := len(readings[MOST_READINGS:]) + unread:
-        yield ngettext("还有 {count} 份记录没有列出；要看哪一份，运行 cunwu check 文件名", rest).format(
-            count=rest
-        )
+        yield ngettext(
+            "{count} more record; run cunwu check FILE to see it",
+            "{count} more records; run cunwu check FILE to see one",
+            rest,
+        ).format(count=rest)
 
 
 def reading_lines(reading: Reading) -> Iterator[str]:
     """Yield the line of a reading and, indented, its details, unmapped words and warnings."""
-    yield _("{title}：{text}").format(title=reading.title, text=reading.sentence)
+    yield _("{title}: {text}").format(title=reading.title, text=reading.sentence)
     for detail in (*reading.earnings, *reading.accounts):
         yield "  " + detail
     if reading.stays_public:
-        yield "  " + _("整张表会一直公开，在网站上和 git 历史里都看得到。")
+        yield "  " + _("The whole table stays public, both on the site and in the git history.")
     if reading.unmapped:
-        advice = _("要归类，在本村的 words.csv（表头 项目,列,写法,算作）里照下面添上，末一格写标准类别：")
-        yield "  " + _("{first}{second}").format(first=reading.unmapped, second=advice)
+        advice = _(
+            "To map them, add these lines to the village's words.csv (header: "
+            "“项目,列,写法,算作”), each with a standard category at its end:"
+        )
+        yield "  " + _("{first} {second}").format(first=reading.unmapped, second=advice)
         for line in reading.word_lines:
             yield "    " + line
     yield from _warning_lines(reading)
 
 
 def _warning_lines(reading: Reading) -> Iterator[str]:
-    rest = _("同类的还有 {count} 处没有列出 [{code}]，请运行 cunwu check")
+    rest = _("{count} more of this kind [{code}]; run cunwu check to list them")
     yield from finding_lines(reading.warnings, rest, _MOST_WARNINGS_ALIKE)

@@ -55,12 +55,12 @@ def markdown_findings(findings: Findings, room: int) -> list[str]:
             entry += ["", f"### {quoted(file)}", ""]
         where = quoted(where_of(finding))
         word = f"**{severity_word(finding)}**"
-        text = quoted(finding.message + _("。") + finding.hint)
+        text = quoted(finding.message + _(". ") + finding.hint)
         entry.append(f"- {word} {where} {text} `{finding.code}`")
         length += sum(len(line) + 1 for line in entry)
         if length > room:
             rest = len(findings) - listed_count
-            lines += ["", _("还有 {count} 处没有列出，请运行 cunwu check 查看").format(count=rest)]
+            lines += ["", _("{count} more not listed; run cunwu check to see them").format(count=rest)]
             break
         lines += entry
     return lines
@@ -85,7 +85,7 @@ def gitlab_report(findings: Findings, title: str, summary: str) -> str:
         seen[identity] += 1
         issues.append(
             {
-                "description": printable_text(finding.message + _("。") + finding.hint),
+                "description": printable_text(finding.message + _(". ") + finding.hint),
                 "check_name": finding.code,
                 "fingerprint": digest,
                 "severity": _GITLAB_SEVERITIES[finding.severity],
@@ -138,7 +138,7 @@ def _case(suite: ElementTree.Element, finding: Finding) -> None:
         failure.text = hint
     else:
         output = ElementTree.SubElement(case, "system-out")
-        output.text = _("{severity}：{message}。{hint}").format(
+        output.text = _("{severity}: {message}. {hint}").format(
             severity=severity_word(finding), message=message, hint=hint
         )
 

@@ -34,18 +34,25 @@ def _start_review(proposal: Proposal, day: date) -> RequestReview | Review:
     """Return the review to run, or a finished one that says why no change is shown."""
     if not proposal.is_related or proposal.base is None:
         if is_shallow(proposal.root):
-            return Review(note=_("这是浅克隆，列不出改了什么；请先运行 git fetch --unshallow"))
-        return Review(note=_("这个分支和主分支没有共同的提交，列不出改了什么"))
+            return Review(
+                note=_("The changes cannot be shown in this shallow clone; run git fetch --unshallow first")
+            )
+        return Review(
+            note=_("The changes cannot be shown, because this branch shares no commit with the main branch")
+        )
     try:
         config = load_config(proposal.merged)
         use_models(load_settings(proposal.root).ocr_models)
         if _has_leaks(proposal.root, f"{proposal.base}..{proposal.head}", day):
             return Review(
-                note=_("没有通过个人信息检查，所以不列改了什么；详情见流水线的日志"), has_leaks=True
+                note=_("The changes are not shown, because the privacy scan failed; see the pipeline's log"),
+                has_leaks=True,
             )
         return RequestReview(proposal, proposal.base, config)
     except SetupError:
-        return Review(note=_("设置或版本历史读不出来，列不出改了什么"))
+        return Review(
+            note=_("The changes cannot be shown, because the settings or the history cannot be read")
+        )
 
 
 def _has_leaks(root: Path, span: str, day: date) -> bool:

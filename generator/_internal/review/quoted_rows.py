@@ -18,7 +18,7 @@ from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
 from generator._internal.formats.cells.article_numbers import read_label
 from generator._internal.formats.cells.header_names import SERIAL
 from generator._internal.history.corrections.row_sentences import value_text
-from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages import N_, NP_, _, join_texts, translate_message, translate_term
 from generator._internal.model.item import STATUTORY_POSTS, DisclosureItem, Field, TableSchema
 
 _NO_LETTERS = re.compile(r"[\W\d]+")
@@ -78,7 +78,7 @@ class QuotedRows:
             if isinstance(row, RowChange):
                 yield self._changed_row(row)
             else:
-                wording = _("删去 {row}") if id(row) in removed else _("新增 {row}")
+                wording = _("Deleted {row}") if id(row) in removed else _("Added {row}")
                 yield wording.format(row=self._whole_row(row))
 
     def column_lines(self) -> Iterator[str]:
@@ -87,9 +87,9 @@ class QuotedRows:
         if not (columns.before and columns.after):
             return
         for column in columns.added:
-            yield _("多了一列「{column}」").format(column=self._heading(column))
+            yield _("Column “{column}” added").format(column=self._heading(column))
         for column in columns.removed:
-            yield _("少了一列「{column}」").format(column=self._heading(column))
+            yield _("Column “{column}” removed").format(column=self._heading(column))
 
     def removes_text(self) -> bool:
         """Return whether some free text of the old version is gone. Figures within a text may differ."""
@@ -136,7 +136,7 @@ class QuotedRows:
 
     def _changed_cell(self, cell: CellChange) -> str:
         if cell.column == LIST_DIGEST:
-            return _("名单里的内容改了；改的是谁，这里不写")
+            return _("Entries on the list changed; the people affected are not named here")
         heading = self._heading(cell.column)
         before = self._value(cell.column, cell.before)
         after = self._value(cell.column, cell.after)
@@ -149,15 +149,15 @@ class QuotedRows:
         before = self._amounts(cell.column, cell.before)
         after = self._amounts(cell.column, cell.after)
         if before == after:
-            return _("{column}改了").format(column=heading)
-        return _("{column}改了，里面的数：{before} → {after}").format(
-            column=heading, before=before or _("（空）"), after=after or _("（空）")
+            return _("{column} changed").format(column=heading)
+        return _("{column} changed; figures in it: {before} → {after}").format(
+            column=heading, before=before or _("(empty)"), after=after or _("(empty)")
         )
 
     def _sentence(self, row: RowAt, cells: list[str]) -> str:
         name = join_texts(" ", filter(None, self._name_parts(row)))
-        text = join_texts("，", cells)
-        return _("{row}：{cells}").format(row=name, cells=text) if name and text else name or text
+        text = join_texts(NP_("clauses", ", "), cells)
+        return _("{row}: {cells}").format(row=name, cells=text) if name and text else name or text
 
     def _naming_columns(self) -> list[str]:
         schema = self._table.schema
@@ -170,7 +170,7 @@ class QuotedRows:
             return
         table = self._table
         cells = self._cells(row)
-        yield translate_term(table.part) if table.part else _("第 {line} 行").format(line=row.line)
+        yield translate_term(table.part) if table.part else _("row {line}").format(line=row.line)
         written_number = cells.get(table.schema.name_of("label") or "")
         if table.schema.is_rule_book and written_number:
             label = read_label(written_number)
@@ -188,22 +188,22 @@ class QuotedRows:
             return ""
         if field.is_numeric:
             return value_text(text, column, self._fields, NO_OFFICES)
-        return _(text) if text in STATUTORY_POSTS else translate_term(text)
+        return translate_message(text) if text in STATUTORY_POSTS else translate_term(text)
 
     def _amounts(self, column: str, text: str) -> str:
         """Return the amounts in an article of rules; "" for any other cell."""
         schema = self._table.schema
         if not schema.is_rule_book or column != schema.name_of("text"):
             return ""
-        return join_texts("、", amounts_in(redact_text(text)))
+        return join_texts(N_(", "), amounts_in(redact_text(text)))
 
     def _field(self, column: str) -> Field:
         return self._fields.get(column, _FREE_TEXT)
 
     def _heading(self, column: str) -> str:
         if column in (LIST_COUNT, LIST_DIGEST):
-            return _(str(column))
-        return translate_term(column, "1") if column in self._fields else _("其他内容")
+            return translate_message(str(column))
+        return translate_term(column, "1") if column in self._fields else _("Other content")
 
 
 def _head_fields(item: DisclosureItem) -> dict[str, Field]:
@@ -214,4 +214,4 @@ def _head_fields(item: DisclosureItem) -> dict[str, Field]:
 
 
 def _placeholder(text: str) -> str:
-    return _("（文字）") if text else _("（空）")
+    return _("(text)") if text else _("(empty)")

@@ -104,7 +104,7 @@ class RequestHistory:
         bare = Correction(subject.path, subject, date.min, "", "", "", "", kind, change.changes, date.min)
         stated = with_commits(bare, versions, self._reader.read)
         if stated.is_unexplained and village and (notes := self._registered_reasons(subject, village)):
-            return _("；").join(dict.fromkeys(filter(None, (stated.reason, *notes)))), False
+            return _("; ").join(dict.fromkeys(filter(None, (stated.reason, *notes)))), False
         return stated.reason, stated.is_unexplained
 
     def _registered_reasons(self, subject: RecordPath, village: Village) -> list[str]:
@@ -132,8 +132,13 @@ class RequestHistory:
             return content, ""
         published = committed_version(self._config.root, path, online, canonical_path)
         if published is None:
-            return content, _("这份克隆里没有已公开的那一版，这里比的是主分支上的")
-        return published, _("这里比的是已公开的那一版，主分支上还没有发布的改动也在里面")
+            return content, _(
+                "This clone lacks the published version, so the comparison is with the main branch"
+            )
+        return published, _(
+            "The comparison is with the published version, "
+            "and includes unpublished changes on the main branch"
+        )
 
     def _content(self, commit: str, path: str) -> bytes | None:
         """Return a file at ``commit``, or from the staging area if that is ""."""

@@ -53,13 +53,13 @@ def request_comment(review: Review, findings: Findings, title: str, summary: str
     room = MOST_IN_MARKDOWN - _length(markdown_findings(findings, _ROOM_FOR_FINDINGS))
     # If the list is cut, the changes without a reason are the ones to keep.
     changed = sorted(review.changed, key=lambda entry: not entry.is_unexplained)
-    sections = ((_("改了已有的记录"), changed, 0), (_("新的记录"), review.new, review.unread))
+    sections = ((_("Changes to existing records"), changed, 0), (_("New records"), review.new, review.unread))
     for heading, entries, unread in sections:
         if entries:
             blocks = [list(_entry_lines(entry, review)) for entry in entries]
             lines += [f"### {quoted(heading)}", "", *_fitting(blocks, room - _length(lines), unread)]
     if review.changed or review.new:
-        lines += [f"### {quoted(_('检查结果'))}", ""]
+        lines += [f"### {quoted(_('Findings'))}", ""]
     lines += [quoted(summary), ""]
     lines += markdown_findings(findings, MOST_IN_MARKDOWN - _length(lines))
     return "\n".join(lines).rstrip() + "\n"
@@ -74,7 +74,11 @@ def _fitting(blocks: Sequence[list[str]], room: int, omitted: int) -> Iterator[s
         else:
             omitted += 1
     if omitted:
-        notice = ngettext("评论写不下，还有 {count} 份没有列出，请运行 cunwu diff 查看", omitted)
+        notice = ngettext(
+            "{count} more record does not fit in this comment; run cunwu diff to see it",
+            "{count} more records do not fit in this comment; run cunwu diff to see them",
+            omitted,
+        )
         yield f"**{quoted(notice.format(count=omitted))}**"
         yield ""
 
@@ -85,12 +89,16 @@ def _entry_lines(entry: Entry, review: Review) -> Iterator[str]:
     for line in entry.lines:
         yield f"- {quoted(line)}"
     if entry.reason:
-        reason = _("写了，但这次删改了文字，这里不引用") if review.removes_text else entry.reason
+        reason = (
+            _("given, but not quoted, because this request changes or removes text")
+            if review.removes_text
+            else entry.reason
+        )
         if entry.is_unexplained:
-            reason = _("{reason}；另有改动未说明原因").format(reason=reason)
-        yield f"- {quoted(_('原因：{reason}').format(reason=reason))}"
+            reason = _("{reason}; no reason was given for another change").format(reason=reason)
+        yield f"- {quoted(_('Reason: {reason}').format(reason=reason))}"
     elif entry.is_unexplained:
-        yield f"- **{quoted(_('未说明原因'))}**"
+        yield f"- **{quoted(_('No reason given'))}**"
     yield ""
 
 

@@ -60,7 +60,7 @@ class RequestReview:
         new = []
         removes_text = False
         if any(is_below(path, SET_UP_PATHS) for path in self._proposal.changed):
-            changed.append(Entry(_("网站的设置"), (_("改了，请看文件的改动"),)))
+            changed.append(Entry(_("Site settings"), (_("Changed; see the file's diff"),)))
         files = (file for file in self._files if file.new not in self._unread)
         with BlobReader(self._config.root) as reader:
             history = RequestHistory(self._config, self._base, self._proposal.head, reader)
@@ -86,7 +86,7 @@ class RequestReview:
         title = self._title(change.subject)
         is_list = change.subject.item is not None and change.subject.item.is_private
         if reading is None and not is_list:
-            return Entry(title, (_("没有通过检查，内容不列"),))
+            return Entry(title, (_("Not shown, because it did not pass the check"),))
         return Entry(title, list(_row_lines(change, _ROWS_OF_NEW_TABLE)))
 
     def _village_entries(self, changes: Sequence[RecordChange], history: RequestHistory) -> Iterator[Entry]:
@@ -108,12 +108,20 @@ class RequestReview:
         lines = list(_row_lines(change, self._most_rows, candidates))
         if change.moved:
             lines.insert(
-                0, ngettext("有 {count} 行原样挪到了新的记录里", change.moved).format(count=change.moved)
+                0,
+                ngettext(
+                    "{count} row was moved unchanged to new records",
+                    "{count} rows were moved unchanged to new records",
+                    change.moved,
+                ).format(count=change.moved),
             )
         if not change.file.new:
-            lines.insert(0, _("整份撤下"))
+            lines.insert(0, _("Withdrawn entirely"))
         elif former.stem != change.subject.stem:
-            lines.insert(0, _("换了期次或名称，原来是「{title}」").format(title=_record_title(former)))
+            lines.insert(
+                0,
+                _("Filed under another period or name; it was “{title}”").format(title=_record_title(former)),
+            )
         if not lines:
             return
         if change.note:
@@ -137,9 +145,17 @@ class RequestReview:
             if change.changes.refusal or any(one.changed or one.removed for one in differences):
                 yield Entry(title, list(_row_lines(change, self._most_rows)))
         elif name == WORDS and change.changes:
-            yield Entry(title, (_("叫法的归类改了，已公开的收入、支出合计可能跟着变"),))
+            yield Entry(
+                title,
+                (
+                    _(
+                        "Categories are mapped differently, "
+                        "which may change published totals of income and expense"
+                    ),
+                ),
+            )
         elif name == "village.yaml" and change.file.old:
-            yield Entry(title, (_("改了，请看文件的改动"),))
+            yield Entry(title, (_("Changed; see the file's diff"),))
 
     def _subject(self, path: str) -> RecordPath:
         return parse_record_path(path, self._config)
@@ -158,20 +174,24 @@ def _record_title(subject: RecordPath) -> str:
         return ""
     what = translate_term(subject.item.schemes.get(subject.slug, "")) or subject.item.shown_title
     if subject.slug.isdecimal():
-        what = _("{name}（{unit}）").format(name=what, unit=_("第 {number} 份").format(number=subject.slug))
-    return _("{period} {what}").format(period=subject.period.title, what=what)
+        what = _("{name} ({unit})").format(name=what, unit=_("part {number}").format(number=subject.slug))
+    return _("{what}, {period}").format(period=subject.period.title, what=what)
 
 
 def _row_lines(change: RecordChange, most: int, candidates: Collection[str] = ()) -> Iterator[str]:
     if change.changes.refusal:
         # The reason may quote the file.
-        yield _("没法逐行比较，请看文件的改动")
+        yield _("The rows cannot be compared; see the file's diff")
     for table in change.changes.tables:
         rows = QuotedRows(table, change.subject.item, candidates)
         yield from rows.column_lines()
         yield from rows.sentences(most)
         if (rest := len(rows) - most) > 0:
-            yield ngettext("还有 {count} 行没有列出，用 cunwu diff 看全", rest).format(count=rest)
+            yield ngettext(
+                "{count} more row is not listed; cunwu diff shows all",
+                "{count} more rows are not listed; cunwu diff shows all",
+                rest,
+            ).format(count=rest)
 
 
 def _removes_text(change: RecordChange) -> bool:

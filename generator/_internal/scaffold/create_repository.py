@@ -17,7 +17,7 @@ from generator._internal.config.settings import BASIC_ITEMS
 from generator._internal.git.hooks.install_diff_driver import install_driver
 from generator._internal.git.hooks.install_hooks import has_shared_hooks, install_hooks
 from generator._internal.git.init_repository import init_repository
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.messages.languages import SOURCE
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
@@ -42,7 +42,7 @@ ENGINE = "ci/engine.txt"
 SETTINGS = "site_config/county.yaml"
 _LOCKS = {REQUIREMENTS: "run.lock", INSTALLER: "installer.lock", BUCKET_CLIENT: "bucket.lock"}
 _SCRIPTS = ".sh"
-_DEMO_NAME = N_("示范县（演示数据）")
+_DEMO_NAME = N_("Shifan County (demonstration data)")
 
 
 @frozen
@@ -80,7 +80,10 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     values = {"engine": engine.version, "private": private}
     if answers is None:
         files |= sample_files()
-        values |= {"name": _(_DEMO_NAME), "title": _("示范县村（居）务公开（演示数据，全部是虚构的）")}
+        values |= {
+            "name": translate_message(_DEMO_NAME),
+            "title": _("Shifan County Village and Community Disclosure (demonstration data, all fictitious)"),
+        }
         values["private"] = "content_private"
     else:
         files["content/.gitkeep"] = b""
@@ -141,10 +144,12 @@ def place_files(
 def require_empty(folder: Path) -> None:
     """Raise SetupError when ``folder`` holds anything but a repository without commits."""
     if folder.exists() and not folder.is_dir():
-        raise SetupError(_("{folder} 不是文件夹").format(folder=folder))
+        raise SetupError(_("{folder} is not a folder").format(folder=folder))
     if folder.is_dir() and any(path.name != ".git" for path in folder.iterdir()):
         raise SetupError(
-            _("{folder} 里已经有东西。请给一个新文件夹；已有的仓库用 cunwu upgrade").format(folder=folder)
+            _(
+                "{folder} is not empty. Give a new folder; for an existing repository use cunwu upgrade"
+            ).format(folder=folder)
         )
 
 
@@ -206,7 +211,7 @@ def create_private_repository(folder: Path, language: str = SOURCE) -> None:
     with _undone_on_failure(folder):
         write_repository_files(folder, files)
         init_repository(folder)
-        init_repository(folder, tuple(files), _("建立不公开名单的仓库"))
+        init_repository(folder, tuple(files), _("Create the repository of the private lists"))
 
 
 def _fill_template(name: str, values: Mapping[str, str], language: str) -> bytes:

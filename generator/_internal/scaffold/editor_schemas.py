@@ -98,7 +98,7 @@ def _mapping(offered: Sequence[TableSchema], tolerated: Sequence[TableSchema]) -
         # A key over a list may be a caption, such as 第二轮.
         "additionalProperties": {
             "type": ["array", "object"],
-            "errorMessage": _("不认识这一项，请检查是否写错"),
+            "errorMessage": _("Unknown key; check its spelling"),
         },
     }
 
@@ -111,13 +111,13 @@ def _value(field: Field) -> _Json:
         value["description"] = field.description
     if words and not field.words:
         pattern = _any_of([*words, *dict(field.spellings), ""])
-        problem = _("只能写：{allowed}").format(allowed=_("、").join(words))
+        problem = _("Only these are allowed: {allowed}").format(allowed=_(", ").join(words))
     elif field.type == "date":
         pattern = _DAY
-        problem = _("日期应写成 2026-01-31")
+        problem = _("Write dates like 2026-01-31")
     elif field.is_numeric and field.role != "number":
         pattern = _NUMBER
-        problem = _("应当是数字")
+        problem = _("Should be a number")
     else:
         return value
     return value | {"pattern": pattern, "patternErrorMessage": problem}

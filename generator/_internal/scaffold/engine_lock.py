@@ -69,7 +69,10 @@ def requirement_for(wanted: str, installed: str) -> str:
     if wanted.endswith(".whl") and Path(wanted).is_file():
         match = _WHEEL.fullmatch(Path(wanted).name)
         if match is None:
-            raise SetupError(_("不是本程序的安装包，应当叫 cunwu-版本-py3-none-any.whl"), file=wanted)
+            raise SetupError(
+                _("this is not a cunwu wheel; the file name should be cunwu-VERSION-py3-none-any.whl"),
+                file=wanted,
+            )
         return requirement_line(match["version"], hashlib.sha256(Path(wanted).read_bytes()).hexdigest())
     return wanted or git_requirement() or requirement_line(installed, _installed_digest())
 
@@ -147,7 +150,9 @@ def read_lock(root: Path) -> EngineLock:
     try:
         content = (root / FILE).read_bytes()
     except OSError:
-        raise SetupError(_("没有这个文件：这不是用 cunwu init 建立的仓库"), file=FILE) from None
+        raise SetupError(
+            _("There is no such file: this repository was not created with cunwu init"), file=FILE
+        ) from None
     try:
         stored = json.loads(content)
         if stored["format"] != _FORMAT:
@@ -157,7 +162,7 @@ def read_lock(root: Path) -> EngineLock:
         language = str(stored.get("language", SOURCE))
         return EngineLock(str(stored["engine"]), str(stored["requirement"]), hosts, files, language)
     except (ValueError, TypeError, KeyError, AttributeError):
-        raise SetupError(_("读不出来，请从版本历史里恢复这个文件"), file=FILE) from None
+        raise SetupError(_("Cannot be read; restore this file from the version history"), file=FILE) from None
 
 
 def sha256(content: bytes) -> str:
@@ -167,4 +172,7 @@ def sha256(content: bytes) -> str:
 
 def unpinned() -> str:
     """Return the advice for when the digest of the engine's wheel is unknown."""
-    return _("ci/engine.txt 里没有程序的校验值，流水线会停下：运行 cunwu upgrade --carry --apply，再提交")
+    return _(
+        "ci/engine.txt has no hash for cunwu, so the CI pipelines will fail. "
+        "Run cunwu upgrade --carry --apply, then commit"
+    )

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from datetime import date
 
 from generator._internal.config.translations import USUAL_TITLE
-from generator._internal.messages import WordedError, _
+from generator._internal.messages import WordedError, _, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.records.find_files import COUNTY, RESERVED_SLUGS
 from generator._internal.site.parts.pinyin import typed
@@ -60,7 +60,7 @@ class CountyAnswers:
     @property
     def title(self) -> str:
         """Return the portal's title."""
-        return _(USUAL_TITLE).format(county=self.name)
+        return translate_message(USUAL_TITLE).format(county=self.name)
 
     @property
     def profile(self) -> str:
@@ -72,10 +72,10 @@ def county_code(text: str) -> str:
     """Return the 12-digit code of a county, which may be given by its first six; raises AnswerError."""
     code = text.strip()
     if not code.isascii() or not code.isdigit() or len(code) not in (6, _DIGITS):
-        raise AnswerError(_("县的区划代码是 6 位或 12 位数字，例如 999900"))
+        raise AnswerError(_("A county's division code is 6 or 12 digits, for example 999900"))
     code = code.ljust(_DIGITS, "0")
     if code[6:].strip("0"):
-        raise AnswerError(_("县的区划代码后 6 位应当都是 0"))
+        raise AnswerError(_("The last 6 digits of a county's division code should all be 0"))
     return code
 
 
@@ -88,21 +88,29 @@ def township_answer(text: str, county: str, known: Iterable[TownshipAnswer]) -> 
     code, _equals, folder = (part.strip() for part in rest.partition("="))
     taken = tuple(known)
     if not name or not code.isascii() or not code.isdigit() or len(code) not in (9, _DIGITS):
-        raise AnswerError(_("乡镇写成「清溪镇=999901000000」：名称、等号、9 位或 12 位区划代码"))
+        raise AnswerError(
+            _("Write a township as “Qingxi=999901000000”: name, equals sign, 9- or 12-digit division code")
+        )
     code = code.ljust(_DIGITS, "0")
     if code[:6] != county[:6] and code[:4] != county[:4]:
         raise AnswerError(
-            _("「{name}」的代码 {code} 不是本县的，前几位和县的代码不同").format(name=name, code=code)
+            _(
+                "The code {code} of “{name}” does not belong to this county: "
+                "its first digits differ from the county's code"
+            ).format(name=name, code=code)
         )
     if any(name == other.name or code == other.code for other in taken):
-        raise AnswerError(_("「{name}」或它的代码已经写过了").format(name=name))
+        raise AnswerError(_("“{name}” or its code has been given already").format(name=name))
     folder = folder or unused_folder(township_folder(name), {other.folder for other in taken})
     if not FOLDER.fullmatch(folder) or folder in RESERVED_SLUGS or folder.startswith(COUNTY):
         raise AnswerError(
-            _("「{folder}」不能作文件夹名：用小写字母、数字和短横，例如 qingxi").format(folder=folder)
+            _(
+                "“{folder}” cannot be a folder name: "
+                "use lower-case letters, digits and hyphens, for example qingxi"
+            ).format(folder=folder)
         )
     if any(folder == other.folder for other in taken):
-        raise AnswerError(_("文件夹 {folder} 已经给了别的乡镇").format(folder=folder))
+        raise AnswerError(_("The folder {folder} has been given to another township").format(folder=folder))
     return TownshipAnswer(name, code, folder)
 
 

@@ -72,14 +72,18 @@ def plan_villages(
     """
     problems: list[str] = []
     notes = [
-        row.problem("name", _("{name}不是村或社区，没有建").format(name=row.name))
+        row.problem(
+            "name", _("{name} is not a village or community, and was not created").format(name=row.name)
+        )
         for row in rows
         if _VIRTUAL in row.name
     ]
     offices = [row for row in rows if _is_office(row) and not _lies_in(county, row.code)]
     listed = [row for row in rows if not _is_office(row) and _VIRTUAL not in row.name]
     if not listed:
-        problems.append(rows[0].problem("name", _("名单里只有县和乡镇，没有村")))
+        problems.append(
+            rows[0].problem("name", _("The list has only a county and townships, and no village"))
+        )
     problems += _repeated_codes([*offices, *listed])
     named = _township_names(listed, offices, townships, problems)
     taken = {*RESERVED_SLUGS, *reserved, *(v.slug for v in existing), *(t.folder for t in townships)}
@@ -90,7 +94,10 @@ def plan_villages(
             heads = [row for row in offices if _township_name(row.name) == name]
             code = _township_code(name, members, heads, list(by_name.values()), problems)
             if not _lies_in(code, county):
-                text = _("{name}的代码 {code} 不是本县的。由本县代管的，先用 --township 名称=代码 写明")
+                text = _(
+                    "The code {code} of {name} does not belong to this county. "
+                    "If the county administers it, first name it with --township NAME=CODE"
+                )
                 problems.append([*heads, *members][0].problem("code", text.format(name=name, code=code)))
             folder = unused_folder(township_folder(name) or code, taken | {r.slug for r in listed})
             by_name[name] = TownshipAnswer(name, code, folder)
@@ -100,7 +107,10 @@ def plan_villages(
     if problems:
         raise ListError(problems)
     filled = {name for _row, name in named}
-    text = _("{name}照代码是乡镇，名单里却没有它的村；它是村的，请写全村名和所在的乡镇")
+    text = _(
+        "The code of {name} identifies it as a township, but the list has no villages in it; "
+        "if it is a village, give its full name and its township"
+    )
     bare = (row for row in offices if _township_name(row.name) not in filled)
     notes += (row.problem("name", text.format(name=row.name)) for row in bare)
     notes += _notes(villages, listed, existing)
@@ -121,17 +131,26 @@ def plan_village(name: str, code: str, township: str, county: County, settings: 
     code = plain_text(code)
     above = next((one for one in county.townships if one.folder == township), None)
     if above is None:
-        raise AnswerError(_("请选择所属乡镇"))
+        raise AnswerError(_("Choose the township"))
     if not PLACE_NAME.fullmatch(name):
-        raise AnswerError(_("请写村名，最多 40 个字，不带别的内容和自造字"))
+        raise AnswerError(
+            _(
+                "Write the village's name, at most 40 characters, "
+                "with nothing else and no private-use characters"
+            )
+        )
     if not CODE.fullmatch(code):
-        raise AnswerError(_("请写 12 位数字的区划代码"))
+        raise AnswerError(_("Enter the 12-digit division code"))
     owners = [v.name for v in county.villages if code in (v.code, *v.former_codes)]
     if owners := owners or [one.name for one in county.townships if one.code == code]:
-        raise AnswerError(_("区划代码 {code} 已经是{other}的，请核对").format(code=code, other=owners[0]))
+        raise AnswerError(
+            _("The division code {code} already belongs to {other}; check it").format(
+                code=code, other=owners[0]
+            )
+        )
     row = ListRow("", 0, {}, name, code, township=above.name)
     if _is_office(row) or _VIRTUAL in name:
-        raise AnswerError(_("{name}不是村或社区").format(name=name))
+        raise AnswerError(_("{name} is not a village or community").format(name=name))
     try:
         (village,) = plan_additions([row], county, settings).villages
     except ListError as error:
@@ -171,7 +190,10 @@ def _repeated_codes(rows: Sequence[ListRow]) -> Iterator[str]:
     seen: dict[str, ListRow] = {}
     for row in rows:
         if (other := seen.setdefault(row.code, row)) is not row:
-            text = _("代码 {code} 写了两次，第 {line} 行的{name}也是它。请改正代码，或删去一行")
+            text = _(
+                "The code {code} is written twice: {name} in row {line} has it too. "
+                "Correct the code, or delete one row"
+            )
             yield row.problem("code", text.format(code=row.code, line=other.line, name=other.name))
 
 
@@ -191,13 +213,18 @@ def _township_names(
         code = _township_code_of(row)
         found = {_township_name(row.township)} if row.township else stated.get(code) or names.get(code, set())
         if len(found) == 1 and row.heading and _township_name(row.heading) not in found:
-            text = _("{name}列在{heading}下面，照「乡镇」一列或代码却是{township}的。请改正写错的一处")
+            text = _(
+                "{name} is listed under {heading}, but its township column or code says {township}. "
+                "Correct the one that is wrong"
+            )
             values = {"name": row.name, "heading": row.heading, "township": min(found)}
             problems.append(row.problem("code", text.format(**values)))
         elif len(found) == 1:
             named.append((row, min(found)))
         else:
-            text = _("看不出{name}属于哪个乡镇，请在「乡镇」一列写上").format(name=row.name)
+            text = _("It is unclear which township {name} belongs to. Write it in the column “乡镇”").format(
+                name=row.name
+            )
             problems.append(row.problem("township", text))
     return named
 
@@ -218,17 +245,25 @@ def _township_code(
     code, *rest = sorted(stated or {_parent(row.code) for row in rows})
     first = [*heads, *rows][0]
     if not re.fullmatch(r"[0-9]{9}000", code):
-        problems.append(first.problem("township_code", _("乡镇的区划代码是 9 位或 12 位数字")))
+        problems.append(first.problem("township_code", _("A township's division code has 9 or 12 digits")))
         return _parent(first.code)
     if not PLACE_NAME.fullmatch(name):
-        problems.append(first.problem("township", _("请只写乡镇的名称，最多 40 个字")))
+        problems.append(
+            first.problem("township", _("Write only the township's name, in at most 40 characters"))
+        )
     elif rest:
         # Villages often keep their codes when townships merge, and nothing says which code went on.
         odd = next(row for row in (*heads, *rows) if code not in (row.code, _township_code_of(row)))
-        text = _("{name}的代码有 {codes} 几种。写错的请改正；合并过的乡镇，请在「乡镇代码」一列写现在的代码")
-        problems.append(odd.problem("code", text.format(name=name, codes=_("、").join([code, *rest]))))
+        text = _(
+            "{name} has several codes: {codes}. Correct the wrong one; "
+            "for a merged township, write today's code in a column “乡镇代码”"
+        )
+        problems.append(odd.problem("code", text.format(name=name, codes=_(", ").join([code, *rest]))))
     elif other := next((township for township in others if township.code == code), None):
-        text = _("{name}和{other}的代码都是 {code}。请改正名称，或在「乡镇代码」一列写各自的代码")
+        text = _(
+            "{name} and {other} both have the code {code}. "
+            "Correct the name, or write each one's code in a column “乡镇代码”"
+        )
         problems.append(first.problem("township", text.format(name=name, other=other.name, code=code)))
     return code
 
@@ -268,14 +303,20 @@ def _new_rows(
             continue
         other = codes.setdefault((township.folder, name), row.code)
         if owners:
-            text = _("代码 {code} 已经是{other}（{folder}）的。改名或划归别的乡镇，请用 cunwu village")
+            text = _(
+                "The code {code} already belongs to {other} ({folder}). "
+                "To rename it or move it to another township, use cunwu village"
+            )
             values = {"code": row.code, "other": owners[0].name, "folder": owners[0].folder}
             problems.append(row.problem("code", text.format(**values)))
         elif other != row.code:
-            text = _("{township}已经有一个{name}，代码是 {code}。是两个村的，请写成不同的名称")
+            text = _(
+                "{township} already has a {name}, with the code {code}. "
+                "If they are two villages, give them different names"
+            )
             problems.append(row.problem("name", text.format(township=township.name, name=name, code=other)))
         elif not _lies_in(row.code, county) and not _lies_in(row.code, township.code):
-            text = _("代码 {code} 不是本县的：本县的代码以 {prefix} 开头")
+            text = _("The code {code} does not belong to this county, whose codes begin with {prefix}")
             problems.append(row.problem("code", text.format(code=row.code, prefix=_prefix(county))))
         else:
             new.append((row, VillageAnswer(name, row.code, kind, township.folder, row.slug)))
@@ -291,7 +332,9 @@ def _with_slugs(
     for row, village in new:
         slug = village.slug or _short_slug(village)
         if village.slug and (slug in taken or not FOLDER.fullmatch(slug)):
-            text = _("这个网址名不能用或已经用了：用小写字母、数字和短横，最多 40 个")
+            text = _(
+                "This slug cannot be used or is taken: use at most 40 lower-case letters, digits and hyphens"
+            )
             problems.append(row.problem("slug", text))
         elif not village.slug and (wanted[slug] > 1 or slug in taken):
             slug = unused_folder(f"{village.township[:18].rstrip('-')}-{slug[:18]}", taken | explicit_slugs)
@@ -313,10 +356,14 @@ def _notes(
     for name, slug in [*((v.name, v.slug) for v in running), *((v.name, v.slug) for v in villages)]:
         slugs.setdefault(name, []).append(slug)
     for name in dict.fromkeys(village.name for village in villages if len(slugs[village.name]) > 1):
-        yield _("不止一个{name}，网址名是 {slugs}").format(name=name, slugs=_("、").join(slugs[name]))
+        yield _("There is more than one {name}; their slugs are {slugs}").format(
+            name=name, slugs=_(", ").join(slugs[name])
+        )
     codes = {row.code for row in rows}
     if absent := [v.name for v in running if codes.isdisjoint((v.code, *v.former_codes))]:
-        names = _("、").join(absent[:5]) + ("…" if absent[5:] else "")
-        yield ngettext("已有的 {count} 个村不在名单里，没有动：{names}", len(absent)).format(
-            count=len(absent), names=names
-        )
+        names = _(", ").join(absent[:5]) + ("…" if absent[5:] else "")
+        yield ngettext(
+            "{count} existing village is not in the list and was left unchanged: {names}",
+            "{count} existing villages are not in the list and were left unchanged: {names}",
+            len(absent),
+        ).format(count=len(absent), names=names)

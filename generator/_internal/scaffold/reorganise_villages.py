@@ -56,14 +56,16 @@ def close_and_succeed(
     successors = (*(new.slug for new in news), *(village.slug for village in existing))
     for old in olds:
         if old.kind not in ("village", "community"):
-            raise ChangeError(_("{village}不是村或社区").format(village=old.name))
+            raise ChangeError(_("{village} is not a village or community").format(village=old.name))
         if old.valid_to is not None:
-            raise ChangeError(_("{village}已经撤销了").format(village=old.name))
+            raise ChangeError(_("{village} is already dissolved").format(village=old.name))
         if old.slug in successors:
-            raise ChangeError(_("{village}不能接续自己").format(village=old.name))
+            raise ChangeError(_("{village} cannot succeed itself").format(village=old.name))
         if old.valid_from is not None and old.valid_from >= first:
             raise ChangeError(
-                _("{village} {day} 才开始，不能在那以前撤销").format(village=old.name, day=old.valid_from)
+                _("{village} only began on {day} and cannot be dissolved before that").format(
+                    village=old.name, day=old.valid_from
+                )
             )
         path = config.settings.content / old.folder / _VILLAGE
         ending = {"valid_to": str(first - _ONE_DAY), "successors": list(successors)}
@@ -87,7 +89,7 @@ def renamed(config: CountyConfig, village: Village, name: str, code: str) -> dic
         former = dict.fromkeys(old for old in (*village.former_codes, village.code) if old != code)
         values |= {"code": code, "former_codes": list(former)}
     if not values:
-        raise ChangeError(_("名称和代码都没有变"))
+        raise ChangeError(_("Neither the name nor the code has changed"))
     return {path: with_values(path.read_bytes(), values)}
 
 
@@ -117,17 +119,21 @@ def _new_village_files(
 ) -> dict[Path, bytes]:
     """Return the files of a new village, with the kind, bodies and contacts of its predecessors."""
     if not _SLUG.fullmatch(new.slug):
-        raise ChangeError(_("网址名「{slug}」只能用小写字母、数字和短横，最多 40 个").format(slug=new.slug))
+        raise ChangeError(
+            _("The slug “{slug}” may have only lower-case letters, digits and hyphens, at most 40").format(
+                slug=new.slug
+            )
+        )
     for village in county.villages:
         if new.slug == village.slug:
             raise ChangeError(
-                _("网址名 {slug} 已被{village}使用").format(slug=new.slug, village=village.name)
+                _("The slug {slug} is already used by {village}").format(slug=new.slug, village=village.name)
             )
     if new.township not in {township.folder for township in county.townships}:
-        raise ChangeError(_("找不到乡镇「{township}」").format(township=new.township))
+        raise ChangeError(_("Township “{township}” not found").format(township=new.township))
     folder = config.settings.content / new.township / new.slug
     if folder.exists():
-        raise ChangeError(_("{path} 已经存在").format(path=folder))
+        raise ChangeError(_("{path} already exists").format(path=folder))
     contacts = list(dict.fromkeys(contact for old in olds for contact in old.contacts))
     bodies = list(dict.fromkeys(body for old in olds for body in old.bodies))
     facts = {"name": new.name, "code": new.code, "kind": olds[0].kind, "bodies": bodies or None}

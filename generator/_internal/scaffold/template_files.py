@@ -48,7 +48,12 @@ def shipped_folder() -> Path:
     """Return where schemas, profiles and the made-up county lie: in the package, or around its source."""
     if (SHIPPED_FOLDER / "schemas").is_dir() and (SHIPPED_FOLDER / "site_config" / "profiles").is_dir():
         return SHIPPED_FOLDER
-    raise SetupError(_("安装的程序不完整，缺少公开项目的定义。请重新安装 cunwu"))
+    raise SetupError(
+        _(
+            "The installed program is incomplete: the definitions of the disclosure items are missing. "
+            "Please reinstall cunwu"
+        )
+    )
 
 
 def shipped_catalogue() -> Catalogue:
@@ -74,17 +79,20 @@ def locked_packages(lock: str = "run.lock") -> str:
     lines = (shipped_folder() / "requirements" / lock).read_text(encoding="utf-8").splitlines()
     # The "via" comments help only where the lock is generated.
     requirements = (line for line in lines if not line.lstrip().startswith(_COMMENT))
-    return "".join(
-        f"{line}\n"
-        for line in (f"# {_('程序用到的软件包和它们的校验值，随程序升级，不要手改')}", *requirements)
+    title = _(
+        "the packages that the program uses, with their hashes; "
+        "they change with the program, do not edit by hand"
     )
+    return "".join(f"{line}\n" for line in (f"# {title}", *requirements))
 
 
 def sample_files(folder: Path | None = None) -> dict[str, bytes]:
     """Return the records and settings of the made-up county, the shipped one or that in ``folder``."""
     folder = folder or shipped_folder()
     if not (folder / "content").is_dir():
-        raise SetupError(_("县的仓库里带的程序没有演示数据。请用完整的安装包"))
+        raise SetupError(
+            _("the copy of cunwu bundled in a county's repository has no sample data; use the full wheel")
+        )
     files = {name: path.read_bytes() for name, path in files_below(folder, _SAMPLE).items()}
     files = with_english_village(with_earlier_years(files))
     # The English edition doubles a build, so it is off where the records are built in place, as by the tests.

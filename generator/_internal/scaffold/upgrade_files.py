@@ -100,9 +100,10 @@ def plan_upgrade(root: Path, installed: str, wanted: str = "", *, carries: bool 
     old = read_lock(root)
     if is_older(installed, old.engine):
         raise SetupError(
-            _("这个仓库是用 {old} 版建的，装的程序是 {new} 版，更旧。请先升级程序").format(
-                old=old.engine, new=installed
-            ),
+            _(
+                "This repository was created with version {old}, but the installed program is version {new}, "
+                "which is older. Please upgrade the program first"
+            ).format(old=old.engine, new=installed),
             file=LOCK,
         )
     if installed == release_of(old.engine) and not wanted and not carries:

@@ -52,10 +52,17 @@ class ListError(AnswerError):
     def __init__(self, problems: Sequence[str]) -> None:
         self.problems = lines = list(dict.fromkeys(problems))
         rest = (
-            [_("还有 {count} 处").format(count=len(lines) - _MAX_PROBLEMS)] if lines[_MAX_PROBLEMS:] else []
+            [_("And {count} more").format(count=len(lines) - _MAX_PROBLEMS)] if lines[_MAX_PROBLEMS:] else []
         )
         super().__init__(
-            join_texts("\n  ", [_("村的名单要先改一改，什么也没有建："), *lines[:_MAX_PROBLEMS], *rest])
+            join_texts(
+                "\n  ",
+                [
+                    _("The list of villages needs correcting first; nothing was created:"),
+                    *lines[:_MAX_PROBLEMS],
+                    *rest,
+                ],
+            )
         )
 
 
@@ -87,13 +94,15 @@ def read_village_list(path: Path) -> list[ListRow]:
     file = printable(path.name)
     content = read_bytes(str(path), file)
     if isinstance(content, Finding):
-        raise ListError([file + _("：") + content.message + _("。") + content.hint])
+        raise ListError([file + _(": ") + content.message + _(". ") + content.hint])
     workbook, findings = open_workbook(content, file)
     problems = [
-        file + _("：") + r.finding.message + _("。") + r.finding.hint for r in findings if r.finding.is_error
+        file + _(": ") + r.finding.message + _(". ") + r.finding.hint for r in findings if r.finding.is_error
     ]
     if any(grid.seen for grid in workbook.grids):
-        problems.append(_("{file}：照片上的代码可能认错，请用电子表格").format(file=file))
+        problems.append(
+            _("{file}: codes in a photograph may be misread. Use a spreadsheet").format(file=file)
+        )
     rows: list[ListRow] = []
     if not problems:
         for grid in workbook.grids:
@@ -103,7 +112,11 @@ def read_village_list(path: Path) -> list[ListRow]:
                 problems += [] if problems else _wrong_total(grid, sheet, read)
                 rows += read
     if not rows and not problems:
-        problems.append(_("{file}：没有找到村。要有「乡镇」「村名」「区划代码」三列").format(file=file))
+        problems.append(
+            _(
+                "{file}: no village was found. It needs the three columns “乡镇”, “村名” and “区划代码”"
+            ).format(file=file)
+        )
     if problems:
         raise ListError(problems)
     return rows
@@ -119,7 +132,12 @@ def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
     if first is None:
         return
     if _ENDED.search(grid.name) and not grid.is_text_file:
-        problems.append(_("{sheet}：名字里写着撤销或合并。没有了的村，请删去这张工作表").format(sheet=sheet))
+        problems.append(
+            _(
+                "{sheet}: the sheet name mentions dissolution or merger. "
+                "If its villages no longer exist, delete the sheet"
+            ).format(sheet=sheet)
+        )
         return
     columns = _columns(texts, first, sheet, problems)
     if not columns:
@@ -133,7 +151,7 @@ def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
         if township := _heading(row):
             heading = above = township
         elif not CODE.fullmatch(code) and (stray := _stray_code(row, columns)) is not None:
-            text = _("这一行的村名或代码不在它的那一列，请挪过去")
+            text = _("This row's name or code is not in its column; move it there")
             problems.append(_with_location(sheet, index + 1, stray, text))
         elif not CODE.fullmatch(code) and (index < first or _is_filler_row(name, code)):
             continue
@@ -160,7 +178,9 @@ def _wrong_total(grid: Grid, sheet: str, rows: Sequence[ListRow]) -> list[str]:
     stated = [total[2] for total in totals]
     if not rows or not totals or {count, len(rows)} & {*stated, sum(stated)}:
         return []
-    text = _("合计写的是 {stated} 个，表里读到 {count} 个村。请核对有没有漏掉的，或改正合计")
+    text = _(
+        "The total says {stated}, and {count} villages were read. Look for missing ones, or correct the total"
+    )
     return [_with_location(sheet, *totals[-1][:2], text.format(stated=stated[-1], count=count))]
 
 
@@ -208,14 +228,20 @@ def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: l
             found[""] = [column for column in found[""] if column not in alike]
     found.pop("", None)
     if "name" not in found or "code" not in found:
-        text = _("看不出哪一列是村名、哪一列是 12 位区划代码，请在表头写「村名」和「区划代码」")
+        text = _(
+            "It is unclear which column has the names and which the 12-digit codes. "
+            "Write “村名” and “区划代码” in the header"
+        )
         problems.append(_with_location(sheet, max(first, 1), 0, text))
         return {}
     for role in _CELL_PATTERNS:
         leftmost, *others = found.get(role, [0])
         for other in others:
             if any(row[other] not in ("", row[leftmost]) for row in texts[first:]):
-                text = _("和 {column} 列是同一种内容，不知道用哪一列。请排成一栏，一个村一行")
+                text = _(
+                    "This column has the same kind of content as column {column}, "
+                    "so it is unclear which to use. Combine them into a single list, with one village per row"
+                )
                 problems.append(
                     _with_location(sheet, max(first, 1), other, text.format(column=column_name(leftmost)))
                 )
@@ -251,23 +277,32 @@ def _row_problem(
     """Return the column and the wording of what keeps a row from being read."""
     name, code = row[columns["name"]], row[columns["code"]]
     if re.fullmatch(r"[0-9.]+[Ee]\+?[0-9]+", code):
-        return columns["code"], _("代码存成了 9.999E+11 这样，后几位丢了。请用原来的 Excel 文件")
+        return columns["code"], _(
+            "The code was saved like 9.999E+11, and its last digits are lost. Use the original Excel file"
+        )
     is_above_villages = not VILLAGE_NAME.fullmatch(name) and re.fullmatch(r"[0-9]{6}([0-9]{3})?", code)
     if not CODE.fullmatch(code) and not is_above_villages:
-        return columns["code"], _("请写 12 位数字的区划代码")
+        return columns["code"], _("Enter the 12-digit division code")
     if not PLACE_NAME.fullmatch(name):
-        return columns["name"], _("请写村名，最多 40 个字，不带别的内容和自造字")
+        return columns["name"], _(
+            "Write the village's name, at most 40 characters, with nothing else and no private-use characters"
+        )
     positions = {(index, columns["name"]), (index, columns["code"])}
     if index in grid.hidden_rows or positions & (grid.struck | grid.unseen):
-        return columns["name"], _("这一行隐藏或划掉了：还有这个村的，请恢复；没有了的，请删去这一行")
+        return columns["name"], _(
+            "This row is hidden or struck out: restore it if the village still exists, or delete it"
+        )
     for column, text in enumerate(row):
         # 「由某村并入」 appears beside the village that goes on.
         if _ENDED.search(text) and not text.startswith(("由", "原")):
-            return column, _("写着撤销或合并：没有了的村，请删去这一行；还在的，请删去这句话")
+            return column, _(
+                "This says that the village was dissolved or merged. If it no longer exists, delete the row; "
+                "otherwise, delete these words"
+            )
     return None
 
 
 def _with_location(sheet: str, line: int, column: int, text: str) -> str:
-    return _("{sheet} 第 {line} 行 {column} 列：{text}").format(
+    return _("{sheet} row {line}, column {column}: {text}").format(
         sheet=sheet, line=line, column=column_name(column), text=text
     )

@@ -22,7 +22,7 @@ from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.remote.receipt_refs import RECEIPTS
 from generator._internal.git.remote.remote_sync import with_prompts
 from generator._internal.git.run_git import try_git
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.model.manifest import HELD, KEPT
 from generator._internal.model.publication_log import NAME as LOG
@@ -62,9 +62,13 @@ from generator._internal.system.file_lock import file_lock
 
 # Findings that a new copy of the pages repairs.
 _DAMAGE = frozenset({"site-file-changed", "site-file-missing", "site-file-extra", "site-part-changed"})
-_UNNAMED = N_("取不到名单的仓库：网站要用到名单或票据，这次运行却没有 CUNWU_PRIVATE，请设好再运行")
+_UNNAMED = N_(
+    "The private repository cannot be read: "
+    "the site needs its lists or receipts, but CUNWU_PRIVATE is not set. Set it and run again"
+)
 _UNREACHED = N_(
-    "取不到名单的仓库：可能是 CUNWU_PRIVATE 里的令牌过期了，请换一个再运行；也可能是连不上，或它的历史接不上"
+    "the private repository cannot be fetched: the token in CUNWU_PRIVATE may have expired, "
+    "so replace it and run again; or the host is down, or the history has diverged"
 )
 
 
@@ -101,11 +105,12 @@ class Verbs(Protocol):
 def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResult:
     """Publish the county's commits and say how it goes; every failure, even a crash, is in the result."""
     run = _Deployment(job, verbs, console)
-    with run.noting(Outcome.NOT_PUBLISHED), run.step(_("没有准备好，见上面")):
+    with run.noting(Outcome.NOT_PUBLISHED), run.step(_("preparation failed; see above")):
         clone = _open_clone(job)
         with (
             file_lock(
-                clone.store / "cunwu.lock", lambda _process: console.warn(_("另一次发布正在进行，等它结束"))
+                clone.store / "cunwu.lock",
+                lambda _process: console.warn(_("another publication is under way; waiting for it")),
             ),
             sealed_in_place(clone) if job.is_server else nullcontext(),
         ):
@@ -114,7 +119,7 @@ def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResul
             job.target.mkdir(parents=True, exist_ok=True)
             run.require_bucket()
             try:
-                with run.noting(Outcome.NOT_PUBLISHED), run.step(_("没有准备好，见上面")):
+                with run.noting(Outcome.NOT_PUBLISHED), run.step(_("preparation failed; see above")):
                     run.publish(clone)
                 if not run.outcome.is_served:
                     run.discard_built_site()
@@ -127,7 +132,7 @@ def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResul
     if job.is_staged and run.has_republished:
         return DeployResult(run.outcome, 0)
     if job.is_staged and not job.bucket and run.exit_code and run.outcome.is_served:
-        run.note(Outcome.NOT_PUBLISHED, _("流水线到这里停下，见上面"))
+        run.note(Outcome.NOT_PUBLISHED, _("the pipeline stops here; see above"))
     return DeployResult(run.outcome, run.exit_code)
 
 
@@ -174,10 +179,15 @@ class _Deployment(JobRun):
         self._fetch_lists()
         for name in clone.restore_log(job.target):
             self.console.warn(
-                _("仓库里的 {file} 和正在公开的不一样，已经照正在公开的补回来").format(file=name)
+                _(
+                    "{file} in the repository differed from the copy on the live site, "
+                    "and was restored from that copy"
+                ).format(file=name)
             )
         if has_cut_log:
-            self.console.warn(_("正在公开的日志被截短了：请管理员查明原因"))
+            self.console.warn(
+                _("The log on the live site has been truncated; the administrator must find the cause")
+            )
         examined = self._open_cache(clone) if job.is_pipeline else clone.examined_commit(job.day)
         if has_cut_log:
             examined = ""
@@ -198,21 +208,26 @@ class _Deployment(JobRun):
         seal = self._close_cache(self._cache) if self._cache else ""
         if job.is_staged and self.exit_code:
             # The host will not deploy this, so the log must not say that its lists are closed.
-            raise StepError(_("流水线到这里停下，见上面"))
+            raise StepError(_("the pipeline stops here; see above"))
         with self.noting(Outcome.NOT_PUBLISHED if job.is_staged else Outcome.UNLOGGED):
             self._commit_log(clone, seal, built_commits(job.root) if job.is_staged else {})
 
     def _check_release(self, clone: WorkClone, examined: str) -> None:
         """Verify the served site unless a commit is ``examined`` already, and report pages that stay old."""
         job = self.job
-        advice = _("核对没有通过：请管理员查看；服务器上的文件坏了，用 cunwu publish --whole 重新发布")
+        advice = _(
+            "verification failed: the administrator must investigate. "
+            "If files on the server are damaged, run cunwu publish --whole"
+        )
         with self.noting(Outcome.UNVERIFIED), self.step(advice):
             if examined or self._verify_served(advice):
                 clone.note_examined(job.day)
             if self._lists_problem:
                 self.note(Outcome.KEPT, self._lists_problem)
             elif manifest_in(current_release(job.target)).named(KEPT):
-                self.note(Outcome.KEPT, _("有的网页还是以前的样子，见上面：请改好再推送"))
+                self.note(
+                    Outcome.KEPT, _("some pages were not updated (see above); fix the problem and push again")
+                )
 
     def discard_built_site(self) -> None:
         """Remove site/ after a pipeline's refusal: its lists are readable, and the service may cache it."""
@@ -231,20 +246,32 @@ class _Deployment(JobRun):
         if served is None and not job.is_staged:
             return
         tip = f"refs/remotes/origin/{job.branch}" if job.is_staged and clone.origin else "HEAD"
-        news = _("查不出有没有期满的名单还在网上：请马上改好上面的问题，再发布")
+        news = _(
+            "Cannot tell whether an expired list is still online: "
+            "fix the problem above at once, and publish again"
+        )
         with suppress(StepError), self.step(""), last_publication(job.root, tip, served) as last:
             is_due = last is not None and last.has_expired_list(job.day)
             if last is None or not (is_due or self._may_be_undelivered(last)):
                 return
             if is_due:
-                news = _("期满的名单还在网上，没能撤下：请马上改好上面的问题，再发布")
+                news = _(
+                    "An expired list is still online and could not be taken down: "
+                    "fix the problem above at once, and publish again"
+                )
             if not self._has_committed:  # else it is the log that cannot be pushed
                 self._republish(clone, last)
         if self.has_republished and job.is_staged and job.bucket:
             # The upload is still to come, and may fail.
-            news = _("新的改动都没有发布，只重传上一次的版本，不带期满的名单：请照发布时的提示改好，再推送")
+            news = _(
+                "No new changes were published; only the last version is uploaded again, "
+                "without expired lists. Fix the problems that the publication reported, then push"
+            )
         elif self.has_republished:
-            news = _("新的改动都没有发布，只撤下了期满的名单：请照发布时的提示改好，再推送")
+            news = _(
+                "No new change was published; only expired lists were taken down. "
+                "Fix what the publication reported, and push again"
+            )
         self.console.warn(news)
         if self.has_republished and job.is_staged:
             self.fail_after_deploying(news)
@@ -261,7 +288,9 @@ class _Deployment(JobRun):
         return REFUSED in last.trailers
 
     def _republish(self, clone: WorkClone, last: LastPublication) -> None:
-        self.console.say("== " + _("撤下期满的名单：把上一次发布的版本按今天重新发布"))
+        self.console.say(
+            "== " + _("Taking expired lists down: publishing the last published commit again as of today")
+        )
         job = replace(self.job, root=last.root, check_format="text", summary=None, is_takedown=True)
         if job.is_staged:
             (job.target / CURRENT).unlink(missing_ok=True)
@@ -285,7 +314,7 @@ class _Deployment(JobRun):
         if not self.job.site_url:
             return
         try:
-            with self.step(_("网站的地址没有记进仓库，见上面")):
+            with self.step(_("The site's address was not committed; see above")):
                 commit_address(self.job.root, self.job.site_url, self.job.branch)
         except StepError as error:
             self.console.warn(str(error))
@@ -297,19 +326,19 @@ class _Deployment(JobRun):
         if lists is None:
             return
         try:
-            with self.step("", title=_("名单") if job.lists_address else ""):
+            with self.step("", title=_("List") if job.lists_address else ""):
                 for notice in fetch_lists(
                     job.root, lists, address=job.lists_address, branch=job.branch, is_server=job.is_server
                 ):
                     self.console.warn(notice)
         except StepError:
-            self._go_on_without_lists(_(_UNREACHED))
+            self._go_on_without_lists(translate_message(_UNREACHED))
         if job.is_pipeline and not job.lists_address:
             from generator._internal.server.shown_private import lacks_what_is_due, lacks_what_was_shown
 
             with suppress(SetupError):  # the build reports it
                 if lacks_what_was_shown(job.root, lists) or lacks_what_is_due(job.root, lists, job.day):
-                    self._go_on_without_lists(_(_UNNAMED))
+                    self._go_on_without_lists(translate_message(_UNNAMED))
 
     def _go_on_without_lists(self, problem: str) -> None:
         """Note that the private repository cannot be read; expired lists must be removed all the same."""
@@ -323,7 +352,7 @@ class _Deployment(JobRun):
         """Return the commit up to which a pipeline's earlier runs examined all under today's rules, or ""."""
         job = self.job
         self._passed = frozenset()
-        with self.step(_("设置有误，见上面")):
+        with self.step(_("the settings are wrong; see above")):
             self._cache = SealedCache(job.root)
             last = None if job.is_night or job.is_scheduled else self._cache.passed_on(job.day)
         if last is None or not clone.continues(last.facts["commit"]):
@@ -340,13 +369,13 @@ class _Deployment(JobRun):
             clone.write_note("cunwu-receipts", "")
         if not job.lists_address or self._lists_problem:
             return
-        with self.step(_("没有取到票据，见上面")):
+        with self.step(_("the receipts were not fetched; see above")):
             options = own_token_options(job.root, job.lists_address)
             refs = try_git(
                 job.root, *options, "ls-remote", "--", job.lists_address, f"{RECEIPTS}*", extra=with_prompts()
             )
             if refs.returncode and job.is_pipeline:
-                self._go_on_without_lists(_(_UNREACHED))
+                self._go_on_without_lists(translate_message(_UNREACHED))
                 return
             state = hashlib.sha256(refs.stdout).hexdigest()
             is_known = examined and not job.is_night and state == clone.note("cunwu-receipts")
@@ -357,16 +386,19 @@ class _Deployment(JobRun):
     def _scan(self, examined: str) -> None:
         if examined and self.job.is_server:
             return
-        with self.step(_("个人信息没有查完，见上面"), title=_("个人信息")), redirect_stdout(sys.stderr):
+        with (
+            self.step(_("the scan for personal data did not finish; see above"), title=_("Personal data")),
+            redirect_stdout(sys.stderr),
+        ):
             is_clean = self.verbs.scan(examined)
             if not is_clean and examined and self.job.is_pipeline:
                 # As without a cache, the files decide: a later commit may have taken the value out.
                 is_clean = self.verbs.scan("")
             if not is_clean:
-                raise StepError(_("有不该公开的个人信息，见上面"))
+                raise StepError(_("there is personal data that must not be published; see above"))
 
     def _build(self, *, is_whole: bool = False) -> None:
-        with self.step(_("没有生成，见上面"), title=_("生成")):
+        with self.step(_("the build failed; see above"), title=_("Build")):
             # A pipeline shows nothing before it ends, and a code host throws the audit site away.
             has_audit_site = self.job.is_pipeline and not self.job.is_staged
             report = self.verbs.build(is_whole=is_whole, has_audit_site=has_audit_site)
@@ -375,10 +407,17 @@ class _Deployment(JobRun):
                 report = self.verbs.build(is_whole=False, has_audit_site=False)
         self._owes_audit_site = not self.job.is_pipeline
         if report.failures:
-            self.console.warn(_("程序生成有的村时自己出了错，见上面；别的村照常发布"))
+            self.console.warn(
+                _("cunwu crashed while building some villages (see above); the others were published")
+            )
             self.exit_code = CRASHED
         elif report.errors:
-            self.console.warn(_("有错误的新表和改动先不公开，错在哪里见上面；其余照常发布"))
+            self.console.warn(
+                _(
+                    "New tables and changes with errors were withheld (see above); "
+                    "everything else was published"
+                )
+            )
 
     def _name_unenforced_rules(self) -> None:
         from generator._internal.server.push.push_rules import unenforced_rules
@@ -390,26 +429,35 @@ class _Deployment(JobRun):
     def _verify_history(self) -> None:
         if not (self.job.root / LOG).is_file():
             return
-        with self.step(_("没有核对完，见上面"), title=_("核对")), redirect_stdout(sys.stderr):
+        with (
+            self.step(_("verification did not finish; see above"), title=_("Verify")),
+            redirect_stdout(sys.stderr),
+        ):
             # A list that breaks its commitment is held back already; it must not keep a purged site online.
             if self.verbs.verify(None, skips_lists=True):
-                raise StepError(_("公开日志和版本历史对不上，见上面"))
+                raise StepError(_("the publication log does not match the history; see above"))
 
     def _switch(self) -> None:
         """Serve the built site unless it is served already; the link decides whether that happened."""
         before = current_release(self.job.target)
         try:
-            with self.step(_("发布这一步没有做完，见上面"), title=_("发布")):
+            with self.step(_("the publishing step stopped; see above"), title=_("Publishing")):
                 problems = self._release()
                 if any(finding.code in _DAMAGE for finding in problems.findings):
                     self._build(is_whole=True)
                     problems = self._release()
                 if problems:
-                    raise StepError(_("没有通过发布前的核对，见上面"))
+                    raise StepError(_("the check before publishing failed; see above"))
         except StepError:
             if current_release(self.job.target) == before:
                 raise
-            self.note(Outcome.UNVERIFIED, _("换上新的网站以后出了错，见上面：请管理员查看"))
+            self.note(
+                Outcome.UNVERIFIED,
+                _(
+                    "an error occurred after the new site went live (see above); "
+                    "the administrator should investigate"
+                ),
+            )
             self._fail()
 
     def _release(self, *, is_whole: bool = False) -> ReleaseProblems:
@@ -432,7 +480,12 @@ class _Deployment(JobRun):
         if (mismatches & _DAMAGE or _has_cut_log(self.job.target)) and not _is_rolled_back(self.job):
             self._build(is_whole=True)
             if not self._release(is_whole=True) and not self.verbs.verify(site):
-                self.console.warn(_("服务器上有文件被改动或损坏（见上面），已经重新发布好：请管理员查明原因"))
+                self.console.warn(
+                    _(
+                        "Files on the server were changed or damaged (see above) "
+                        "and have been published again: the administrator must find the cause"
+                    )
+                )
                 if self.job.is_night:
                     self._fail()
                 return False
@@ -451,21 +504,24 @@ class _Deployment(JobRun):
     def _commit_log(self, clone: WorkClone, seal: str, trailers: Mapping[str, str]) -> None:
         job = self.job
         self._has_committed = True
-        with self.step(_("公开日志没有登记进仓库"), title=_("登记")):
+        with self.step(_("the publication log was not committed"), title=_("Register")):
             number = (job.root / LOG).read_bytes().count(b"\n")
             # What a person publishes into a folder, the code host has yet to publish.
             mark = skip_mark(job.root) if job.is_pipeline or job.is_server else ""
             commit_lines(job.root, number, seal, {**trailers, **size_trailers(job, self._usage)}, mark=mark)
         failure = (
             _(
-                "公开日志没有推送回主分支。令牌过期的，换一个；主分支有保护的，照手册的「放到别处」给它推送的权限，再运行一次"
+                "the publication log was not pushed to the main branch. Replace an expired token; if the "
+                "branch is protected, allow the push as the manual's guide to hosting says. Then run it again"
             )
             if job.is_staged
-            else _("公开日志没有推送回去；请管理员在 {folder} 里推送").format(folder=job.root)
+            else _("the publication log was not pushed; the administrator must push in {folder}").format(
+                folder=job.root
+            )
         )
         if clone.origin:
             main = f"refs/heads/{job.branch}"
-            with self.step(_("公开日志没有推送回去，见上面")):
+            with self.step(_("the publication log was not pushed; see above")):
                 require_own_commits(job.root, "origin", main)
             with self.step(failure):
                 pushed = push_lines(job.root, "origin", main)
@@ -493,7 +549,7 @@ class _Deployment(JobRun):
     def finish_build(self) -> None:
         """Build what no reader waits for, and what the next publication would have to wait for."""
         try:
-            with self.step(_("审计页没有更新，见上面")):
+            with self.step(_("The audit pages were not updated; see above")):
                 failures = self.verbs.finish_build().failures if self._owes_audit_site else []
                 if failures and self.exit_code != CRASHED:
                     self.exit_code = CRASHED

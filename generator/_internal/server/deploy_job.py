@@ -78,7 +78,7 @@ class JobRun:
             if problem is None:
                 print_crash()
                 self.exit_code = CRASHED
-                raise StepError(_("程序自己出了错，见上面")) from None
+                raise StepError(_("the program crashed; see above")) from None
             self.console.warn(problem)
             raise StepError(failure) from None
 
@@ -93,7 +93,11 @@ class JobRun:
     def note(self, outcome: Outcome, reason: str) -> None:
         """Set a bad outcome, and the message and exit code that agree with it."""
         self.outcome = outcome
-        message = _("已经发布，但{reason}") if outcome.is_served else _("没有发布，网站保持原样：{reason}")
+        message = (
+            _("Published, but {reason}")
+            if outcome.is_served
+            else _("Not published; the site is unchanged: {reason}")
+        )
         self.console.warn(message.format(reason=reason))
         if self.job.is_night or outcome in (Outcome.NOT_PUBLISHED, Outcome.UNLOGGED):
             self._fail()

@@ -30,8 +30,13 @@ def examine_erasures(places: ServerPaths) -> Iterator[HealthReading]:
         yield HealthReading("erasures", Health.BAD, str(problem))
         return
     if left:
-        message = _("这些地方还有清除以前的网站：{places}").format(places=_("、").join(left))
-        advice = _("不再用的文件夹整个删去；还用的，在 {root} 里运行 cunwu privacy sweep {target}，照提示办")
+        message = _("These places still hold a site from before a purge: {places}").format(
+            places=_(", ").join(left)
+        )
+        advice = _(
+            "Delete a folder that is no longer used; "
+            "otherwise run cunwu privacy sweep {target} in {root} and follow its instructions"
+        )
         yield HealthReading(
             "erasures", Health.BAD, message, advice.format(root=root, target=next(iter(folders)))
         )

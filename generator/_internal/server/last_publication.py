@@ -118,7 +118,7 @@ def last_publication(root: Path, tip: str, served: Path | None) -> Iterator[Last
         _check_out(copy, source, (logged, tip))
         purges = {entry.record for entry in log.entries if entry.kind == LogKind.PURGE}
         if not reaches(copy, tip, "HEAD") or not purges <= record_digests(copy).keys():
-            raise HaltError(_("主分支的历史里没有上一次发布的版本"))
+            raise HaltError(_("The last published commit is not in the history of the main branch"))
         log.write(copy)
         yield LastPublication(Path(scratch).resolve(), copy, tip, served, log, trailers)
 

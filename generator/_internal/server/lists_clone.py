@@ -42,14 +42,20 @@ def fetch_lists(root: Path, lists: Path, *, address: str, branch: str, is_server
             try:
                 _follow(top, "origin", branch)
             except SetupError:
-                yield _("{folder} 跟不上它自己的远端（origin）；不再用的，请删去这个远端").format(folder=top)
+                yield _(
+                    "{folder} cannot be updated from its remote (origin); "
+                    "remove that remote if it is no longer used"
+                ).format(folder=top)
         if address:
             is_local = os.path.isdir(root / address)  # noqa: PTH112 (no error for a long token)
             _follow(top, str(root / address) if is_local else address, branch)
         elif not lists.is_dir() and git_output(root, "ls-files", f"*{COMMITMENT_SUFFIX}"):
-            yield _("这里没有名单的仓库（CUNWU_PRIVATE 可以指明）")
+            yield _("The private repository is not available (you can specify it with CUNWU_PRIVATE)")
     elif not lists.is_dir():
-        notice = _("这次不显示名单：名单不能取到 {folder}，private_content 请写成 ../名称-private/content")
+        notice = _(
+            "No lists are shown this time: they cannot be fetched into {folder}. "
+            "Write private_content as ../name-private/content"
+        )
         yield notice.format(folder=lists)
     # Until a server has received lists the folder stays empty, or git clone would not take it.
     if not is_server or any(top.iterdir()):

@@ -64,7 +64,7 @@ class NightlyJob:
                 result = run_program(["systemctl", *words])
                 if result.returncode:
                     raise SetupError(
-                        _("systemd 没有收下定时任务：{problem}").format(
+                        _("systemd did not accept the timer: {problem}").format(
                             problem=result.stderr.decode().strip()
                         )
                     )
@@ -72,7 +72,10 @@ class NightlyJob:
         folder = etc / "cron.d"
         if not folder.is_dir():
             raise SetupError(
-                _("这台机器上没有 systemd，也没有 cron，不能每天运行。请装上 cron，再运行一次 install-server")
+                _(
+                    "This machine has neither systemd nor cron and can run nothing each night. "
+                    "Install cron and run install-server again"
+                )
             )
         content = render_template(
             _TEMPLATES / "nightly.cron.j2", path=PATH, line=self.cron_line(now, with_user=True)

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.git.run_git import git_output, try_git
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.messages.findings.record_findings import RENEW_COMMITMENT
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import HELD, KEPT
@@ -50,16 +50,16 @@ def examine_outcomes(server_paths: ServerPaths, today: date) -> Iterator[HealthR
         config = load_config(server_paths.root)
         yield from examine_named_files(server_paths, config, today)
     except SetupError as problem:
-        yield HealthReading("settings", Health.BAD, _("设置有误：{problem}").format(problem=problem))
+        yield HealthReading(
+            "settings", Health.BAD, _("Error in the settings: {problem}").format(problem=problem)
+        )
         return
     yield from examine_erasures(server_paths)
     yield from examine_size(server_paths, config, today)
     yield holidays_reading(config, today)
     if not config.settings.site_url:
-        message = _("还不知道网站的地址，张贴页和填报台上没有链接和二维码")
-        yield HealthReading(
-            "address", Health.DOUBTFUL, message, _("在 site_config/county.yaml 里写上 site_url")
-        )
+        message = _("The site's address is unknown, so notice sheets and the desk have no link or QR code")
+        yield HealthReading("address", Health.DOUBTFUL, message, _("Set site_url in site_config/county.yaml"))
 
 
 def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) -> Iterator[HealthReading]:
@@ -67,60 +67,74 @@ def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) 
     lacking = lacking_files(config, config.settings.as_of or today)
     # A clone need not hold what others handed in.
     state = Health.BAD if places.store is not None else Health.DOUBTFUL
-    advice = _("请交它们的人运行 cunwu sync")
+    advice = _("Ask those who submitted them to run cunwu sync")
     if lacking.lists:
-        message = _("{count} 份正在公示的名单不在这里：{paths}").format(**_count_and_paths(lacking.lists))
+        message = _("Lists on display that are not here ({count}): {paths}").format(
+            **_count_and_paths(lacking.lists)
+        )
         yield HealthReading("lists", state, message, advice)
     elif not lacking.stale:
-        yield HealthReading("lists", Health.GOOD, _("正在公示的名单一份不缺"))
+        yield HealthReading("lists", Health.GOOD, _("All lists on display are present"))
     if lacking.stale:
-        message = _("{count} 份名单和承诺不符，不显示：{paths}").format(**_count_and_paths(lacking.stale))
+        message = _("Lists that do not match their commitment and are not shown ({count}): {paths}").format(
+            **_count_and_paths(lacking.stale)
+        )
         yield HealthReading(
             "seals",
             Health.BAD,
             message,
-            _(RENEW_COMMITMENT),
+            translate_message(RENEW_COMMITMENT),
         )
     if lacking.receipts:
-        message = _("{count} 份记录的票据不在这里，或被改动了：{paths}").format(
+        message = _("Records whose receipts are missing here or were changed ({count}): {paths}").format(
             **_count_and_paths(lacking.receipts)
         )
         yield HealthReading("receipts", state, message, advice)
     elif erased_receipts(places.root):
-        yield HealthReading("receipts", Health.GOOD, _("记录里写的票据，除了清除了的，一张不缺"))
+        yield HealthReading(
+            "receipts",
+            Health.GOOD,
+            _("All receipts referenced by the records are present, apart from those that were erased"),
+        )
     else:
-        yield HealthReading("receipts", Health.GOOD, _("记录里写的票据一张不缺"))
+        yield HealthReading("receipts", Health.GOOD, _("All receipts referenced by the records are present"))
 
 
 def _count_and_paths(paths: Sequence[str]) -> dict[str, object]:
     return {
         "count": len(paths),
-        "paths": _("、").join(paths[:_MAX_PATHS_LISTED]) + "……" * (len(paths) > _MAX_PATHS_LISTED),
+        "paths": _(", ").join(paths[:_MAX_PATHS_LISTED]) + "……" * (len(paths) > _MAX_PATHS_LISTED),
     }
 
 
 def _check_served_site(server_paths: ServerPaths) -> HealthReading:
     assert server_paths.store is not None
     release = current_release(server_paths.target) if server_paths.target else None
-    advice = _("用接收推送的用户运行 sh {script}，看它说的原因").format(
+    advice = _("Run sh {script} as the user who receives pushes, to see the cause").format(
         script=server_paths.store / "hooks/cunwu-night"
     )
     if release is None and server_paths.target and (server_paths.target / CURRENT).is_symlink():
-        message = _("网站打不开：{link} 指向的文件夹不在了").format(link=server_paths.target / CURRENT)
+        message = _("The site cannot be opened: the folder that {link} points to is gone").format(
+            link=server_paths.target / CURRENT
+        )
         return HealthReading("served", Health.BAD, message, advice)
     if release is None:
-        return HealthReading("served", Health.BAD, _("推送过了，但还没有发布成"), advice)
+        return HealthReading(
+            "served", Health.BAD, _("Changes were pushed, but nothing has been published yet"), advice
+        )
     if damaged := _damaged_files(server_paths, release):
-        message = _("正在公开的网站有 {count} 个文件缺了、多了或被改动了：{paths}").format(
+        message = _("The live site has missing, extra or changed files ({count} in total): {paths}").format(
             **_count_and_paths(damaged)
         )
-        again = _("在 {folder} 里用接收推送的用户运行 cunwu publish {target} --whole --push")
+        again = _("In {folder}, as the user who receives pushes, run cunwu publish {target} --whole --push")
         return HealthReading(
             "served", Health.BAD, message, again.format(folder=server_paths.root, target=server_paths.target)
         )
     manifest = manifest_in(release)
     if manifest.named(KEPT):
-        return HealthReading("served", Health.BAD, _("有的村没有生成，网页还是以前的样子"), advice)
+        return HealthReading(
+            "served", Health.BAD, _("Some villages were not built and still show their former pages"), advice
+        )
     if manifest.named(HELD) or _is_behind(
         server_paths.store, server_paths.root, manifest.facts.get("commit", "")
     ):
@@ -128,9 +142,15 @@ def _check_served_site(server_paths: ServerPaths) -> HealthReading:
         is_intended = manifest.named(HELD) or any(entry.kind == LogKind.ROLLBACK for entry in last)
         state = Health.DOUBTFUL if is_intended or is_publishing(server_paths.store) else Health.BAD
         return HealthReading(
-            "served", state, _("网站上的不是最新推送的记录或设置：没有发布成，或退回过"), advice
+            "served",
+            state,
+            _(
+                "The site does not show the records or settings pushed last: "
+                "publishing failed, or it was rolled back"
+            ),
+            advice,
         )
-    return HealthReading("served", Health.GOOD, _("正在公开 {release}").format(release=release.name))
+    return HealthReading("served", Health.GOOD, _("Serving {release}").format(release=release.name))
 
 
 def _damaged_files(server_paths: ServerPaths, release: Path) -> list[str]:
@@ -171,9 +191,17 @@ def holidays_reading(config: CountyConfig, today: date) -> HealthReading:
             return HealthReading(
                 "holidays",
                 state,
-                _("放假安排里没有 {year} 年，那一年按工作日算的期限不作判断").format(year=year),
-                _("升级程序后运行 cunwu upgrade，或照国务院办公厅的通知补进 schemas/codes/holidays.yaml"),
+                _(
+                    "The holiday calendar does not cover {year}, "
+                    "so working-day limits are not checked for that year"
+                ).format(year=year),
+                _(
+                    "Upgrade the program and run cunwu upgrade, "
+                    "or add the State Council's notice to schemas/codes/holidays.yaml"
+                ),
             )
     return HealthReading(
-        "holidays", Health.GOOD, _("放假安排写到 {year} 年").format(year=max(config.workdays.years))
+        "holidays",
+        Health.GOOD,
+        _("The holiday calendar covers years up to {year}").format(year=max(config.workdays.years)),
     )

@@ -7,7 +7,7 @@ from pathlib import Path
 from generator._internal.config.site_address import NO_ADDRESS, SERVED_AT, find_address, is_address
 from generator._internal.git.init_repository import commit_new_files
 from generator._internal.git.run_git import run_git
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import HaltError
 from generator._internal.privacy.scan.scan_message import scan_message
 from generator._internal.publish.log_file import push_lines, require_own_commits, skip_mark
@@ -21,13 +21,15 @@ def commit_address(root: Path, address: str, branch: str) -> None:
         return
     # An account on a code host may be named after its owner's telephone.
     if any(leak.is_error for leak in scan_message(address)):
-        raise HaltError(_("网站的地址里像是有个人信息，请换一个账号名或域名"))
+        raise HaltError(
+            _("The site's address seems to hold personal data; use another account name or domain")
+        )
     if not is_address(address):
-        raise HaltError(_(NO_ADDRESS))
+        raise HaltError(translate_message(NO_ADDRESS))
     main = f"refs/heads/{branch}"
     require_own_commits(root, "origin", main)
     write_atomic(root / SERVED_AT, f"site_url: {address}\n".encode())
-    commit_new_files(root, [root / SERVED_AT], _("记下网站的地址") + skip_mark(root))
+    commit_new_files(root, [root / SERVED_AT], _("Record the site's address") + skip_mark(root))
     try:
         # Before the build: the manifest names the commit, and a later rebase would replace it.
         push_lines(root, "origin", main)

@@ -89,14 +89,14 @@ def examine(server_paths: ServerPaths, now: datetime, engine: str) -> Iterator[H
 def _programs() -> HealthReading:
     missing = [name for name in _PROGRAMS if shutil.which(name) is None]
     if not missing:
-        return HealthReading("path", Health.GOOD, _("要用的程序都找得到"))
+        return HealthReading("path", Health.GOOD, _("All required programs were found"))
     return HealthReading(
         "path",
         Health.BAD if "git" in missing else Health.DOUBTFUL,
-        _("找不到 {names}；PATH 是 {path}").format(
-            names=_("、").join(missing), path=os.environ.get("PATH", "")
+        _("{names} cannot be found; PATH is {path}").format(
+            names=_(", ").join(missing), path=os.environ.get("PATH", "")
         ),
-        _("装上，或把它们的文件夹写进 PATH"),
+        _("Install them, or put their folder into PATH"),
     )
 
 
@@ -112,10 +112,13 @@ def _clock(server_paths: ServerPaths, now: datetime) -> HealthReading:
         return HealthReading(
             "clock",
             Health.BAD,
-            _("时钟是 {now}，比最近一次提交或公开还早").format(now=now_text),
-            _("校准时钟：timedatectl set-ntp true；时钟不对，名单会早下线或晚下线"),
+            _("The clock says {now}, which is before the last commit or publication").format(now=now_text),
+            _(
+                "Synchronise the clock with timedatectl set-ntp true. "
+                "If the clock is wrong, lists are removed from the site too early or too late"
+            ),
         )
-    return HealthReading("clock", Health.GOOD, _("时钟是 {now}").format(now=now_text))
+    return HealthReading("clock", Health.GOOD, _("The clock says {now}").format(now=now_text))
 
 
 def _owner(server_paths: ServerPaths) -> HealthReading:
@@ -135,12 +138,12 @@ def _owner(server_paths: ServerPaths) -> HealthReading:
         )
         foreign = [folder for top_folder in tops for folder in islice(_foreign_folders(top_folder), 1)]
     if not foreign:
-        return HealthReading("owner", Health.GOOD, _("文件夹都属于现在这个用户"))
+        return HealthReading("owner", Health.GOOD, _("All folders belong to the current user"))
     return HealthReading(
         "owner",
         Health.BAD,
-        _("属于别的用户：{folders}").format(folders=_("、").join(map(str, foreign))),
-        _("用 root 再运行一次 cunwu install-server，加 --user 和接收推送的用户"),
+        _("Belongs to another user: {folders}").format(folders=_(", ").join(map(str, foreign))),
+        _("Run cunwu install-server again as root, with --user and the user that receives pushes"),
     )
 
 
@@ -166,17 +169,22 @@ def _disk(folder: Path) -> Iterator[HealthReading]:
     free = shutil.disk_usage(folder).free
     total = shutil.disk_usage(folder).total
     is_full = free < min(_MIN_FREE_BYTES, total * _MIN_FREE_FRACTION * 4)
-    message = _("{folder} 还有 {free:.1f} GB").format(folder=folder, free=free / 1024**3)
-    advice = _("腾出空间，或用 cunwu publish --keep 少留几次")
+    message = _("{folder} has {free:.1f} GB left").format(folder=folder, free=free / 1024**3)
+    advice = _("Free up space, or keep fewer sites with cunwu publish --keep")
     state = Health.BAD if free < _NO_SPACE else Health.DOUBTFUL if is_full else Health.GOOD
     yield HealthReading("disk", state, message, advice if is_full else "")
     stat = os.statvfs(folder)
     # Some file systems have no fixed number of inodes.
     is_short = bool(stat.f_files) and stat.f_favail < stat.f_files * _MIN_FREE_FRACTION
     message = (
-        _("还能放 {count} 个文件").format(count=stat.f_favail) if stat.f_files else _("文件个数没有限制")
+        _("Room for {count} more files").format(count=stat.f_favail)
+        if stat.f_files
+        else _("The number of files is not limited")
     )
-    advice = _("磁盘的 inode 快用完了：删去小文件多的旧文件夹，或换一个更大的文件系统")
+    advice = _(
+        "The disk is running out of inodes: "
+        "remove old folders of many small files, or use a larger file system"
+    )
     yield HealthReading(
         "inodes", Health.DOUBTFUL if is_short else Health.GOOD, message, advice if is_short else ""
     )
@@ -185,14 +193,14 @@ def _disk(folder: Path) -> Iterator[HealthReading]:
 def _identity(server_paths: ServerPaths) -> HealthReading:
     mail = git_output(server_paths.root, "config", "user.email") if server_paths.root.is_dir() else None
     if mail:
-        return HealthReading("identity", Health.GOOD, _("git 知道提交人是谁"))
+        return HealthReading("identity", Health.GOOD, _("git has a committer identity"))
     return HealthReading(
         "identity",
         Health.DOUBTFUL,
-        _("git 没有提交人的名称"),
-        _("在 {folder} 里运行 git config user.name 发布 和 git config user.email role@desk.invalid").format(
-            folder=server_paths.root
-        ),
+        _("git has no committer name"),
+        _(
+            "Run git config user.name publisher and git config user.email role@desk.invalid in {folder}"
+        ).format(folder=server_paths.root),
     )
 
 
@@ -202,38 +210,52 @@ def _versions(server_paths: ServerPaths, engine: str) -> HealthReading:
         return HealthReading(
             "versions",
             Health.BAD,
-            _("这里的程序是 {engine}，仓库是给 {made} 的").format(engine=engine, made=required),
-            _("把这台机器上的程序升级到 {made}").format(made=required),
+            _("Version {engine} is installed, but the repository is for {made}").format(
+                engine=engine, made=required
+            ),
+            _("Upgrade the program on this machine to {made}").format(made=required),
         )
     if is_older(required, engine):
         return HealthReading(
             "versions",
             Health.DOUBTFUL,
-            _("这里的程序是 {engine}，仓库还是给 {made} 的").format(engine=engine, made=required),
-            _("在自己的克隆里运行 cunwu upgrade，看过再加 --apply，提交、推送"),
+            _("Version {engine} is installed, but the repository is still for {made}").format(
+                engine=engine, made=required
+            ),
+            _(
+                "Run cunwu upgrade in your own clone and review the output, then run it with --apply, "
+                "commit and push"
+            ),
         )
     shared = engine if engine == required else release_of(engine)
-    return HealthReading("versions", Health.GOOD, _("程序和仓库都是 {engine}").format(engine=shared))
+    return HealthReading(
+        "versions", Health.GOOD, _("Program and repository are both {engine}").format(engine=shared)
+    )
 
 
 def _private_root(server_paths: ServerPaths) -> HealthReading:
     if not (server_paths.root / "site_config/county.yaml").is_file():
         return HealthReading(
-            "private", Health.DOUBTFUL, _("还没有县的仓库"), _("从自己的电脑推送一次，再运行 cunwu doctor")
+            "private",
+            Health.DOUBTFUL,
+            _("There is no county repository yet"),
+            _("Push once from your own computer, then run cunwu doctor again"),
         )
     setting = load_section(server_paths.root / "site_config/county.yaml", server_paths.root).text(
         "private_content", ""
     )
     if not setting:
-        return HealthReading("private", Health.GOOD, _("本县没有不公开的名单"))
+        return HealthReading("private", Health.GOOD, _("This county has no private lists"))
     folder = server_paths.root / setting
     if folder.is_dir() and any(folder.iterdir()):
-        return HealthReading("private", Health.GOOD, _("名单在 {folder}").format(folder=folder.resolve()))
+        return HealthReading(
+            "private", Health.GOOD, _("The lists of people are in {folder}").format(folder=folder.resolve())
+        )
     return HealthReading(
         "private",
         Health.DOUBTFUL,
-        _("{folder} 里没有名单，网站上不显示").format(folder=folder.resolve()),
-        _("在有名单的电脑上运行 cunwu sync；本县没有名单的不用管"),
+        _("{folder} holds no lists of people; the site shows none").format(folder=folder.resolve()),
+        _("Run cunwu sync on a computer that has the lists; ignore this if the county has no lists"),
     )
 
 
@@ -244,11 +266,11 @@ def _certificates(server_paths: ServerPaths, now: datetime) -> Iterator[HealthRe
             yield HealthReading(
                 "certificate",
                 Health.DOUBTFUL,
-                _("{path} 不是读得到的证书").format(path=path),
-                _("核对网站服务器的配置里写的路径"),
+                _("{path} is not a certificate that can be read").format(path=path),
+                _("Check the path in the web server's configuration"),
             )
             continue
-        message = _("{path} 用到 {day}").format(path=path, day=end.date().isoformat())
+        message = _("{path} is valid until {day}").format(path=path, day=end.date().isoformat())
         state = (
             Health.BAD if end < now else Health.DOUBTFUL if end < now + _CERTIFICATE_WARNING else Health.GOOD
         )
@@ -256,7 +278,7 @@ def _certificates(server_paths: ServerPaths, now: datetime) -> Iterator[HealthRe
             "certificate",
             state,
             message,
-            "" if state == Health.GOOD else _("换新的证书，再重新载入网站服务器"),
+            "" if state == Health.GOOD else _("Renew the certificate, then reload the web server"),
         )
 
 
@@ -306,23 +328,34 @@ def _last_night(store: Path, now: datetime) -> HealthReading:
     output_file = store / "cunwu-night.txt"
     last_success = _changed_at(store / _NIGHTLY_SUCCESS_FILE)
     last_run = _changed_at(output_file)
-    advice = _("看 {file} 里的原因；定时任务在不在：systemctl list-timers，或 /etc/cron.d").format(
-        file=output_file
-    )
+    advice = _(
+        "See {file} for the reason, "
+        "and check that the timer exists with systemctl list-timers or in /etc/cron.d"
+    ).format(file=output_file)
     # A successful nightly run writes its marker after its last output.
     if last_run is not None and (last_success is None or last_run > last_success):
         if now - last_run < _LONGEST_STEP and is_publishing(store):
-            return HealthReading("night", Health.DOUBTFUL, _("正在发布，还不知道这一夜的结果"), advice)
+            return HealthReading(
+                "night",
+                Health.DOUBTFUL,
+                _("Publishing is under way; tonight's result is not known yet"),
+                advice,
+            )
         if _has_published(output_file):
-            advice = _("看 {file} 里的原因").format(file=output_file)
-            return HealthReading("night", Health.BAD, _("最近一夜已经发布，但有问题要处理"), advice)
-        return HealthReading("night", Health.BAD, _("最近一夜没有发布成"), advice)
+            advice = _("See {file} for the cause").format(file=output_file)
+            return HealthReading(
+                "night",
+                Health.BAD,
+                _("The last nightly publication finished, but reported a problem"),
+                advice,
+            )
+        return HealthReading("night", Health.BAD, _("The last nightly publication failed"), advice)
     if last_success is None:
         # This file is written at each push.
         pushed = _changed_at(store / "cunwu-pushes")
         state = Health.BAD if pushed is not None and now - pushed > ONE_NIGHT else Health.DOUBTFUL
-        return HealthReading("night", state, _("还没有一个夜里发布成功"), advice)
-    message = _("最近一次夜里发布成功：{moment}").format(
+        return HealthReading("night", state, _("No nightly publication has succeeded yet"), advice)
+    message = _("Last successful nightly publication: {moment}").format(
         moment=last_success.astimezone().strftime("%Y-%m-%d %H:%M")
     )
     return HealthReading(

@@ -23,7 +23,7 @@ _RECEIVE_SETTINGS = {
 def require_repository(folder: Path) -> None:
     """Raise SetupError if ``folder`` is neither empty nor a bare repository."""
     if folder.exists() and any(folder.iterdir()) and not (folder / "HEAD").exists():
-        raise SetupError(_("{folder} 不是接收推送的仓库（bare）").format(folder=folder))
+        raise SetupError(_("{folder} is not a repository that receives pushes (bare)").format(folder=folder))
 
 
 def make_repository(folder: Path, settings: Mapping[str, str], peer: Path | None = None) -> None:
@@ -33,7 +33,7 @@ def make_repository(folder: Path, settings: Mapping[str, str], peer: Path | None
         folder.mkdir(parents=True, exist_ok=True)
         run_git(folder, "init", "--quiet", "--bare", "--initial-branch=main", hash_option(peer or folder))
     if git_output(folder, "rev-parse", "--is-bare-repository") != "true":
-        raise SetupError(_("{folder} 不是接收推送的仓库（bare）").format(folder=folder))
+        raise SetupError(_("{folder} is not a repository that receives pushes (bare)").format(folder=folder))
     for key, value in {**_RECEIVE_SETTINGS, **settings}.items():
         run_git(folder, "config", key, value)
 
@@ -48,7 +48,7 @@ def make_key(path: Path) -> str:
         path.chmod(0o600)
     result = run_program(["ssh-keygen", "-y", "-P", "", "-f", str(path)])
     if result.returncode:
-        raise SetupError(_("{path} 不是能用的密钥").format(path=path))
+        raise SetupError(_("{path} is not a usable key").format(path=path))
     write_atomic(path.with_name(f"{path.name}.pub"), result.stdout, mode=0o644)
     return result.stdout.decode().strip()
 
@@ -65,7 +65,11 @@ def serve_by_nginx(path: Path, text: str, *, has_systemd: bool) -> bool:
     if result.returncode:
         path.unlink() if before is None else write_atomic(path, before, mode=0o644)
         problem = result.stderr.decode("utf-8", "replace").strip()
-        raise SetupError(_("nginx 不接受新的配置，原来的没有动：{problem}").format(problem=problem))
+        raise SetupError(
+            _("nginx refuses the new configuration; the former one is unchanged: {problem}").format(
+                problem=problem
+            )
+        )
     reload = ["systemctl", "reload-or-restart", "nginx"] if has_systemd else [nginx, "-s", "reload"]
     return run_program(reload).returncode == 0
 
@@ -78,4 +82,6 @@ def install_services(etc: Path, units: Mapping[str, str]) -> None:
         result = run_program(["systemctl", *words])
         if result.returncode:
             problem = result.stderr.decode("utf-8", "replace").strip()
-            raise SetupError(_("systemd 没有收下填报台的服务：{problem}").format(problem=problem))
+            raise SetupError(
+                _("systemd did not accept the desk's services: {problem}").format(problem=problem)
+            )

@@ -51,7 +51,9 @@ def read_state(repository: Path) -> ServerState:
     """Return the paths and settings of the server with this bare ``repository``; raises SetupError."""
     setting = partial(stored_setting, repository)
     if not setting("work") or not setting("target"):
-        raise SetupError(_("{folder} 不是 cunwu install-server 装好的仓库").format(folder=repository))
+        raise SetupError(
+            _("{folder} is not a repository that cunwu install-server has set up").format(folder=repository)
+        )
     work = Path(setting("work"))
     owner = owner_of(repository)
     private, receipts = (_named_folder(work, key) for key in ("private_content", "receipts"))

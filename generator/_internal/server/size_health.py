@@ -13,7 +13,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.run_git import git_output
-from generator._internal.messages import _, for_user, join_texts
+from generator._internal.messages import N_, _, for_user, join_texts, translate_message
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.publish.releases.release_size import site_size
 from generator._internal.publish.site_size import HostUsage, SiteSize, host_usage, size_limit
@@ -42,7 +42,7 @@ def size_trailers(job: DeployJob, usage: HostUsage | None) -> dict[str, str]:
 
 def report_usage(job: DeployJob, usage: HostUsage, console: Console) -> None:
     """Print when the host will be full, and add that to the summary of the pipeline's run."""
-    line = for_user(join_texts("。", filter(None, (usage.message, usage.advice))))
+    line = for_user(join_texts(N_(". "), filter(None, (usage.message, usage.advice))))
     is_annotated = usage.advice and job.check_format == "github"
     console.say(f"::warning::{line}" if is_annotated else line)
     if job.summary:
@@ -63,15 +63,15 @@ def examine_size(paths: ServerPaths, config: CountyConfig, today: date) -> Itera
     else:
         size = site_size(paths.target / CURRENT if paths.target else config.root / "site")
     if not size.total:
-        message = _("{name}是 {limit} MB；生成或发布过网站，才估得出什么时候会满")
+        message = _("Build or publish the site to learn when it will reach {name}, {limit} MB")
         yield HealthReading(
-            "size", Health.DOUBTFUL, message.format(name=_(limit.name), limit=limit.megabytes)
+            "size", Health.DOUBTFUL, message.format(name=translate_message(limit.name), limit=limit.megabytes)
         )
         return
     villages = len(walk_county(config).villages)
     usage = host_usage(size, limit, settings=config.settings, villages=villages, day=today)
     state = Health.DOUBTFUL if usage.advice else Health.GOOD
-    message = _("上一次发布时：{usage}").format(usage=usage.message) if noted else usage.message
+    message = _("At the last publication: {usage}").format(usage=usage.message) if noted else usage.message
     yield HealthReading("size", Health.BAD if usage.is_refused else state, message, usage.advice)
 
 

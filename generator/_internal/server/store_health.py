@@ -36,10 +36,11 @@ def examine_store(state: ServerState, publish: Path) -> Iterator[HealthReading]:
     if stored_setting(state.repository, "lists"):
         yield from (_check_lists_repository(state), _check_signing_key(state))
     else:
-        message = _("这是以前装的服务器，还没有名单的仓库和日志的密钥")
-        yield HealthReading(
-            "lists-repository", Health.DOUBTFUL, message, _("再运行一次 cunwu install-server")
+        message = _(
+            "This server was set up by an earlier version, "
+            "and does not yet have a private repository or a key for signing the log"
         )
+        yield HealthReading("lists-repository", Health.DOUBTFUL, message, _("Run cunwu install-server again"))
     if job := stored_setting(state.repository, "schedule"):
         yield _check_nightly_job(Path(job))
 
@@ -57,15 +58,21 @@ def _has_commits(folder: Path) -> bool:
 def _check_public_repository(state: ServerState) -> HealthReading:
     store = state.repository
     if not _is_intact(store) or ((state.target / CURRENT).is_symlink() and not _has_commits(store)):
-        message = _("记录的仓库 {folder} 空了，或有损坏").format(folder=store)
-        return HealthReading("repository", Health.BAD, message, _("照手册的「备份、恢复、体检」恢复"))
+        message = _("The records repository {folder} is empty or damaged").format(folder=store)
+        return HealthReading(
+            "repository", Health.BAD, message, _("Restore it as described in the manual's chapter on backups")
+        )
     if _has_commits(store) and not (state.work / "site_config/county.yaml").is_file():
-        message = _("工作文件夹 {folder} 里没有县的仓库，名单和票据没法查").format(folder=state.work)
-        advice = _("用接收推送的用户运行 sh {script}，看它说的原因")
+        message = _(
+            "The work folder {folder} holds no county repository, so lists and receipts cannot be checked"
+        ).format(folder=state.work)
+        advice = _("Run sh {script} as the user who receives pushes, to see the cause")
         return HealthReading(
             "repository", Health.BAD, message, advice.format(script=store / "hooks/cunwu-night")
         )
-    return HealthReading("repository", Health.GOOD, _("记录的仓库读得到，历史不缺"))
+    return HealthReading(
+        "repository", Health.GOOD, _("The records' repository is readable and its history is intact")
+    )
 
 
 def _check_lists_repository(state: ServerState) -> HealthReading:
@@ -73,12 +80,17 @@ def _check_lists_repository(state: ServerState) -> HealthReading:
     # A clone that was made by hand follows a remote of its own.
     was_filled = work and (work / ".git").is_dir() and _has_commits(work) and not git_output(work, "remote")
     if _is_intact(state.lists) and (not was_filled or _has_commits(state.lists)):
-        return HealthReading("lists-repository", Health.GOOD, _("名单的仓库读得到，历史不缺"))
+        return HealthReading(
+            "lists-repository", Health.GOOD, _("The private repository is readable and its history is intact")
+        )
     return HealthReading(
         "lists-repository",
         Health.BAD,
-        _("名单的仓库 {folder} 不在、空了，或读不了").format(folder=state.lists),
-        _("坏的先移开，再运行一次 cunwu install-server，然后请有名单、票据的人运行 cunwu sync"),
+        _("The private repository {folder} is missing, empty or unreadable").format(folder=state.lists),
+        _(
+            "Move the damaged one away, run cunwu install-server again, "
+            "then ask those who have lists and receipts to run cunwu sync"
+        ),
     )
 
 
@@ -93,20 +105,28 @@ def _check_hooks(state: ServerState, publish: Path) -> HealthReading:
         for name, text in hooks
     }
     found = {hook: hook.read_bytes() if os.access(hook, os.R_OK | os.X_OK) else b"" for hook in texts}
-    advice = _("再运行一次 cunwu install-server")
+    advice = _("Run cunwu install-server again")
     if inactive := [str(hook) for hook, text in found.items() if MARKER.encode() not in text]:
-        message = _("钩子不在，或不能运行，推送不会检查或发布：{files}").format(files=_("、").join(inactive))
+        message = _(
+            "Hooks are missing or cannot run, so a push is not checked or not published: {files}"
+        ).format(files=_(", ").join(inactive))
         return HealthReading("hooks", Health.BAD, message, advice)
     if other := [str(hook) for hook, text in found.items() if text != texts[hook]]:
-        message = _("钩子改动过，或不是现在这个程序装的：{files}").format(files=_("、").join(other))
+        message = _("Hooks were changed, or not installed by this program: {files}").format(
+            files=_(", ").join(other)
+        )
         return HealthReading("hooks", Health.DOUBTFUL, message, advice)
-    return HealthReading("hooks", Health.GOOD, _("钩子都能运行"))
+    return HealthReading("hooks", Health.GOOD, _("All hooks can run"))
 
 
 def _check_signing_key(state: ServerState) -> HealthReading:
     key = state.key
     if not shutil.which("ssh-keygen"):
-        return HealthReading("key", Health.DOUBTFUL, _("找不到 ssh-keygen，没有查给日志签名的密钥"))
+        return HealthReading(
+            "key",
+            Health.DOUBTFUL,
+            _("ssh-keygen was not found, so the key that signs the log was not checked"),
+        )
     public = run_program(["ssh-keygen", "-y", "-P", "", "-f", str(key)]).stdout.split()[1:2]
     # The hook finds the server's own key among the signers by this file.
     public_key_file = key.with_name(f"{key.name}.pub")
@@ -115,16 +135,29 @@ def _check_signing_key(state: ServerState) -> HealthReading:
         is_server_key
         and not (os.access(public_key_file, os.R_OK) and public[0] in public_key_file.read_bytes())
     ):
-        message = _("给日志签名的密钥 {file} 不在、读不了，或和它的公钥不是一对").format(file=key)
+        message = _(
+            "The key {file} that signs the log is missing, unreadable, or does not match its public key"
+        ).format(file=key)
         return HealthReading(
-            "key", Health.BAD, message, _("从备份放回去，或再运行一次 cunwu install-server 换一把")
+            "key",
+            Health.BAD,
+            message,
+            _("Restore it from the backup, or run cunwu install-server again to generate a new one"),
         )
     if public[0].decode() in (git_output(state.repository, "cat-file", "blob", f"HEAD:{ALLOWED}") or ""):
-        return HealthReading("key", Health.GOOD, _("给日志签名的密钥能用，已经登记"))
+        return HealthReading("key", Health.GOOD, _("The key that signs the log works and is listed"))
     if not is_server_key or git_output(state.repository, "cat-file", "-e", f"HEAD:{SIGNATURES}") is not None:
-        message = _("密钥 {file} 没有登记，新的日志没有核对得了的签名").format(file=key)
-        return HealthReading("key", Health.DOUBTFUL, message, _("把它的公钥写进 {file}").format(file=ALLOWED))
-    return HealthReading("key", Health.GOOD, _("给日志签名的密钥能用；还没有登记，日志不签名"))
+        message = _(
+            "The key {file} is not listed, so new log entries have no signature that can be verified"
+        ).format(file=key)
+        return HealthReading(
+            "key", Health.DOUBTFUL, message, _("Write its public key into {file}").format(file=ALLOWED)
+        )
+    return HealthReading(
+        "key",
+        Health.GOOD,
+        _("The key that signs the log works; it is not listed yet, so the log is not signed"),
+    )
 
 
 def _check_nightly_job(job: Path) -> HealthReading:
@@ -133,6 +166,6 @@ def _check_nightly_job(job: Path) -> HealthReading:
         exists = job.with_suffix(".service").is_file() and bool(shutil.which("systemctl"))
         exists = exists and run_program(["systemctl", "is-active", "--quiet", job.name]).returncode == 0
     if exists:
-        return HealthReading("schedule", Health.GOOD, _("每夜的定时任务在 {file}").format(file=job))
-    message = _("每夜的定时任务 {file} 不在，或停了").format(file=job)
-    return HealthReading("schedule", Health.BAD, message, _("再运行一次 cunwu install-server"))
+        return HealthReading("schedule", Health.GOOD, _("The nightly job is in {file}").format(file=job))
+    message = _("The nightly job {file} is missing or stopped").format(file=job)
+    return HealthReading("schedule", Health.BAD, message, _("Run cunwu install-server again"))

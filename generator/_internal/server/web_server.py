@@ -25,7 +25,10 @@ from generator._internal.publish.serving_rules import (
 from generator._internal.publish.storage.release_folders import CURRENT, LAST_DAYS
 from generator._internal.system.text_templates import render_template
 
-MADE_BY = N_("由 cunwu server-config 写成。村改名、合并，或公开项目有变动后，重新写一份再重新加载")
+MADE_BY = N_(
+    "Written by cunwu server-config. "
+    "After a village is renamed or merged, or disclosure items change, regenerate this file and reload"
+)
 # The style sheet draws some of its icons as data: pictures; nothing else comes from anywhere but here.
 POLICY = (
     "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; object-src 'none'; "
@@ -77,14 +80,20 @@ class DeskHost:
     @property
     def too_large_page(self) -> str:
         """Return the page for a request beyond the limit."""
-        text = _("一次最多放 {size} MB，这次的没有收下，以前的都在。请分几次放，或把照片拍小一些。")
-        return notice_page(_("文件太大了"), text.format(size=self.body_limit // 1024**2))
+        text = _(
+            "At most {size} MB can be uploaded at once. This upload was not taken; earlier ones are kept. "
+            "Upload in several parts, or take smaller photographs."
+        )
+        return notice_page(_("The file is too large"), text.format(size=self.body_limit // 1024**2))
 
     @property
     def down_page(self) -> str:
         """Return the page for a desk that does not answer."""
-        text = _("保存过的都在。请过一分钟再打开，看看刚才的事办了没有；一直这样，请告诉县里的技术人员。")
-        return notice_page(_("填报台暂时没有回应"), text)
+        text = _(
+            "What was saved is kept. Open the desk again in a minute "
+            "and check whether your last step was done; if this goes on, tell the county's technician."
+        )
+        return notice_page(_("The desk is not answering just now"), text)
 
 
 @frozen
@@ -143,7 +152,7 @@ def nginx_desk_config(desk: DeskHost, version: tuple[int, ...], log_name: str = 
     """Return the desk's part for conf.d; ``log_name`` may occur once in all of nginx. Raises SetupError."""
     require_desk_host(desk)
     if desk.certificate is None:
-        raise SetupError(_("填报台只用加密的线路：请加 --desk-certificate 和 --desk-key"))
+        raise SetupError(_("The desk is served over TLS only: add --desk-certificate and --desk-key"))
     return render_template(_TEMPLATES / "nginx_desk.conf.j2", desk=desk, version=version, log_name=log_name)
 
 
@@ -193,24 +202,32 @@ def served_folder(site: Path) -> Path:
 def require_serving(options: ServerOptions) -> None:
     """Raise SetupError for options that are unsafe or cannot be written in a configuration file."""
     if options.name and not _HOST.fullmatch(options.name):
-        raise SetupError(_("域名「{name}」只能有字母、数字、点和连字符").format(name=options.name))
+        raise SetupError(
+            _("The domain “{name}” can only have letters, digits, dots and hyphens").format(name=options.name)
+        )
     match = _LISTEN.fullmatch(options.listen)
     if options.listen and (match is None or int(match["port"]) > 65535):
-        raise SetupError(_("监听地址写成 8080 或 127.0.0.1:8080"))
+        raise SetupError(_("Write the address to listen on as 8080 or 127.0.0.1:8080"))
     for path in (options.site, options.audit, options.passwords, *(options.certificate or ())):
         if path is not None and _UNSAFE.search(str(path)):
-            raise SetupError(_("{path} 里有引号、$、花括号等字符，请换一个文件夹名").format(path=path))
+            raise SetupError(
+                _(
+                    "{path} contains quotation marks, $, braces or the like; choose another folder name"
+                ).format(path=path)
+            )
     if options.certificate is not None and not options.name:
-        raise SetupError(_("有证书就要写明域名：--name"))
+        raise SetupError(_("A certificate requires a domain; specify it with --name"))
     if options.desk is not None:
         require_desk_host(options.desk)
         require_apart(options.desk.name, (options.name, options.audit_name))
     if options.audit is None:
         return
     if not options.name:
-        raise SetupError(_("审计页要用单独的域名 audit.域名，请写明：--name"))
+        raise SetupError(
+            _("The audit pages need their own domain, audit.DOMAIN; specify the domain with --name")
+        )
     if options.audit.resolve().is_relative_to(options.site.resolve()):
-        raise SetupError(_("审计页不能放在公开网站的文件夹里面"))
+        raise SetupError(_("The audit pages cannot be inside the folder of the public site"))
 
 
 def require_desk_host(desk: DeskHost) -> None:
@@ -222,7 +239,11 @@ def require_desk_host(desk: DeskHost) -> None:
 def require_apart(desk_name: str, public_names: Iterable[str]) -> None:
     """Raise SetupError where the desk has the name of a public site: browsers share cookies among ports."""
     if desk_name.lower().rstrip(".") in {name.lower().rstrip(".") for name in public_names}:
-        raise SetupError(_("填报台要有自己的域名，不能和公开的网站同用 {name}").format(name=desk_name))
+        raise SetupError(
+            _("The desk needs a host name of its own; it cannot share {name} with a public site").format(
+                name=desk_name
+            )
+        )
 
 
 def redirects_by_code(villages: Iterable[Village]) -> dict[str, str]:

@@ -34,7 +34,9 @@ def require_own(folder: Path) -> None:
         return
     if would_leave_root_files(folder) or not os.access(folder, os.W_OK):
         raise HaltError(
-            _("{folder} 属于用户 {owner}：请用那个用户运行").format(folder=folder, owner=owner.name)
+            _("{folder} belongs to the user {owner}: run this as that user").format(
+                folder=folder, owner=owner.name
+            )
         )
 
 
@@ -54,10 +56,10 @@ class WorkClone:
     def at(cls, root: Path) -> WorkClone:
         """Return the clone at ``root``; raises SetupError if there is none."""
         if not (root / "site_config/county.yaml").is_file() and not (root / LOG).is_file():
-            raise HaltError(_("这里不是县的仓库（没有 site_config/county.yaml）"))
+            raise HaltError(_("This is not a county's repository (no site_config/county.yaml)"))
         found = git_output(root, "rev-parse", "--is-shallow-repository", "--absolute-git-dir")
         if found is None:
-            raise HaltError(_("这里没有版本历史：请装好 git，在 git clone 出来的仓库里运行"))
+            raise HaltError(_("There is no history here: install git, and run this in a clone"))
         shallow, store = found.split("\n", 1)
         return cls(
             root, Path(store), git_output(root, "config", "remote.origin.url") or "", shallow == "true"
@@ -81,12 +83,12 @@ class WorkClone:
     def require_restored(self) -> None:
         """Raise HaltError on a new server that may lack lines which the old one published."""
         if (self.root / self.origin / _RESTORING).exists():
-            raise HaltError(_("恢复还没有做完：请管理员再运行一次 cunwu restore"))
+            raise HaltError(_("The restore is not finished: the administrator must run cunwu restore again"))
         log = self.root / LOG
         if log.is_file() and log.stat().st_size and not (self.store / _LOOKED).is_file():
             problem = _(
-                "这个县在别处公开过，这里的公开日志不一定是最新的。"
-                "请管理员运行 cunwu restore {server}，照提示给出最新的日志"
+                "This county has published elsewhere, so the log here may not be the newest. "
+                "The administrator must run cunwu restore {server} and give it the newest log"
             )
             raise HaltError(problem.format(server=self.origin))
 

@@ -147,8 +147,8 @@ def sides_of(resource: Resource) -> tuple[str, str]:
     """Return a money table's labels for income and expense."""
     schema = resource.item.schema
     check = resource.item.check(PeriodBalance) or PeriodBalance()
-    income = schema.name_of("income") or check.income or _("收入")
-    expense = schema.name_of("expense") or check.expense or _("支出")
+    income = schema.name_of("income") or check.income or _("income")
+    expense = schema.name_of("expense") or check.expense or _("expense")
     return income, expense
 
 
@@ -373,7 +373,7 @@ def category_label(category: str, of_other_side: Container[str], side: str) -> s
     """
     if category not in of_other_side:
         return category
-    return _("类别写作「{category}」的{side}").format(
+    return _('{side} under the category "{category}"').format(
         category=translate_term(category), side=translate_term(side)
     )
 

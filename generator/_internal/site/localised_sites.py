@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from generator._internal.messages import _, use_language
+from generator._internal.messages import translate_message, use_language
 from generator._internal.messages.languages import SOURCE, Language
 from generator._internal.model.site import Edition, NavEntry, Page, Site
 
@@ -16,13 +16,18 @@ UNTRANSLATED_PAGES = ("404.html",)
 def editions_of(languages: Sequence[Language]) -> tuple[Edition, ...]:
     """Return the edition of each language; the main language has no address prefix."""
     return tuple(
-        Edition(language.code, _(language.name), f"{language.code}/" if position else "", language.is_rtl)
+        Edition(
+            language.code,
+            translate_message(language.name),
+            f"{language.code}/" if position else "",
+            language.is_rtl,
+        )
         for position, language in enumerate(languages)
     )
 
 
 def language_argument(language: Language) -> Language | None:
-    """Return the argument of ``use_language`` for a language: None for the source language."""
+    """Return the argument of ``use_language`` for a language: None for simplified Chinese."""
     return None if language.code == SOURCE else language
 
 

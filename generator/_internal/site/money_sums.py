@@ -66,14 +66,20 @@ class MoneySums:
         amount = plain_yuan(self.known(side))
         if unknown := self.unknown(side):
             wording = (
-                _("进账里有 {unknown}还分不清是不是收入；其余记作收入的有 {amount}。")
+                _(
+                    "Of the money in, {unknown} may or may not be income. "
+                    "Of the rest, {amount} is booked as income."
+                )
                 if side == "income"
-                else _("出账里有 {unknown}还分不清是不是支出；其余记作支出的有 {amount}。")
+                else _(
+                    "Of the money out, {unknown} may or may not be spending. "
+                    "Of the rest, {amount} is booked as spending."
+                )
             )
             return (wording.format(unknown=plain_yuan(unknown), amount=amount),)
         if side == "income":
-            return (_("按账上记的类别，进账里记作收入的有 {amount}。").format(amount=amount),)
-        return (_("按账上记的类别，出账里记作支出的有 {amount}。").format(amount=amount),)
+            return (_("Of the money in, the ledger classifies {amount} as income.").format(amount=amount),)
+        return (_("Of the money out, the ledger classifies {amount} as spending.").format(amount=amount),)
 
     @property
     def unmapped_words(self) -> list[tuple[str, str]]:
@@ -103,8 +109,8 @@ def _with_all_money(summary: LedgerSummary) -> LedgerSummary:
             transfers[side, entity, category] = amount
     return replace(
         summary,
-        income=_("进账"),
-        expense=_("出账"),
+        income=_("Money in"),
+        expense=_("Money out"),
         accounts=tuple(_with_transfers(totals, transfers) for totals in summary.accounts),
         income_count=summary.income_count + summary.passing_counts["income"],
         expense_count=summary.expense_count + summary.passing_counts["expense"],

@@ -16,7 +16,7 @@ from typing import Any
 import jinja2
 from markupsafe import Markup
 
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import translate_counted, translate_message, translate_term
 from generator._internal.messages.translate import current_language, in_current_language
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.spoken_references import spoken_row
@@ -36,6 +36,7 @@ from generator._internal.site.templating.template_compiler import (
     TranslatingCodeGenerator,
 )
 from generator._internal.site.templating.template_sandbox import cache_for, environment_kind, template_error
+from generator._internal.system.template_messages import EnglishMessages
 
 # Macros and layouts, which many pages share. A page's template is beside its module, in one of the others.
 TEMPLATES = Path(__file__).parent / "templates"
@@ -86,11 +87,13 @@ class Renderer:
             trim_blocks=True,
             lstrip_blocks=True,
             auto_reload=False,
-            extensions=["jinja2.ext.i18n"],
+            extensions=["jinja2.ext.i18n", EnglishMessages],
         )
         self._environment.code_generator_class = TranslatingCodeGenerator
         self._environment.install_gettext_callables(  # type: ignore[attr-defined]
-            _, lambda singular, _plural, count: ngettext(singular, count), newstyle=True
+            translate_message,
+            lambda singular, _plural, count: translate_counted(singular, count),
+            newstyle=True,
         )
         self._environment.policies["json.dumps_kwargs"] = {"sort_keys": True, "ensure_ascii": False}
         self._environment.filters["day"] = day

@@ -58,11 +58,14 @@ def disk_problem(error: OSError) -> str | None:
     # Name the file itself, not its temporary copy.
     file = re.sub(_TEMPORARY_NAME, r"\1", str(error.filename2 or error.filename or ""))
     if error.errno in _FULL:
-        in_brackets = _("（{file}）").format(file=file) if file else ""
-        return _("磁盘满了，没有写完{file}。请腾出空间，再运行一次").format(file=in_brackets)
+        in_brackets = _("({file})").format(file=file) if file else ""
+        return _("The disk is full: not everything was written{file}. Free up space and run it again").format(
+            file=in_brackets
+        )
     if error.errno in _FORBIDDEN:
         return _(
-            "不能读写 {file}：文件夹是只读的，或当前用户没有权限。请换一个文件夹，或用文件所属的用户运行"
+            "Cannot read or write {file}: the folder is read-only, or this user does not have permission. "
+            "Choose another folder, or run it as the user who owns the files"
         ).format(file=file or error.strerror)
     return None
 
@@ -72,7 +75,7 @@ def problem_text(error: Exception) -> str | None:
     if isinstance(error, HaltError):
         return str(error)
     if isinstance(error, SetupError):
-        return _("设置有误：{problem}").format(problem=error)
+        return _("Error in the settings: {problem}").format(problem=error)
     return disk_problem(error) if isinstance(error, OSError) else None
 
 
@@ -84,11 +87,17 @@ def build_disk_errors(path: str) -> Iterator[None]:
     except OSError as error:
         file = error.filename if isinstance(error.filename, str) else path
         if error.errno in _FULL:
-            problem = _("磁盘满了，写不下 {file}。写好的网页都是完整的；腾出空间以后再运行一次，会接着做完")
+            problem = _(
+                "the disk is full: no room for {file}. Every page that was written is intact; "
+                "free up space and run again to resume"
+            )
         elif error.errno in _NO_FOLDER:
-            problem = _("{file} 应当是文件夹，那里却有一个文件：请移走它，再运行一次")
+            problem = _("{file} should be a folder, but it is a file: move it and run again")
         else:
-            problem = _("写不了 {file}：请看看文件夹的权限，是不是只读的盘，再运行一次（{reason}）")
+            problem = _(
+                "{file} cannot be written: "
+                "check the folder's permissions and whether the disk is read-only, then run again ({reason})"
+            )
         raise HaltError(problem.format(file=file, reason=error.strerror)) from error
 
 
@@ -100,15 +109,22 @@ def publish_disk_errors(target: Path) -> Iterator[None]:
         yield
     except OSError as error:
         reasons = {
-            errno.ENOSPC: _("磁盘满了：请腾出空间，或用 --keep 少留几次，再运行一次"),
-            errno.EDQUOT: _("空间配额用完了：请腾出空间，或用 --keep 少留几次，再运行一次"),
-            errno.EROFS: _("磁盘是只读的：请管理员检查磁盘，再运行一次"),
-            **dict.fromkeys((errno.EACCES, errno.EPERM), _("没有写的权限：请管理员改好权限，再运行一次")),
+            errno.ENOSPC: _(
+                "the disk is full: free up space, or keep fewer sites with --keep, and run again"
+            ),
+            errno.EDQUOT: _(
+                "the quota is used up: free up space, or keep fewer sites with --keep, and run again"
+            ),
+            errno.EROFS: _("the disk is read-only: ask the administrator to check it, then run again"),
+            **dict.fromkeys(
+                (errno.EACCES, errno.EPERM),
+                _("permission denied: ask the administrator to grant write access, then run again"),
+            ),
         }
         reason = reasons.get(error.errno or 0, os.strerror(error.errno or 0))
         message = (
-            _("没有发布，网站保持原样。{path}：{reason}")
+            _("Nothing was published; the site stays as it was. {path}: {reason}")
             if served == os.path.realpath(target / "current")
-            else _("网站已经换好，但没有收拾完。{path}：{reason}")
+            else _("The new site is live, but the cleanup did not finish. {path}: {reason}")
         )
         raise SetupError(message.format(path=error.filename or target, reason=reason)) from None

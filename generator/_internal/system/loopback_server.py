@@ -19,7 +19,11 @@ def serving(port: int, handler: Callable[..., BaseHTTPRequestHandler]) -> Iterat
     try:
         server = ThreadingHTTPServer(("127.0.0.1", port), handler)
     except OSError:
-        raise SetupError(_("端口 {port} 用不了，多半是填报台或网站已经在运行").format(port=port)) from None
+        raise SetupError(
+            _("Port {port} cannot be used; most likely the desk or the site is already running").format(
+                port=port
+            )
+        ) from None
     with server:
         threading.Thread(target=server.serve_forever, args=(0.1,), daemon=True).start()
         try:
@@ -37,7 +41,7 @@ def serving_folder(port: int, folder: Path) -> AbstractContextManager[str]:
 def serving_audit_site(folder: Path, say: Callable[[str], None]) -> Iterator[None]:
     """Serve a demonstration's audit site, without a password, on a port of its own, and say where."""
     with serving_folder(0, folder) as address:
-        say(_("不公开的审计页在 {address}").format(address=address))
+        say(_("The audit site, which is not public, is at {address}").format(address=address))
         yield
 
 

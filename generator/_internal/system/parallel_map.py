@@ -99,7 +99,7 @@ def _result(task: _Task, future: Future[_Result], lost: Callable[[_Task], _Resul
         return future.result()
     except BrokenProcessPool:
         if lost is None:
-            raise SetupError(_("工作进程中断，可能是内存不足")) from None
+            raise SetupError(_("A worker process stopped, possibly because it ran out of memory")) from None
         return lost(task)
 
 

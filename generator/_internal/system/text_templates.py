@@ -7,7 +7,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from generator._internal.messages import _
+from generator._internal.messages import translate_message
 from generator._internal.messages.translate import LazyText
 
 if TYPE_CHECKING:
@@ -28,15 +28,18 @@ def _environment(folder: Path) -> jinja2.Environment:
     # Imported late: hooks and pushes load the modules that have templates, but render none.
     import jinja2
 
+    from generator._internal.system.template_messages import EnglishMessages
+
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(folder),
         undefined=jinja2.StrictUndefined,
         autoescape=jinja2.select_autoescape(["html.j2"]),
         finalize=lambda value: format(value) if isinstance(value, LazyText) else value,
+        extensions=[EnglishMessages],
         trim_blocks=True,
         lstrip_blocks=True,
         keep_trailing_newline=True,
     )
-    environment.globals["_"] = _
+    environment.globals["_"] = translate_message
     environment.filters["shell"] = lambda value: shlex.quote(str(value))
     return environment

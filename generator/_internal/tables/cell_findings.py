@@ -16,15 +16,15 @@ from generator._internal.formats.cells.quoting import (
     typed,
 )
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.messages import N_
+from generator._internal.messages import N_, stored_word
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 
-HIDDEN = N_("（内容不显示）")
+HIDDEN = N_("(content not shown)")
 # The name of the sheet that lists the errors in an annotated copy of a workbook. Clerks import that copy
 # again, and this sheet must not be read as a table.
-TO_CORRECT = N_("要改的地方")
+TO_CORRECT = stored_word("要改的地方", "To fix", context="sheet name")
 
 
 _BY_RULE = frozenset(

@@ -22,7 +22,7 @@ from generator._internal.formats.cells.text_file import TextProblem, is_plausibl
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.sheets.stale_formulas import without_stale_results
 from generator._internal.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.model.finding import Finding, FindingError, Place
 from generator._internal.model.size_limits import LIMITS
 from generator._internal.system.lazy_regex import lazy_regex
@@ -52,38 +52,38 @@ _UNPACK_FINDINGS: dict[str, tuple[str, dict[str, object]]] = {
 _ENCODINGS = ("utf-8", "gb18030")
 # The first bytes of files that are no workbooks.
 _MAGIC_BYTES: tuple[tuple[bytes, str], ...] = (
-    (b"%PDF", N_("PDF 文件")),
-    (b"\x89PNG", N_("图片")),
-    (b"\xff\xd8\xff", N_("图片")),
-    (b"GIF8", N_("图片")),
-    (b"BM", N_("图片")),
-    (b"Rar!", N_("压缩包")),
-    (b"7z\xbc\xaf", N_("压缩包")),
-    (b"\x1f\x8b", N_("压缩包")),
-    (b"{\\rtf", N_("Word 文档")),
-    (b"\x09\x00\x04\x00", N_("Excel 97 以前的工作簿")),
-    (b"\x09\x02\x06\x00", N_("Excel 97 以前的工作簿")),
-    (b"\x09\x04\x06\x00", N_("Excel 97 以前的工作簿")),
-    (b"\x09\x08\x08\x00", N_("Excel 97 以前的工作簿")),
-    (b"L\0\0\0\x01\x14\x02\0", N_("快捷方式，不是文件本身")),
-    (b"\0\x05\x16\x07", N_("苹果电脑留下的附属文件")),
+    (b"%PDF", N_("PDF file")),
+    (b"\x89PNG", N_("image")),
+    (b"\xff\xd8\xff", N_("image")),
+    (b"GIF8", N_("image")),
+    (b"BM", N_("image")),
+    (b"Rar!", N_("archive")),
+    (b"7z\xbc\xaf", N_("archive")),
+    (b"\x1f\x8b", N_("archive")),
+    (b"{\\rtf", N_("Word document")),
+    (b"\x09\x00\x04\x00", N_("a workbook from before Excel 97")),
+    (b"\x09\x02\x06\x00", N_("a workbook from before Excel 97")),
+    (b"\x09\x04\x06\x00", N_("a workbook from before Excel 97")),
+    (b"\x09\x08\x08\x00", N_("a workbook from before Excel 97")),
+    (b"L\0\0\0\x01\x14\x02\0", N_("a shortcut, not the file itself")),
+    (b"\0\x05\x16\x07", N_("a companion file left by an Apple computer")),
 )
 # Markers near the start of text files that are no CSV, in lower case.
 _TEXT_MARKERS: tuple[tuple[bytes, str], ...] = (
-    (b"urn:schemas-microsoft-com:office:spreadsheet", N_("Excel 2003 的 XML 表格")),
-    (b"multipart/related", N_("单个网页（MHTML）")),
-    (b"<html", N_("网页（HTML）")),
-    (b"<table", N_("网页（HTML）")),
-    (b"<!doctype html", N_("网页（HTML）")),
+    (b"urn:schemas-microsoft-com:office:spreadsheet", N_("an Excel 2003 XML spreadsheet")),
+    (b"multipart/related", N_("a single web page (MHTML)")),
+    (b"<html", N_("web page (HTML)")),
+    (b"<table", N_("web page (HTML)")),
+    (b"<!doctype html", N_("web page (HTML)")),
 )
 # The members that identify the format of a zip file.
 _ZIP_MARKERS: tuple[tuple[str, str], ...] = (
-    ("word/document.xml", N_("Word 文档")),
-    ("ppt/presentation.xml", N_("演示文稿")),
-    ("xl/workbook.bin", N_("二进制工作簿（xlsb）")),
-    ("content.xml", N_("ODF 文档，不是表格")),
-    ("OFD.xml", N_("OFD 版式文件")),
-    ("Index/Document.iwa", N_("苹果 Numbers 表格")),
+    ("word/document.xml", N_("Word document")),
+    ("ppt/presentation.xml", N_("presentation")),
+    ("xl/workbook.bin", N_("binary workbook (xlsb)")),
+    ("content.xml", N_("an ODF document, not a spreadsheet")),
+    ("OFD.xml", N_("an OFD document")),
+    ("Index/Document.iwa", N_("an Apple Numbers spreadsheet")),
 )
 _HEAD_OF_TEXT = 2048
 _PICTURE = lazy_regex(r"=?@?(?:_xlfn\.)?(?:DISPIMG|IMAGE)\(", re.IGNORECASE)
@@ -132,8 +132,8 @@ def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding
 def _open_xls(content: bytes, file: str) -> Workbook:
     for stream, code, kind in (
         ("EncryptedPackage", "sheet-password", ""),
-        ("WordDocument", "sheet-other", _("Word 文档")),
-        ("PowerPoint Document", "sheet-other", _("演示文稿")),
+        ("WordDocument", "sheet-other", _("Word document")),
+        ("PowerPoint Document", "sheet-other", _("presentation")),
     ):
         if stream.encode("utf-16-le") in content:
             raise FindingError(code, what=kind)
@@ -165,7 +165,7 @@ def _open_zip(content: bytes, file: str) -> Workbook:
             return workbook
     parts = read_workbook_parts(package)
     if MAIN not in parts:
-        raise FindingError("sheet-other", what=_(kind_of_zip(names)))
+        raise FindingError("sheet-other", what=translate_message(kind_of_zip(names)))
     structure = read_structure(parts)
     if len(structure.sheets) > SHEET_LIMIT:
         raise FindingError("sheets-too-many", count=len(structure.sheets), limit=SHEET_LIMIT)
@@ -219,7 +219,7 @@ def _open_text(content: bytes, file: str) -> Workbook:
         return _open_ods((content,), file)
     kind = kind_of_text(content)
     if kind:
-        raise FindingError("sheet-other", what=_(kind))
+        raise FindingError("sheet-other", what=translate_message(kind))
     encoding, grid = read_text_grid(content, PurePath(file).stem)
     return _require_sheets(Workbook(file, encoding, (with_doubtful_months(grid),)))
 
@@ -231,8 +231,8 @@ def _file_warnings(workbook: Workbook, place: Place) -> Iterator[Finding]:
         yield Finding.of("sheet-pictures", place)
     suffix = _suffix(workbook.file)
     if suffix not in _FORMS.get(workbook.form, _TEXT_SUFFIXES):
-        really = workbook.form if workbook.form in _FORMS else _("文本")
-        yield Finding.of("sheet-suffix", place, suffix=suffix or _("（没有）"), really=really)
+        really = workbook.form if workbook.form in _FORMS else pgettext("kind of file", "text")
+        yield Finding.of("sheet-suffix", place, suffix=suffix or _("(none)"), really=really)
 
 
 def _suffix(file: str) -> str:
@@ -293,12 +293,12 @@ def kind_of_text(content: bytes) -> str:
     found = next((word for marker, word in _TEXT_MARKERS if marker in head), "")
     if found:
         return found
-    return N_("XML 文件") if head.lstrip(b"\xef\xbb\xbf\xff\xfe \r\n\t").startswith(b"<?xml") else ""
+    return N_("XML file") if head.lstrip(b"\xef\xbb\xbf\xff\xfe \r\n\t").startswith(b"<?xml") else ""
 
 
 def kind_of_zip(names: Collection[str]) -> str:
     """Return the format of a zip file whose members have these ``names``."""
-    return next((word for part, word in _ZIP_MARKERS if part in names), N_("压缩包"))
+    return next((word for part, word in _ZIP_MARKERS if part in names), N_("archive"))
 
 
 def is_open_mark(file: str) -> bool:

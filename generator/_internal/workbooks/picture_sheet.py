@@ -34,7 +34,7 @@ def read_picture_grids(content: bytes, name: str) -> tuple[Grid, ...]:
         if form_of(content) != "PDF":
             return (_grid(read_picture(content), name),)
         pages = _pages(content)
-        titles = [_("第 {number} 页").format(number=number) for number in range(1, len(pages) + 1)]
+        titles = [_("Page {number}").format(number=number) for number in range(1, len(pages) + 1)]
         return tuple(_grid(read_picture(page), title) for page, title in zip(pages, titles, strict=True))
     except PictureUnreadableError as problem:
         raise PictureRefusedError("picture-large" if problem.is_too_large else "sheet-damaged") from problem
@@ -48,7 +48,7 @@ def _pages(content: bytes) -> list[bytes]:
     if len(pages) > PAGE_LIMIT:
         raise PictureRefusedError("picture-pages", limit=PAGE_LIMIT)
     if not pages:
-        raise PictureRefusedError("sheet-other", what=_("PDF 文件"))
+        raise PictureRefusedError("sheet-other", what=_("PDF file"))
     return pages
 
 

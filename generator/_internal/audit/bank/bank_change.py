@@ -24,13 +24,16 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator._internal.formats.csv_text import format_csv
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.privacy.detectors.detect_personal_data import detect_row
 from generator._internal.records.marks_file import HEADER, Mark, read_marks
 
 LONGEST_EXPLANATION = 200
 _FEWEST_LETTERS = 4
-_UNKNOWN = N_("调节表里没有这个编号的一笔：可能已经对上，或账又改过，请重新看调节表")
+_UNKNOWN = N_(
+    "The reconciliation has no line with this reference. "
+    "It may have been matched since, or the ledger may have changed; check the reconciliation again"
+)
 
 
 class BankChange(NamedTuple):
@@ -45,7 +48,12 @@ def bank_folder(books: Books) -> Path:
     """Return where the village's statements lie; raises BankError without a private content folder."""
     private = books.config.settings.private_content
     if private is None or not private.is_dir():
-        raise BankError(_("这里没有不公开的目录（private_content），银行对账单只能放在那里"))
+        raise BankError(
+            _(
+                "There is no private content folder (private_content) here, "
+                "and bank statements cannot be stored anywhere else"
+            )
+        )
     return private / books.village.folder / BANK_FOLDER
 
 
@@ -86,7 +94,7 @@ def explain_line(books: Books, explanation: Explanation) -> BankChange:
             asked = [x.reference for x in result.unmatched] + [x.reference for x in result.payees]
             if reference in (*asked, *result.lacking.values()):
                 return _recorded(books, result, explanation._replace(reference=reference))
-    raise BankError(_(_UNKNOWN))
+    raise BankError(translate_message(_UNKNOWN))
 
 
 def join_lines(books: Books, references: Iterable[str], by: str) -> BankChange:
@@ -97,12 +105,14 @@ def join_lines(books: Books, references: Iterable[str], by: str) -> BankChange:
         if len(lines) < len(names):
             continue
         if len({bool(line.row) for line in lines}) < 2:
-            raise BankError(_("账上和银行两边都要选，至少各一笔"))
+            raise BankError(_("Choose at least one ledger entry and one bank transaction"))
         if amount := abs(surplus(lines)):
-            raise BankError(_("两边差 {amount} 元，不能算同一笔").format(amount=money(amount)))
+            raise BankError(
+                _("The sides differ by {amount} yuan, so they cannot be matched").format(amount=money(amount))
+            )
         reference = JOINED.join(names_of(result.entity, lines))
-        return _recorded(books, result, Explanation(reference, _("是同一笔"), by, books.as_of))
-    raise BankError(_(_UNKNOWN))
+        return _recorded(books, result, Explanation(reference, _("The same"), by, books.as_of))
+    raise BankError(translate_message(_UNKNOWN))
 
 
 def part_lines(books: Books, references: Iterable[str], by: str) -> BankChange:
@@ -112,12 +122,18 @@ def part_lines(books: Books, references: Iterable[str], by: str) -> BankChange:
     seen = {line for result in results for line in result.ledger.lines}
     for result in results:
         if names in [(x.answer.reference.partition("-")[0],) for x in result.payees if x.answer]:
-            return _recorded(books, result, Explanation(names[0] + PARTED, _("撤回核实"), by, books.as_of))
+            return _recorded(
+                books,
+                result,
+                Explanation(names[0] + PARTED, pgettext("a confirmation", "Take back"), by, books.as_of),
+            )
         for match in (x for x in result.matches if len(x) > 1 and names_of(result.entity, x) == names):
             if any(line.row and line not in seen for line in match):
-                raise BankError(_("账上这一笔的月份还没有对账单，请先交来"))
-            return _recorded(books, result, Explanation(PARTED.join(names), _("不是同一笔"), by, books.as_of))
-    raise BankError(_(_UNKNOWN))
+                raise BankError(_("This row's month has no statement yet; import it first"))
+            return _recorded(
+                books, result, Explanation(PARTED.join(names), _("Not the same"), by, books.as_of)
+            )
+    raise BankError(translate_message(_UNKNOWN))
 
 
 def _names(references: Iterable[str]) -> tuple[str, ...]:
@@ -128,11 +144,20 @@ def _recorded(books: Books, result: Reconciliation, explanation: Explanation) ->
     """Return the change that adds to what was said of ``result``; what was said earlier stays on file."""
     text, by = (" ".join(words.split()).lstrip("=+-@ ") for words in (explanation.text, explanation.by))
     if not text or not by or max(len(text), len(by)) > LONGEST_EXPLANATION:
-        raise BankError(_("请写明原因和说明人的身份，不超过 {limit} 个字").format(limit=LONGEST_EXPLANATION))
+        raise BankError(
+            _("Give the reason and the role of the person explaining, in at most {limit} characters").format(
+                limit=LONGEST_EXPLANATION
+            )
+        )
     if len(set(filter(str.isalpha, text))) < _FEWEST_LETTERS:
-        raise BankError(_("说明太短：请写明是什么钱、核对过什么"))
+        raise BankError(_("The explanation is too short: say what the money was for and what was checked"))
     if LONG_NUMBER.search(f"{text}，{by}") or detect_row([("说明", text), ("身份", by)]):
-        raise BankError(_("说明里不要写账号、证件号、电话这样的长号码和个人的情况；支票号只写后几位"))
+        raise BankError(
+            _(
+                "Do not include long numbers (account, ID or phone numbers) or personal circumstances; "
+                "for a cheque, give only the last digits"
+            )
+        )
     earlier = read_bank_files(books.package).explanations
     content = explanations_content([*earlier, explanation._replace(text=text, by=by)])
     change = change_with(books, {EXPLANATIONS: content}, explanation.day)

@@ -64,7 +64,10 @@ def read_bank_files(package: Package) -> BankFiles:
             else:
                 found.statements.append(_statement(name, _rows(files[name], _STATEMENT_HEADER), found))
         except (ValueError, ArithmeticError, LookupError, TypeError):
-            problem = _("存着的 {name} 被改动过，或不是程序写的，没有对账；请恢复它，或删去后重新交对账单")
+            problem = _(
+                "The stored {name} was edited, or not written by the program, so nothing was reconciled; "
+                "restore it, or delete it and import the statement again"
+            )
             raise BankError(problem.format(name=mask_digits(name))) from None
     return found
 

@@ -105,7 +105,7 @@ def _differing(row: Line, line: Line) -> tuple[str, bool] | None:
     paid = line.outsider
     is_to_company = not names and row.amount < 0 and _COMPANY in row.text
     is_own_cash = row.kind is LineKind.CASH and not (row.outsider or is_to_company)
-    written = _("、").join(names) or row.text
+    written = _(", ").join(names) or row.text
     if row.cell("category") == _TRANSFER or is_own_cash:
         # According to the ledger, the money stayed within the village's own accounts.
         return (written, True) if paid and not line.is_cash else None

@@ -15,7 +15,7 @@ from generator._internal.audit.bank.references import JOINED, names_of
 from generator._internal.checks.bank_marks.lines import Line, Match
 from generator._internal.checks.books.named_party import is_business, is_go_between
 from generator._internal.checks.figures import money
-from generator._internal.messages import N_, _, ngettext, translate_term
+from generator._internal.messages import N_, _, ngettext, translate_message, translate_term
 from generator._internal.model.table import ZERO
 from generator._internal.privacy.detectors.named_facts import masked_text
 from generator._internal.records.marks_file import Mark
@@ -25,10 +25,10 @@ from generator._internal.system.lazy_regex import lazy_regex
 _ORGANISATION = lazy_regex("[^ ,，、]+(?:公司|合作社|局|政府|供电所|委员会|联社)")
 # By whether only the ledger has it, and whether it came in.
 _SIDES = {
-    (False, True): N_("银行已收，账上未收"),
-    (False, False): N_("银行已付，账上未付"),
-    (True, True): N_("账上已收，银行未收"),
-    (True, False): N_("账上已付，银行未付"),
+    (False, True): N_("received at the bank, not in the ledger"),
+    (False, False): N_("paid at the bank, not in the ledger"),
+    (True, True): N_("received in the ledger, not at the bank"),
+    (True, False): N_("paid in the ledger, not at the bank"),
 }
 
 
@@ -69,8 +69,8 @@ def sheets_of(results: Iterable[Reconciliation], marks: Iterable[Mark]) -> list[
 
 
 def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
-    basis = _("{accounts}；银行 {bank} 笔，账上 {book} 笔；截至 {day}；单位：元").format(
-        accounts=_("、").join(statement.account.title for statement in result.statements),
+    basis = _("{accounts}; {bank} lines at the bank, {book} in the ledger; as of {day}; in yuan").format(
+        accounts=_(", ").join(statement.account.title for statement in result.statements),
         bank=sum(len(statement.lines) for statement in result.statements),
         book=len(result.ledger.lines),
         day=result.month.end,
@@ -78,10 +78,18 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
     notes = []
     faults = list(_faults(result))
     if mark and not result.agrees:
-        notes.append(_("网页上还写着「已与银行对账」，重新对账以后才会撤下。"))
+        notes.append(_("The page will continue to show this month as reconciled until you reconcile again."))
     if result.is_last and any(statement.has_open_end for statement in result.statements):
-        notes.append(_("对账单没有期末余额、合计或笔数；末尾缺不缺，要等下个月的对账单接上才知道。"))
-    closed = _("{account}已经销户或那时还没有开户的，写一次说明即可。")
+        notes.append(
+            _(
+                "The statement has no closing balance, totals or transaction count, "
+                "so missing lines at the end cannot be detected until next month's statement is imported."
+            )
+        )
+    closed = _(
+        "If {account} has been closed or had not yet been opened, record an explanation; "
+        "you only need to do this once."
+    )
     return Sheet(
         result.entity,
         result.month.text,
@@ -100,76 +108,89 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
 
 def _figures(result: Reconciliation) -> Iterator[tuple[str, ...]]:
     balances = [result.ledger.closing, result.bank_balance]
-    yield _("账面余额"), money(balances[0]), _("银行对账单余额"), money(balances[1])
-    for is_income, form in ((True, _("加：{what}")), (False, _("减：{what}"))):
+    yield _("Ledger balance"), money(balances[0]), _("Statement balance"), money(balances[1])
+    for is_income, form in ((True, _("Add: {what}")), (False, _("Less: {what}"))):
         own = [x for x in result.outstanding if (x.amount > 0) == is_income and not x.is_struck_out]
         cells = []
         for in_ledger in (False, True):
             amount = sum((x.amount for x in own if bool(x.line.row) == in_ledger), ZERO)
             balances[in_ledger] += amount
-            cells += [form.format(what=_(_SIDES[in_ledger, is_income])), money(abs(amount))]
+            cells += [form.format(what=translate_message(_SIDES[in_ledger, is_income])), money(abs(amount))]
         yield tuple(cells)
     if struck := sum((x.amount for x in result.outstanding if x.is_struck_out), ZERO):
         balances[0] -= struck
-        yield _("账上后来冲销、更正的"), money(-struck), "", ""
+        yield _("Reversed or corrected later"), money(-struck), "", ""
     # Whatever is left over makes the two sides equal, so their sum would prove nothing.
-    book, bank = (_("待查") if result.open_items or result.gap else money(x) for x in balances)
-    yield _("调节后余额"), book, _("调节后余额"), bank
+    book, bank = (_("Not settled") if result.open_items or result.gap else money(x) for x in balances)
+    yield _("Adjusted balance"), book, _("Adjusted balance"), bank
 
 
 def _faults(result: Reconciliation) -> Iterator[str]:
     lines = [item.line for item in result.open_items]
-    for in_ledger, side in ((False, _("银行有 {what}")), (True, _("账上有 {what}"))):
+    for in_ledger, side in ((False, _("at the bank, {what}")), (True, _("in the ledger, {what}"))):
         own = [abs(line.amount) for line in lines if bool(line.row) == in_ledger]
         if own and not all(map(result.is_under_way, lines)):
-            what = _("{count} 笔没有对上，共 {amount} 元").format(
+            what = _("{count} unmatched, {amount} yuan in total").format(
                 count=len(own), amount=money(sum(own, ZERO))
             )
             yield side.format(what=what)
     if result.gap:
-        yield _("和下个月对账单的期初差 {amount} 元").format(amount=money(result.gap))
+        yield _("the next month's opening balance differs by {amount} yuan").format(amount=money(result.gap))
     if result.difference:
-        differs = _("调节后还差 {amount} 元：这个月以前就有出入，或还有别的账户")
+        differs = _(
+            "the adjusted balances differ by {amount} yuan: "
+            "they differed before this month, or there is another account"
+        )
         yield differs.format(amount=money(abs(result.difference)))
 
 
 def _verdict(result: Reconciliation, faults: Sequence[str], mark: Mark | None) -> str:
     if result.lacking:
-        accounts = _("、").join(account.title for account in result.lacking)
-        return _("还缺{account}的对账单，这个月不下结论。").format(account=accounts)
+        accounts = _(", ").join(account.title for account in result.lacking)
+        return _("The statement for {account} is missing, so this month cannot be reconciled.").format(
+            account=accounts
+        )
     if faults:
-        return _("没有对平：{reasons}。").format(reasons=_("；").join(faults))
+        return _("Not reconciled: {reasons}.").format(reasons=_("; ").join(faults))
     if result.open_items:
         return ngettext(
-            "有 {count} 笔还没有对上，可能在途，等下个月的账和对账单。", len(result.open_items)
+            "{count} entry may be in transit, pending next month's ledger and statement.",
+            "{count} entries may be in transit, pending next month's ledger and statement.",
+            len(result.open_items),
         ).format(count=len(result.open_items))
     asked = sum(not question.answer for question in result.payees)
     said = (
-        ngettext("余额相符，{count} 个户名待核实。", asked).format(count=asked) if asked else _("余额相符。")
+        ngettext(
+            "The balances agree; {count} name needs checking. ",
+            "The balances agree; {count} names need checking. ",
+            asked,
+        ).format(count=asked)
+        if asked
+        else _("The balances agree. ")
     )
-    return said + (_("{day} 记为已与银行对账。").format(day=mark.day) if mark else "")
+    return said + (_("Marked as reconciled on {day}.").format(day=mark.day) if mark else "")
 
 
 def _tables(result: Reconciliation) -> Iterator[tuple[str, str, list[SheetRow]]]:
     items = {x.line: x for x in result.unmatched if not (result.lacking and x.line.row)}
     equal = pairs_by((x for x in items if x.row), (x for x in items if not x.row), by_amount, 366)
     rows = [_row(pair, "", JOINED.join(items[x].reference for x in pair)) for pair in equal]
-    yield "equal", _("金额相同，是不是同一笔"), rows
+    yield "equal", _("Equal amounts: are they the same?"), rows
     rows = [_row((x,), _said(item.explanation) or side_of(x), item.reference) for x, item in items.items()]
-    yield "open", _("没有对上的"), rows
-    in_all = _("这一对户名共 {amount} 元")
+    yield "open", _("Unmatched"), rows
+    in_all = _("{amount} yuan under this pair of names")
     asked = (x for x in result.payees if not x.answer)
     yield (
         "payee",
-        _("户名待核实"),
+        _("Names to check"),
         [_row(x.first, in_all.format(amount=money(x.amount)), x.reference) for x in asked],
     )
     vouched = [_row(x.first, _said(x.answer), x.answer.reference) for x in result.payees if x.answer]
     crossing = []
     matched = []
     for match in sorted(result.matches, key=lambda match: min(x.day for x in match)):
-        state = _("已对上") if len({bool(x.row) for x in match}) > 1 else _("一出一进相抵")
-        state = state if len(match) > 1 else _("正好是期初的差额")
+        state = _("Matched") if len({bool(x.row) for x in match}) > 1 else _("Cancel each other")
+        state = state if len(match) > 1 else _("Equals the opening difference")
         row = _row(
             match, _said(result.vouched.get(match)) or state, JOINED.join(names_of(result.entity, match))
         )
@@ -179,9 +200,9 @@ def _tables(result: Reconciliation) -> Iterator[tuple[str, str, list[SheetRow]]]
             vouched.append(row)
         else:
             matched.append(row)
-    yield "crossing", _("未达账项"), crossing
-    yield "vouched", _("对账人确认的"), vouched
-    yield "matched", _("已对上"), matched
+    yield "crossing", _("Outstanding items"), crossing
+    yield "vouched", _("Confirmed by a person"), vouched
+    yield "matched", _("Matched"), matched
 
 
 def _row(lines: Match, state: str, reference: str) -> SheetRow:
@@ -191,8 +212,14 @@ def _row(lines: Match, state: str, reference: str) -> SheetRow:
 
 
 def _cells(line: Line) -> tuple[str, str, str, str]:
-    words = masked_text(line.text) if line.row else _(line.shown_kind.value) if line.shown_kind else ""
-    party = line.party or _("、").join(line.sellers)
+    words = (
+        masked_text(line.text)
+        if line.row
+        else translate_message(line.shown_kind.value)
+        if line.shown_kind
+        else ""
+    )
+    party = line.party or _(", ").join(line.sellers)
     is_shown = party in words or _ORGANISATION.fullmatch(party) or is_go_between(party)
     # A shop may bear its owner's name.
     masked = f"**{party[3:][-3:]}" if party[4:].isalpha() and is_business(party) else f"{party[:1]}**"
@@ -200,25 +227,27 @@ def _cells(line: Line) -> tuple[str, str, str, str]:
 
 
 def _said(said: Explanation | None) -> str:
-    return _("已说明（{by}，{day}）：{text}").format(by=said.by, day=said.day, text=said.text) if said else ""
+    return (
+        _("explained ({by}, {day}): {text}").format(by=said.by, day=said.day, text=said.text) if said else ""
+    )
 
 
 def side_of(line: Line) -> str:
     """Return which side has a line that the other lacks, and whether it came in."""
-    return _(_SIDES[line.row is not None, line.amount > 0])
+    return translate_message(_SIDES[line.row is not None, line.amount > 0])
 
 
 def sheets_text(village: str, sheets: Iterable[Sheet], hidden: str = "matched") -> Iterator[str]:
     """Yield the lines of the sheets for a terminal, without the tables of the ``hidden`` kind."""
     for sheet in sheets:
-        yield from (f"{_('银行存款余额调节表')}  {village} {sheet.title}", sheet.basis)
+        yield from (f"{_('Bank reconciliation')}  {village} {sheet.title}", sheet.basis)
         for label, figure in (row[at : at + 2] for at in (0, 2) for row in sheet.rows if row[at]):
             padding = " " * (48 - len(label)) if label.isascii() else "　" * (12 - len(label))
             yield f"  {label}{padding}{figure:>16}"
         for _kind, title, rows in (table for table in sheet.tables if table[0] != hidden):
             yield title
             for row in rows:
-                sides = ((_("账上"), row.book), (_("银行对账单"), row.bank))
+                sides = ((_("Ledger"), row.book), (_("bank statement"), row.bank))
                 lines = (" ".join(filter(None, (side, *cells))) for side, own in sides for cells in own)
                 yield "  " + "  ".join(filter(None, (" / ".join(lines), row.state, row.reference)))
         yield from (
@@ -231,4 +260,4 @@ def sheets_text(village: str, sheets: Iterable[Sheet], hidden: str = "matched") 
 
 def sheets_html(village: str, sheets: Sequence[Sheet]) -> str:
     """Return the sheets as a page that loads nothing, one to a sheet of paper."""
-    return render_report("bank.html.j2", f"{village} {_('银行存款余额调节表')}", (), sheets=sheets)
+    return render_report("bank.html.j2", f"{village} {_('Bank reconciliation')}", (), sheets=sheets)

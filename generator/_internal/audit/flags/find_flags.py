@@ -117,14 +117,23 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
         if missing := next((item for item in red_flag.needs if not books.resources(item)), ""):
             found.append(_why_missing(name, missing, books))
         elif lacks_lists:
-            found.append(NotCompared(name, slug, _("这里没有不公开的目录，涉及个人的不比对")))
+            found.append(
+                NotCompared(
+                    name,
+                    slug,
+                    _(
+                        "The private content folder is not available, "
+                        "so checks that involve individuals were skipped"
+                    ),
+                )
+            )
         else:
             found += _attempt(name, partial(red_flag.find, books), failures)
             for subject, said in _attempt(name, partial(red_flag.standing, books), failures):
                 standing.setdefault(id_of_subject(name, slug, subject), said)
             found += _notes_on_inputs(red_flag, books, held_back, overdue)
         if len(failures) > broken:
-            found.append(NotCompared(name, slug, _("程序出错，这一条没有比对")))
+            found.append(NotCompared(name, slug, _("This rule was not applied because of an internal error")))
     if not only_facts:
         found += _attempt(LargeCorrection.name, partial(passed_corrections, books), failures)
     flags, notes = _flags_and_notes(found, red_flags, books)
@@ -194,9 +203,10 @@ def missing_log(slug: str, found: VillageFlags, config: CountyConfig) -> list[No
     if not found.has_history or has_log(config):
         return []
     reason = _(
-        "没有公开日志，哪一期公开过只能看现在的登记簿。"
-        "登记簿里删去了一期的那一行，这一期的改动就可能看不到，或者算到后一期的结余上；"
-        "张贴日期改过的、名单的承诺去掉的，也看不出"
+        "There is no publication log, "
+        "so the current register is the only record of which periods were published. If a period's entry was "
+        "deleted from the register, changes to that period may be missed or attributed to the next period's "
+        "balance. Changed posting dates and removed list commitments cannot be detected either"
     )
     return [NotCompared(kind.name, slug, reason) for kind in CORRECTION_FLAGS]
 
@@ -228,7 +238,10 @@ def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> Villa
                 for one in _attempt(name, partial(red_flag.compare, facts[name], config), failures)
             )
             lacking = {slug for slug, one in unseen.items() if one.gaps or one.held_back}
-            reason = _("别的村有的表暂不公开或者账缺了月份，没有和那些表比对")
+            reason = _(
+                "Some tables from other villages are withheld or missing for some months, "
+                "and were not compared"
+            )
             slugs = map(str, facts.get(f"{name}/village", ()))
             found += (NotCompared(name, slug, reason) for slug in slugs if not lacking <= {slug})
     return _finished(found, failures)
@@ -288,11 +301,14 @@ def _why_missing(rule: str, item: str, books: Books) -> NotCompared:
     versions = books.config.catalogue.versions.get(item)
     title = translate_term(versions[-1].title if versions else _TITLES.get(item, item))
     if books.resources(item):
-        reason = _("「{item}」有一部分有错，暂不公开，那一部分没有比对")
+        reason = _("Part of “{item}” has errors and is withheld; that part was not compared")
     elif any(resource.is_held_back for resource in books.unusable(item)):
-        reason = _("「{item}」有错，暂不公开，没有比对")
+        reason = _("“{item}” has errors and is withheld; it was not compared")
     elif books.unusable(item):
-        reason = _("「{item}」的名单已删除或不在这台机器上，没有比对")
+        reason = _(
+            "The lists for “{item}” were not compared, "
+            "because they have been deleted or are not on this machine"
+        )
     else:
         return _lacking(rule, books, title)
     return NotCompared(rule, books.village.slug, reason.format(item=title))
@@ -301,13 +317,15 @@ def _why_missing(rule: str, item: str, books: Books) -> NotCompared:
 def _left_out(books: Books) -> Iterator[str]:
     for resource in books.package.resources:
         if resource.is_held_back:
-            yield _("{file} 有错，暂不公开，没有比对").format(file=mask_digits(resource.path))
+            yield _("{file} has errors and is withheld; it was not compared").format(
+                file=mask_digits(resource.path)
+            )
     held = [resource.period for resource in books.unusable(LEDGER)]
     if missing := [m for m in books.gaps if not any(one.start <= m.start <= one.end for one in held)]:
-        yield _("{village}缺 {months} 的账，没有比对").format(
+        yield _("{village} has no ledger for {months}, so that period was not compared").format(
             village=books.village.name, months=months_named(missing)
         )
     yield from unread_parties(books)
     read = {books.package.publications_path, *(resource.path for resource in books.package.resources)}
     for file in sorted({finding.place.file for finding in books.package.findings if finding.is_error} - read):
-        yield _("{file} 没有读进来，没有比对").format(file=mask_digits(file))
+        yield _("{file} was not read, and so not compared").format(file=mask_digits(file))

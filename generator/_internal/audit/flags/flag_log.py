@@ -20,7 +20,7 @@ from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.formats.decode_text import decode_or_none
-from generator._internal.messages import N_, WordedError, _, join_texts
+from generator._internal.messages import N_, WordedError, _, join_texts, translate_message
 from generator._internal.model.flag import EDITION, Flag
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
@@ -74,11 +74,11 @@ class FlagState(StrEnum):
 
 
 STATE_TITLES = {
-    FlagState.OPEN: N_("还没有问"),
-    FlagState.ASKED: N_("等村里答复"),
-    FlagState.ANSWERED: N_("已答复，等办结"),
-    FlagState.CLOSED: N_("已办结"),
-    FlagState.UNKNOWN: N_("看不到问过没有"),
+    FlagState.OPEN: N_("not asked yet"),
+    FlagState.ASKED: N_("waiting for the village"),
+    FlagState.ANSWERED: N_("answered, to be closed"),
+    FlagState.CLOSED: N_("closed"),
+    FlagState.UNKNOWN: N_("Question status unknown"),
 }
 
 
@@ -145,12 +145,12 @@ class FlagStatus(NamedTuple):
         if self.state is not FlagState.OPEN or not self.old_steps:
             return ""
         is_closed = self.old_steps[-1].kind is StepKind.CLOSE
-        return _("办结过，重新打开") if is_closed else _("答复过，重新打开")
+        return _("closed before, reopened") if is_closed else _("answered before, reopened")
 
     @property
     def title(self) -> str:
         """Return its state in words."""
-        return self.reopening or _(STATE_TITLES[self.state])
+        return self.reopening or translate_message(STATE_TITLES[self.state])
 
     @property
     def all_steps(self) -> list[Step]:
@@ -213,7 +213,9 @@ class GoneFlag(NamedTuple):
     @property
     def as_asked(self) -> str:
         """Return its matter as words of that time, whose lines and figures may no longer hold."""
-        return self.matter and _("问的时候是（行号也是那时的）：{matter}").format(matter=self.matter)
+        return self.matter and _(
+            "When the question was asked, the flag read (with the line numbers at that time): {matter}"
+        ).format(matter=self.matter)
 
     @property
     def rule(self) -> str:
@@ -223,41 +225,50 @@ class GoneFlag(NamedTuple):
     @property
     def sentence(self) -> str:
         """Return what became of it, as far as that is known."""
-        unfit = self.unfit and _("另外（不一定和它有关）：{said}").format(said=self.unfit)
-        said = _("同一条规则另有没问过的疑点（如 {ids}），不一定和它有关；它改过以后可能换了编号。")
+        unfit = self.unfit and _("Also, though perhaps unrelated: {said}").format(said=self.unfit)
+        said = _(
+            "The same rule has other flags that have not been asked about (such as {ids}). "
+            "They may be unrelated, but a flag's id can change when its records change. "
+        )
         successors = (
-            said.format(ids=_("、").join(self.successors)) if self.successors and not self.is_unsure else ""
+            said.format(ids=_(", ").join(self.successors)) if self.successors and not self.is_unsure else ""
         )
         if known := self.standing + successors + unfit:
-            return _("{said}。{standing}").format(said=self._said_of_state, standing=known)
+            return _("{said}. {standing}").format(said=self._said_of_state, standing=known)
         return self._said_of_state
 
     @property
     def _said_of_state(self) -> str:
         if self.state is FlagState.OPEN:
             return _(
-                "疑点 {id} 办结过，重新打开：它现在不再出现，记录里这件事却还在。请看过再问，或者再办结"
+                "Flag {id} was closed and is open again: it is no longer raised, "
+                "but the records still show the issue. Review it, then ask or close it again"
             ).format(id=self.id)
         if self.is_unsure:
             return _(
-                "疑点 {id} {state}。这个村有的表有错或者还缺，没有比对，不知道它现在还在不在；"
-                "答复和经过仍然保留"
-            ).format(id=self.id, state=_("已办结") if self.is_closed else _("还没有办结"))
+                "Flag {id} {state}. Some of this village's tables have errors or are missing and were not "
+                "compared, so it is not known whether it is still raised; its answers and history are kept"
+            ).format(id=self.id, state=_("closed") if self.is_closed else _("not yet closed"))
         if self.is_closed:
-            said = _("疑点 {id} 已办结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
-            since = _("。办结的时候它还在，此后记录的变动不在那次办结以内")
+            said = _("Flag {id} was closed and is no longer raised; its answer and steps are kept").format(
+                id=self.id
+            )
+            since = _(
+                ". It was still raised when it was closed; "
+                "the closure does not cover later changes to the records"
+            )
             return said if not self.steps[-1].digest.startswith(EDITION) else said + since
         return _(
-            "疑点 {id} 现在不再出现，还没有办结："
-            "可能是那几行或所附的收款人改了、删了，后来有了退款、补记的账、会议或更新的表{mistyped}。"
-            "答复和经过仍然保留，请看过再办结"
+            "Flag {id} is no longer raised but has not been closed. Its rows "
+            "or their payees may have been changed or deleted, or there may be a later refund, entry, "
+            "meeting or table{mistyped}. Its answers and history are kept; review them before closing it"
         ).format(id=self.id, mistyped=self._other_cause)
 
     @property
     def _other_cause(self) -> str:
         if any(step.names_others for step in self.steps):
-            return _("，或者拿来比的别的村的表变了、暂不公开")
-        return "" if self.matter else _("，或者编号写错了")
+            return _(", or another village's table changed or is withheld")
+        return "" if self.matter else _(", or the id is mistyped")
 
 
 @frozen
@@ -333,20 +344,23 @@ class FlagLog:
                 note = ""
             if is_reply and not step.digest and digest not in digests:
                 note += (note and "。") + _(
-                    "{file} 第 {line} 行没有写校验值，不知道说的是不是现在这几行，所以不能办结；"
-                    "是的话请填上 {digest}"
+                    "Line {line} of {file} has no digest, so it may refer to different rows "
+                    "and does not close the flag; if it refers to the current rows, write {digest} there"
                 ).format(file=FLAG_LOG, line=step.line, digest=flag.digest)
         grown = _since_asked(flag, steps, digests) if asked_on and state is not FlagState.CLOSED else ""
-        note = join_texts("。", filter(None, (grown, note, self._odd_day(self.steps[flag.id]))))
+        note = join_texts(N_(". "), filter(None, (grown, note, self._odd_day(self.steps[flag.id]))))
         return FlagStatus(state, asked_on, tuple(steps), tuple(old), note)
 
     def _odd_day(self, steps: Sequence[Step]) -> str:
         """Return the sentence about a day that may be mistyped, if there is one."""
         if ahead := next((step for step in steps if step.day > self.today), None):
-            text = _("{file} 第 {line} 行的日期 {day} 还没有到，请核对")
+            text = _("{file} line {line}: the date {day} is in the future; please check it")
             return text.format(file=FLAG_LOG, line=ahead.line, day=ahead.day)
         if added := next((one for one, following in pairwise(steps) if one.line > following.line), None):
-            text = _("{file} 第 {line} 行的日期 {day} 比它上面的早，按日期的先后算")
+            text = _(
+                "{file} line {line}: the date {day} is earlier than those above it; "
+                "steps are applied in date order"
+            )
             return text.format(file=FLAG_LOG, line=added.line, day=added.day)
         return ""
 
@@ -375,13 +389,20 @@ class FlagLog:
 def _why_open_again(flag: Flag, reply: Step) -> str:
     """Return why an answer or a closing no longer holds for ``flag``."""
     if reply.digest == _GONE:
-        return _("答复或者办结的时候它没有列出，现在又列出来了：改正可能撤回了，或者当时有的表看不到")
+        return _(
+            "It was not listed when it was answered or closed, and is listed again: "
+            "the fix may have been undone, or some tables could not be seen then"
+        )
     if flag.caveat and flag.caveat not in reply.matter:
         return _(
-            "它和答复、办结时不一样，可能只是因为有的表现在看不到。"
-            "请先补齐那些表：那时各行没有变的话，以前的答复和办结仍然算数"
+            "The flag has changed since it was answered or closed, "
+            "possibly only because some tables are unavailable. Restore those tables first; "
+            "if the flag's rows are then unchanged, the earlier answer and closure still apply"
         )
-    return _("有关的行后来改过、多了，或者所附的收款人、经办人、发票改了、删了，以前的答复和办结不再算数")
+    return _(
+        "Rows have since been changed or added, or their payee, handler or invoice was changed or deleted, "
+        "so the earlier answer and closure no longer apply"
+    )
 
 
 def _since_asked(flag: Flag, steps: Sequence[Step], digests: Sequence[str]) -> str:
@@ -389,10 +410,13 @@ def _since_asked(flag: Flag, steps: Sequence[Step], digests: Sequence[str]) -> s
     asked = next((step for step in reversed(steps) if step.kind is StepKind.ASK and step.digest), None)
     if asked is None or asked.digest in digests:
         return ""
-    said = _("{day} 问过以后，有关的行或金额多了或者变了，那一次没有问到").format(day=asked.day)
+    said = _(
+        "Its rows or amount have changed since the village was asked on {day}, "
+        "so that question did not cover them"
+    ).format(day=asked.day)
     if asked.matter in ("", flag.text):
         return said
-    return _("{said}。问的时候是：「{matter}」").format(said=said, matter=asked.matter)
+    return _("{said}. When asked it read: “{matter}”").format(said=said, matter=asked.matter)
 
 
 def log_path(village: Village, config: CountyConfig) -> Path | None:
@@ -415,11 +439,17 @@ def read_flag_log(village: Village, config: CountyConfig, today: date) -> FlagLo
         content = path.read_bytes()
         file = config.display_path(path)
         if not content.removeprefix(BOM_UTF8).strip():
-            return FlagLog(problems=(_("{file} 是空的；以前有问答的话，请从备份里找回").format(file=file),))
+            return FlagLog(
+                problems=(
+                    _(
+                        "{file} is empty; if it had questions and answers, please restore it from a backup"
+                    ).format(file=file),
+                )
+            )
         changes = ChangeDays((config.settings.content / village.folder, path.parent))
         return replace(parse_flag_log(content, file, today), changes=changes)
     except OSError:
-        problem = _("{file} 没有读进来，没有比对").format(file=config.display_path(path))
+        problem = _("{file} was not read, and so not compared").format(file=config.display_path(path))
         return FlagLog(problems=(problem,), is_known=False)
 
 
@@ -438,7 +468,7 @@ def parse_flag_log(content: bytes, file: str = FLAG_LOG, today: date = date.max)
             if isinstance(step, Step):
                 steps.setdefault(step.id, []).append(step)
             else:
-                problem = _("{file} 第 {line} 行「{column}」：{hint}。这一行没有算")
+                problem = _("{file}, line {line}, “{column}”: {hint}. This line was ignored")
                 problems.append(problem.format(file=file, line=line, column=step[0], hint=step[1]))
     ordered = {name: _by_day(found, today) for name, found in steps.items()}
     return FlagLog(ordered, tuple(problems), today=today)
@@ -458,9 +488,11 @@ def with_step(content: bytes, step: Step) -> bytes:
     """Return a file's bytes (b"" for a new one) with a line added, all else kept; raises FlagLogError."""
     step = replace(step, text=without_unseen(step.text).strip(), by=without_unseen(step.by).strip())
     if not step.text and step.kind in _REPLIES:
-        raise FlagLogError(_("答复要写内容，办结要写理由"))
+        raise FlagLogError(_("Give the text of the answer, or the reason for closing the flag"))
     if any(hit.is_error for _index, hit in detect_row([("经办", step.by), ("内容", step.text)])):
-        raise FlagLogError(_("里面像是有身份证号、卡号、电话一类的个人信息，请去掉再写"))
+        raise FlagLogError(
+            _("This appears to contain personal data, such as an ID, card or phone number; remove it")
+        )
     rows, head = _rows(content, FLAG_LOG)
     rows[head] += [name for name in COLUMNS if name not in rows[head]]
     text = " sha256:".join((step.text, *step.files))
@@ -479,7 +511,10 @@ def _rows(content: bytes, file: str) -> tuple[list[list[str]], int]:
         return [list(COLUMNS)], 0
     if found := headed_rows(content, set(_REQUIRED).issubset):
         return found
-    problem = _("{file} 读不出来，里面的答复都没有算：请存成 CSV，引号要成对，表头写 {columns}")
+    problem = _(
+        "{file} cannot be read, so its answers were ignored. "
+        "Save it as CSV, with balanced quotation marks and the header {columns}"
+    )
     raise FlagLogError(problem.format(file=file, columns=",".join(COLUMNS)))
 
 
@@ -494,19 +529,21 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     )
     kind = _KINDS.get(normalise_label(word))
     if is_too_long:
-        return "内容", _("格子比表头多；有逗号的话要放在一对引号里")
+        return "内容", _(
+            "There are more cells than headings; put quotation marks around any text that contains commas"
+        )
     if not _DIGEST.fullmatch(digest := normalise_label(digest).lower()):
-        return "校验值", _("应是十个字母；「内容」里有英文逗号的话，要放在一对引号里")
+        return "校验值", _("it should be ten letters; if “内容” has a comma, put that text in quotes")
     if not name:
-        return "编号", _("请写疑点的编号")
+        return "编号", _("Write the flag's id")
     if kind is None:
-        return "步骤", _("请写 {words} 中的一个").format(words=_("、").join(StepKind))
+        return "步骤", _("Write one of {words}").format(words=_(", ").join(StepKind))
     if not text and kind in _REPLIES:
-        return "内容", _("答复要写内容，办结要写理由")
+        return "内容", _("Give the text of the answer, or the reason for closing the flag")
     try:
         day = read_day(written, None)
     except ValueError:
-        return "日期", _("日期应写成 2026-01-31")
+        return "日期", _("Write dates like 2026-01-31")
     files = tuple(_FILE.findall(f" {text}"))
     text = _FILE.sub("", f" {text}").strip()
     name, by, text, matter = map(without_leaks, (normalise_label(name).lower(), by, text, matter))

@@ -17,7 +17,7 @@ from generator._internal.checks.figures import money
 from generator._internal.config.county_config import mask_digits
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.csv_text import format_csv
-from generator._internal.messages import _, join_texts, ngettext
+from generator._internal.messages import N_, NP_, _, join_texts, ngettext, translate_message
 from generator._internal.model.flag import Flag, in_file_order
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period, read_stem
@@ -113,12 +113,12 @@ class FlagReport:
                 day=(flag.day if flag.is_dated else min(flag.day, self.found.as_of)).isoformat(),
                 dated=flag.is_dated,
                 village_name=names[flag.village],
-                title=_(red_flag.title),
-                question=_(red_flag.question),
+                title=translate_message(red_flag.title),
+                question=translate_message(red_flag.question),
                 likely=flag.is_likely,
                 rule=red_flag.stated_rule,
-                innocent=_(red_flag.innocent),
-                look_at=_(red_flag.look_at),
+                innocent=translate_message(red_flag.innocent),
+                look_at=translate_message(red_flag.look_at),
                 note=status.note,
                 digest=flag.digest,
                 rows=[
@@ -155,43 +155,62 @@ class FlagReport:
 
     def text(self) -> Iterator[str]:
         """Yield a paragraph for each flag, the notes, and the count."""
-        states = Counter({_(title): 0 for title in STATE_TITLES.values()})
+        states = Counter({translate_message(title): 0 for title in STATE_TITLES.values()})
         for flag, status in self._listed():
-            states[_("重新打开") if status.reopening else status.title] += 1
+            states[_("reopened") if status.reopening else status.title] += 1
             yield without_unseen(join_texts("\n  ", _lines(flag, status.title))) + "\n\n"
         yield from (f"{note}\n" for note in self._unseen())
-        counts = join_texts("，", (f"{title} {count}" for title, count in states.items() if count))
+        counts = join_texts(
+            NP_("clauses", ", "), (f"{title} {count}" for title, count in states.items() if count)
+        )
         villages = sum(one.kind in ("village", "community") for one in self.found.villages.values())
         offices = len(self.found.villages) - villages
         summary = (
-            _("看了 {villages} 个村和社区、{offices} 个乡镇或县级单位，列出疑点 {count} 个")
+            _(
+                "Villages and communities checked: {villages}; township or county offices: {offices}; "
+                "flags listed: {count}"
+            )
             if offices
-            else _("看了 {villages} 个村和社区，列出疑点 {count} 个")
+            else _("Villages and communities checked: {villages}; flags listed: {count}")
         ).format(villages=villages, offices=offices, count=states.total())
-        yield f"{summary}{counts and _('：')}{counts}\n"
+        yield f"{summary}{counts and _(': ')}{counts}\n"
         yield from (f"{note}\n" for note in self._unlisted())
         if gone := sum(not one.is_closed for _slug, one in self.found.gone):
-            said = _("另有 {count} 个问过、现在不再出现、还没有办结；审计网站把它们也算作没办结的。")
+            said = _(
+                "Another {count} were asked about and are no longer raised, but have not been closed; "
+                "the audit site also counts them as open."
+            )
             yield said.format(count=gone) + "\n"
-        yield _("疑点是要问的问题，不是结论。回扣一类的事在记录里不留痕迹，列不出疑点也不能作为证明。") + "\n"
+        yield (
+            _(
+                "A flag is a question, not a verdict. Misconduct such as kickbacks leaves no trace "
+                "in the records, so the absence of flags proves nothing."
+            )
+            + "\n"
+        )
 
     def warnings(self) -> Iterator[str]:
         """Yield what makes the list incomplete or a state wrong."""
         found = self.found
         if found.config.settings.private_content is None:
-            yield _("这里没有不公开的目录：名单和涉及个人的规则没有比对，也看不到谁答复过、办结过")
+            yield _(
+                "The private content folder is not available, so private lists were not compared, "
+                "rules about individuals were not applied, and answers and closures cannot be shown"
+            )
         for file in sorted({finding.place.file for finding in found.county.findings if finding.is_error}):
-            yield _("{file} 没有读进来，没有比对").format(file=mask_digits(file))
+            yield _("{file} was not read, and so not compared").format(file=mask_digits(file))
         left_out = [said for one in map(found.unseen, found.villages) for said in (*one.left_out, *one.unfit)]
         shown = left_out if len(found.villages) == 1 else left_out[:_SHOWN_REASONS]
         yield from shown
         if rest := len(left_out) - len(shown):
-            yield _("另有 {count} 处没有比对；用 cunwu check 查看").format(count=rest)
+            yield _("{count} more were not compared; see cunwu check").format(count=rest)
         yield from found.problems
         if found.failures:
-            yield ngettext("程序出错 {count} 次，有的规则没有比对", len(found.failures)).format(
-                count=len(found.failures)
-            )
+            yield ngettext(
+                "There was {count} program error, so some rules were not applied",
+                "There were {count} program errors, so some rules were not applied",
+                len(found.failures),
+            ).format(count=len(found.failures))
 
     def notes(self) -> Iterator[str]:
         """Yield all that the list of flags does not show."""
@@ -208,11 +227,17 @@ class FlagReport:
         )
         if count := counts[False, False]:
             said = ngettext(
-                "另有 {count} 个没办结的疑点不在所写的期间里，没有列出；不写期间可以看到全部。", count
+                "{count} more open flag is outside this period and not listed; "
+                "omit the period to see all flags.",
+                "{count} more open flags are outside this period and not listed; "
+                "omit the period to see all flags.",
+                count,
             )
             yield said.format(count=count)
         if self.hides_closed and (count := counts[True, True]):
-            yield ngettext("另有 {count} 个已办结的疑点没有列出。", count).format(count=count)
+            yield ngettext(
+                "{count} closed flag is not listed.", "{count} closed flags are not listed.", count
+            ).format(count=count)
 
     def _unseen(self) -> Iterator[str]:
         """Yield the flags that are gone, the warnings, and what was not compared: in full for one village."""
@@ -221,7 +246,7 @@ class FlagReport:
         for slug, gone in found.gone:
             if not gone.is_closed or not self.hides_closed:
                 steps = (_step_line(_step_dict(step, is_old=False)) for step in gone.steps)
-                lines = (names[slug] + _("：") + gone.sentence, gone.as_asked, *steps)
+                lines = (names[slug] + _(": ") + gone.sentence, gone.as_asked, *steps)
                 yield without_unseen(join_texts("\n  ", filter(None, lines)))
         yield from self.warnings()
         yield from self._gaps()
@@ -229,10 +254,10 @@ class FlagReport:
         if len(found.villages) == 1:
             red_flags = red_flags_of(found.config)
             sentences = ordered_notes(found.unseen(next(iter(found.villages))).not_compared)
-            yield from (_("没有比对的："),) if sentences else ()
+            yield from (_("Not compared:"),) if sentences else ()
             for sentence, rules in sentences.items():
-                titles = join_texts("；", (_(red_flags[name].title) for name in rules))
-                yield "  " + sentence + _("（{place}）").format(place=titles) if titles else f"  {sentence}"
+                titles = join_texts(N_("; "), (translate_message(red_flags[name].title) for name in rules))
+                yield "  " + sentence + _(" ({place})").format(place=titles) if titles else f"  {sentence}"
             return
         reasons: Counter[str] = Counter()
         sums: list[tuple[Decimal, str, str]] = []
@@ -241,19 +266,25 @@ class FlagReport:
             reasons.update(list(dict.fromkeys(note.reason for note in notes if not note.amount)))
             sums += dict.fromkeys((note.amount, names[slug], note.reason) for note in notes if note.amount)
         yield from (
-            (_("没有比对的（只写一个村名可以看到全部：cunwu flags 村名）："),) if reasons or sums else ()
+            (_("Not compared (name a single village to see all: cunwu flags VILLAGE):"),)
+            if reasons or sums
+            else ()
         )
         for amount, name, reason in sorted(sums, key=lambda one: -one[0])[:_SHOWN_SUMS]:
-            yield "  " + _("{village}，涉及 {amount} 元：{reason}").format(
+            yield "  " + _("{village}, {amount} yuan involved: {reason}").format(
                 village=name, amount=money(amount), reason=reason
             )
         if len(sums) > _SHOWN_SUMS:
-            yield "  " + _("还有 {count} 处涉及的钱较少").format(count=len(sums) - _SHOWN_SUMS)
+            yield "  " + _("{count} more with smaller amounts").format(count=len(sums) - _SHOWN_SUMS)
         for reason, count in reasons.most_common(_SHOWN_REASONS):
-            yield "  " + ngettext("{count} 个村和单位：{reason}", count).format(count=count, reason=reason)
+            yield "  " + ngettext(
+                "{count} village or office: {reason}", "{count} villages and offices: {reason}", count
+            ).format(count=count, reason=reason)
         if len(reasons) > _SHOWN_REASONS:
             unlisted = len(reasons) - _SHOWN_REASONS
-            yield "  " + ngettext("还有 {count} 种情况", unlisted).format(count=unlisted)
+            yield "  " + ngettext("and {count} other reason", "and {count} other reasons", unlisted).format(
+                count=unlisted
+            )
 
     def _spot_check(self) -> Iterator[str]:
         """Yield the payments of a single village that no other table accounts for."""
@@ -272,11 +303,11 @@ class FlagReport:
         for _key, slug, said in sorted(
             (by_money(gaps[0]), slug, said_of_gaps(gaps)) for slug, gaps in villages if gaps
         ):
-            yield names[slug] + _("：") + said
+            yield names[slug] + _(": ") + said
             if len(found.villages) == 1:
                 for gap in found.unseen(slug).gaps:
                     row = gap.rows[0]
-                    form = _("{state}（编号 {id}，校验值 {digest}）")
+                    form = _("{state} (id {id}, digest {digest})")
                     words = f"  {row.file}:{row.line}  {row.lead}  {gap.text}"
                     yield without_unseen(form.format(state=words, id=gap.id, digest=gap.digest))
 
@@ -311,7 +342,9 @@ def _step_dict(step: Step, *, is_old: bool) -> StepDict:
 
 def _step_line(step: StepDict) -> str:
     words = " ".join(filter(None, (step["day"], step["by"], step["step"])))
-    return f"{words}{_('（改动以前的）') if step['old'] else ''}{step['text'] and _('：')}{step['text']}"
+    return (
+        f"{words}{_(' (before the change)') if step['old'] else ''}{step['text'] and _(': ')}{step['text']}"
+    )
 
 
 def _place(row: RowDict) -> str:
@@ -324,21 +357,23 @@ def _places_in_order(rows: list[RowDict]) -> Iterator[str]:
 
 def _lines(flag: FlagDict, state: str) -> Iterator[str]:
     if flag["age"] is not None:
-        state = ngettext("{state}，问了 {days} 天", flag["age"]).format(state=state, days=flag["age"])
-    amount = _("{amount} 元").format(amount=money(Decimal(flag["amount"]))) if flag["amount"] else ""
+        state = ngettext(
+            "{state}, asked {days} day ago", "{state}, asked {days} days ago", flag["age"]
+        ).format(state=state, days=flag["age"])
+    amount = _("{amount} yuan").format(amount=money(Decimal(flag["amount"]))) if flag["amount"] else ""
     yield "  ".join(filter(None, (amount, flag["village_name"], flag["title"], f"[{flag['flag']}]")))
     yield flag["message"]
     places = list({_place(row): row for row in flag["rows"]}.values())
     yield from _places_in_order(places[:_SHOWN_ROWS])
     if len(places) > _SHOWN_ROWS:
         unlisted = len(places) - _SHOWN_ROWS
-        yield ngettext("还有 {count} 行", unlisted).format(count=unlisted)
+        yield ngettext("and {count} more row", "and {count} more rows", unlisted).format(count=unlisted)
     if flag["state"] != FlagState.CLOSED:
-        yield _("要问：{question}").format(question=flag["question"])
-        yield _("也可能只是：{innocent}").format(innocent=flag["innocent"])
+        yield _("Ask: {question}").format(question=flag["question"])
+        yield _("Possible innocent explanation: {innocent}").format(innocent=flag["innocent"])
     yield from map(_step_line, flag["steps"])
     yield from filter(None, [flag["note"]])
-    yield _("{state}（编号 {id}，校验值 {digest}）").format(state=state, id=flag["id"], digest=flag["digest"])
+    yield _("{state} (id {id}, digest {digest})").format(state=state, id=flag["id"], digest=flag["digest"])
 
 
 def _csv_line(cells: Iterable[object]) -> str:

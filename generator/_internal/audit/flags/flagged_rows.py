@@ -18,7 +18,7 @@ from generator._internal.config.county_config import mask_digits
 from generator._internal.diff.redaction import HIDDEN, redact_text
 from generator._internal.diff.text_table import normalise_number
 from generator._internal.formats.cells.simplified import forms_of
-from generator._internal.messages import _
+from generator._internal.messages import translate_message
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.model.item import Field
 from generator._internal.model.receipt import ROLE
@@ -218,5 +218,5 @@ def without_leaks(text: str) -> str:
     """Return a sentence without identifiers, and without names that it ties to an illness or to welfare."""
     for hit in reversed(_detected(text)):
         if hit.mask or hit.is_error:
-            text = text[: hit.start] + (hit.mask or _(HIDDEN)) + text[hit.end :]
+            text = text[: hit.start] + (hit.mask or translate_message(HIDDEN)) + text[hit.end :]
     return text

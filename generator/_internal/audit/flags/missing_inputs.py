@@ -21,19 +21,19 @@ def missing_inputs(rule: str, books: Books) -> Iterator[str]:
     if not books.payments:
         return
     if rule in _ON_OFFICERS and not officers_of(books):
-        yield _("干部名册")
+        yield _("a roster of officials")
     if rule in _ON_PAYEES and (count := sum(not one.payee for one in books.once(_parties))):
-        yield _of_some(_("收款方"), count, books)
+        yield _of_some(_("payees"), count, books)
     if rule == "handler-approves" and (
         count := sum(not (one.handler and one.approver) for one in books.once(_parties))
     ):
-        yield _of_some(_("经办人和审批人"), count, books)
+        yield _of_some(_("handlers and approvers"), count, books)
     if rule in ("income-not-booked", "fund-not-booked") and books.has_only_ledger:
-        yield _("可以和账对照的表")
+        yield _("tables to compare with the ledger")
     if rule.startswith("invoice-") and not books.once(read_invoices):
-        yield _("电子发票")
+        yield _("electronic invoices")
     if rule == "cash-above-limit" and books.once(undivided_months):
-        yield _("单列的现金账")
+        yield _("a separate cash account")
 
 
 def _parties(books: Books) -> list[Parties]:
@@ -44,5 +44,7 @@ def _of_some(names: str, count: int, books: Books) -> str:
     return (
         names
         if count == len(books.payments)
-        else ngettext("{names}（{count} 笔）", count).format(names=names, count=count)
+        else ngettext("{names} ({count} entry)", "{names} ({count} entries)", count).format(
+            names=names, count=count
+        )
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from generator._internal.checks.figures import money
-from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages import N_, _, join_texts, translate_message, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 
 
@@ -13,21 +13,25 @@ def ordered_notes(notes: Sequence[NotCompared]) -> dict[str, list[str]]:
     """Return each sentence with the names of its red flags, most money first; all that lacks is one."""
     found: dict[str, dict[str, None]] = {}
     for note in sorted((one for one in notes if not one.lacks), key=lambda one: -(one.amount or 0)):
-        form = _("涉及 {amount} 元：{reason}") if note.amount else "{reason}"
+        form = _("{amount} yuan involved: {reason}") if note.amount else "{reason}"
         sentence = form.format(amount=note.amount and money(note.amount), reason=note.reason)
         found.setdefault(sentence, {})[note.name] = None
     if lacking := dict.fromkeys(one.lacks for one in notes if one.lacks):
-        found[said_of_lacking(join_texts("、", (translate_term(_(str(one))) for one in lacking)))] = {}
+        found[
+            said_of_lacking(
+                join_texts(N_(", "), (translate_term(translate_message(str(one))) for one in lacking))
+            )
+        ] = {}
     return {sentence: list(names) for sentence, names in found.items()}
 
 
 def said_of_lacking(records: str) -> str:
     """Return the sentence that ``records`` are not there."""
-    return _("没有{records}，没有比对").format(records=records)
+    return _("Not compared (missing: {records})").format(records=records)
 
 
 def said_of_gaps(gaps: Sequence[Flag]) -> str:
     """Return the line that stands for a village's gaps. Two may be about the same money, so it has no sum."""
-    said = _("{count} 处待补充").format(count=len(gaps))
+    said = _("{count} to be completed").format(count=len(gaps))
     largest = max(filter(None, (gap.amount for gap in gaps)), default=None)
-    return said + _("，最大的 {amount} 元").format(amount=money(largest)) if largest else said
+    return said + _(", the largest ¥{amount}").format(amount=money(largest)) if largest else said

@@ -23,12 +23,12 @@ class PickedRow(RedFlag):
     """No rule of the registry: the first step in the village's flags.csv raises it."""
 
     name = "picked-row"
-    title = N_("抽查")
-    question = N_("这一行是怎么回事？")
-    rule = N_("查账的人自己挑出来问的一行。")
-    why = N_("规则看不出来的事，要靠人来问。")
-    innocent = N_("例行抽查，或者有村民问起。")
-    look_at = N_("这一行的票据和原始凭证。")
+    title = N_("Spot check")
+    question = N_("Can you explain this row?")
+    rule = N_("A row that an auditor picked to ask about.")
+    why = N_("A person can ask about things that no rule can detect.")
+    innocent = N_("A routine check, or a villager has asked.")
+    look_at = N_("The row's receipts and source documents.")
     needs = ()
 
     def find(self, books: Books) -> Iterator[Flag]:
@@ -46,7 +46,7 @@ class PickedRow(RedFlag):
         """Return the flag that a question about ``row`` raises."""
         columns = (one for one in row.table.schema.fields if one.role in MONEY_ROLES and one.unit == "元")
         amount = next(filter(None, (row.number(column.name) for column in columns)), None)
-        message = _("问的是{row}。").format(row=title_with_amount(row, amount))
+        message = _("The question is about {row}.").format(row=title_with_amount(row, amount))
         return replace(self.flag([row], amount, message), subject=subject)
 
 

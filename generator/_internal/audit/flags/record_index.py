@@ -69,7 +69,9 @@ def _tables(
     table = resource.table
     columns = _columns(table, resource)
     if parties := books.once(party_files).get(resource.path):
-        columns[_("对方（不公开）")] = [parties.by_row.get(row, NOBODY).payee for row in range(len(table))]
+        columns[_("Other party (private)")] = [
+            parties.by_row.get(row, NOBODY).payee for row in range(len(table))
+        ]
     return [(list(row_keys(table, resource.item.schema)), columns)]
 
 

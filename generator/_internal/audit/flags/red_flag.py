@@ -20,7 +20,7 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.flag import Flag, NotCompared, in_file_order
 
 # In 元, where the county sets no ``large_expense``.
@@ -72,12 +72,14 @@ class RedFlag(ABC):
     @staticmethod
     def whose(name: str, config: CountyConfig) -> str:
         """Return whose line the number ``name`` is, for a message."""
-        return _("县里定的") if name in config.settings.thresholds else _("程序的默认值")
+        return _("set by the county") if name in config.settings.thresholds else _("the program's default")
 
     @property
     def stated_rule(self) -> str:
         """Return the rule with its numbers."""
-        return _(self.rule).format(**{name: getattr(self, name) for name in numbers_of(type(self))})
+        return translate_message(self.rule).format(
+            **{name: getattr(self, name) for name in numbers_of(type(self))}
+        )
 
     @abstractmethod
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -129,7 +131,9 @@ class RedFlag(ABC):
             is_likely,
             is_dated=is_dated,
             variant=variant_of(naming),
-            details=(_("已减去冲销或退回的 {amount} 元。").format(amount=money(taken)),) if taken else (),
+            details=(_("Reversals and refunds of ¥{amount} are deducted.").format(amount=money(taken)),)
+            if taken
+            else (),
         )
 
     def gap(
@@ -159,19 +163,23 @@ def title_of_rows(rows: Sequence[Row], most: int = _MOST_NAMED) -> str:
         lines = tables.setdefault(row.resource.title, {})
         if not row.resource.item.is_document:
             lines[str(row.line)] = None
-    title = _("、").join(
-        (_("「{table}」第 {line} 行") if lines else _("「{table}」")).format(
-            table=table, line=_("、").join(lines)
+    title = _(", ").join(
+        (_("line {line} of “{table}”") if lines else _("“{table}”")).format(
+            table=table, line=_(", ").join(lines)
         )
         for table, lines in tables.items()
     )
-    return _("{rows}等 {count} 处").format(rows=title, count=len(rows)) if len(rows) > most else title
+    return (
+        _("{rows} and others, {count} in total").format(rows=title, count=len(rows))
+        if len(rows) > most
+        else title
+    )
 
 
 def title_with_amount(row: Row, amount: Decimal | None) -> str:
     """Return how a message names one row and its money, if it has any."""
     title = title_of_rows([row])
-    return _("{row}（{amount} 元）").format(row=title, amount=money(amount)) if amount else title
+    return _("{row} ({amount} yuan)").format(row=title, amount=money(amount)) if amount else title
 
 
 @cache

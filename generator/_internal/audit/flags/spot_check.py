@@ -49,7 +49,11 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
         alike.setdefault((entry.amount, matter_of(entry)), []).append(entry)
     largest = list(alike.values())[:_MOST_NAMED]
     sentence = ngettext(
-        "另有 {count} 笔支出（共 {amount} 元）没有别的表可核对，可以抽查票据。金额最大的：", len(rest)
+        "{count} more payment (¥{amount} in total) cannot be checked against another table; "
+        "spot-check the receipts. The largest:",
+        "{count} more payments (¥{amount} in total) cannot be checked against another table; "
+        "spot-check the receipts. The largest:",
+        len(rest),
     ).format(count=len(rest), amount=money(sum((entry.amount for entry in rest), Decimal(0))))
     rows = [row_without_officers(flagged_row(own[0].row), books) for own in largest]
     places = tuple(row._replace(cells=()) for row in rows)  # the whole county's are kept
@@ -59,5 +63,9 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
 def _described(alike: list[LedgerEntry], row: FlaggedRow) -> str:
     """Return the first payment's place, sum and summary, masked as the rows of a flag are."""
     entry = alike[0]
-    more = _("（金额相同、摘要相近的共 {count} 笔）").format(count=len(alike)) if alike[1:] else ""
+    more = (
+        _(" (one of {count} with this amount and a similar description)").format(count=len(alike))
+        if alike[1:]
+        else ""
+    )
     return join_texts(" ", (title_with_amount(entry.row, entry.amount), *row.lead.split())) + more

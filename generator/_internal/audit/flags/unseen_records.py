@@ -21,7 +21,7 @@ from generator._internal.model.resource import only_held_back
 
 def months_named(months: Iterable[Period]) -> str:
     """Return how a sentence names ``months``."""
-    return _("、").join(month.text for month in months)
+    return _(", ").join(month.text for month in months)
 
 
 def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]:
@@ -34,7 +34,7 @@ def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]
         if item.name != LEDGER or period not in books.gaps:
             periods.setdefault(item.name, []).append(period)
             titles[item.name] = item.title
-    text = _("{item}（{periods}）")
+    text = _("{item} ({periods})")
     return {
         name: text.format(periods=months_named(own), item=translate_term(titles[name]))
         for name, own in periods.items()
@@ -44,12 +44,17 @@ def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]
 def unread_parties(books: Books) -> list[str]:
     """Return a sentence for each file of parties that cannot be read."""
     files = (file for file in books.once(party_files).values() if file.unfit is None)
-    return [_("{file} 没有读进来，没有比对").format(file=mask_digits(file.path)) for file in files]
+    return [
+        _("{file} was not read, and so not compared").format(file=mask_digits(file.path)) for file in files
+    ]
 
 
 def unfit_parties(books: Books) -> list[str]:
     """Return a sentence for each file of parties with lines that fit no row."""
-    said = _("{file} 里有对不上账的行，那些行没有用；账上那一笔改过或删了，或者这里写错了，就会这样。")
+    said = _(
+        "{file} has lines that match no row in the ledger and were not used; "
+        "that happens when the row was changed or deleted, or the line is mistyped."
+    )
     files = (file for file in books.once(party_files).values() if file.unfit)
     return [said.format(file=mask_digits(file.path)) for file in files]
 
@@ -75,15 +80,17 @@ class Unseen(NamedTuple):
         said = [
             sentence.format(months=months_named(own))
             for sentence, months in (
-                (_("{months} 的账还没有或者暂不公开"), self.gaps),
-                (_("{months} 的收款人、经办人有的没有读进来"), self.without_parties),
+                (_("The ledger for {months} is missing or withheld"), self.gaps),
+                (_("Some payees and handlers of {months} could not be read"), self.without_parties),
             )
             if (own := [month for month in months if month.end >= first])
         ]
-        said += (_("「{item}」有的暂不公开").format(item=translate_term(title)) for title in self.held_back)
+        said += (
+            _("Part of “{item}” is withheld").format(item=translate_term(title)) for title in self.held_back
+        )
         if not said:
             return flag
-        caveat = _("{unseen}，所以这件事和它的金额都可能不对。").format(unseen=_("；").join(said))
+        caveat = _("{unseen}, so this flag and its amount may be wrong.").format(unseen=_("; ").join(said))
         return replace(flag, message=flag.message + caveat, is_likely=True, caveat=caveat)
 
 

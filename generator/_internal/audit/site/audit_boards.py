@@ -51,7 +51,7 @@ def timeliness_board(
         late=[_late_row(summary, entry) for summary in villages for entry in summary.details.late],
         unpublished=[(one.name, items) for one in villages if (items := unpublished_items(one))],
     )
-    title = _("公开时效（内部）")
+    title = _("Timeliness (internal)")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
 
 
@@ -71,7 +71,7 @@ def items_board(
         rows.append((summary.name, cells))
     column_titles = [titles.get(item, item) for item in items]
     content = renderer.content("audit_board.html.j2", place.url, place=place, items=column_titles, rows=rows)
-    title = _("各项公开情况")
+    title = _("Status of each item")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
 
 
@@ -99,7 +99,7 @@ def _village_row(summary: VillageSummary, names: Mapping[str, str]) -> dict[str,
 
 
 def _late_row(summary: VillageSummary, entry: LateRecord) -> dict[str, str]:
-    state = _("逾期未公开")
+    state = _("Overdue and not published")
     if entry.posted:
-        state = ngettext("迟 {days} 天", int(entry.days)).format(days=entry.days)
+        state = ngettext("{days} day late", "{days} days late", int(entry.days)).format(days=entry.days)
     return {"name": summary.name, "slug": summary.slug, "state": state, **entry._asdict()}

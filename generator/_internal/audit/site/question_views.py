@@ -26,7 +26,15 @@ from generator._internal.audit.site.worklist_views import (
     RowView,
     StepView,
 )
-from generator._internal.messages.translate import N_, _, desk_term, in_current_language, ngettext
+from generator._internal.messages.translate import (
+    N_,
+    NP_,
+    _,
+    desk_term,
+    in_current_language,
+    ngettext,
+    translate_message,
+)
 from generator._internal.model.flag import FlaggedRow, in_file_order
 from generator._internal.model.period import Period
 from generator._internal.records.receipt_store import look_up
@@ -34,17 +42,17 @@ from generator._internal.site.parts.number_text import day, plain_amount
 from generator._internal.site.parts.roles import role_text
 
 STATE_LABELS = {
-    FlagState.OPEN: N_("还没问"),
-    FlagState.ASKED: N_("未答复"),
-    FlagState.ANSWERED: N_("已答复"),
-    FlagState.CLOSED: N_("已办结"),
-    FlagState.UNKNOWN: N_("看不到问过没有"),
+    FlagState.OPEN: N_("Not asked"),
+    FlagState.ASKED: N_("Unanswered"),
+    FlagState.ANSWERED: N_("Answered"),
+    FlagState.CLOSED: N_("closed"),
+    FlagState.UNKNOWN: N_("Question status unknown"),
 }
 _STEP_LABELS = {
-    StepKind.ASK: N_("问了村里"),
-    StepKind.REMIND: N_("催了答复"),
-    StepKind.ANSWER: N_("村里答复"),
-    StepKind.CLOSE: N_("办结理由"),
+    StepKind.ASK: N_("Asked"),
+    StepKind.REMIND: N_("Reminder sent"),
+    StepKind.ANSWER: NP_("by the village", "Answer"),
+    StepKind.CLOSE: N_("Reason for closing"),
 }
 _ANSWER_DAYS = 15
 _ROWS_IN_LINE = 3
@@ -81,7 +89,7 @@ class QuestionViews:
         ]
         if len(rows) > _ROWS_IN_LINE:
             unlisted = len(rows) - _ROWS_IN_LINE
-            more = ngettext("还有 {count} 行", unlisted).format(count=unlisted)
+            more = ngettext("and {count} more row", "and {count} more rows", unlisted).format(count=unlisted)
             further = next((number for number, row in numbered if row not in first), 1)
             links.append(Link(more, f"{url}#{name}-{further}"))
         is_replied = status.state in (FlagState.ANSWERED, FlagState.CLOSED)
@@ -90,13 +98,13 @@ class QuestionViews:
             village=Link(village.name, self._to.village(village.slug)),
             township=self._worklist.townships.get(village.township, ""),
             amount=plain_amount(flag.amount) if flag.amount else "",
-            question=_(rule.question),
-            rule=Link(_(rule.title), self._to.rule(flag.name)),
+            question=translate_message(rule.question),
+            rule=Link(translate_message(rule.title), self._to.rule(flag.name)),
             message=in_current_language(flag.message),
-            innocent=_(rule.innocent),
+            innocent=translate_message(rule.innocent),
             rows=links,
             state=status.state.value,
-            state_title=status.reopening or _(STATE_LABELS[status.state]),
+            state_title=status.reopening or translate_message(STATE_LABELS[status.state]),
             age=self._age(question),
             is_overdue=_is_overdue(status.state, status.age(self._worklist.as_of)),
             note=status.note,
@@ -114,7 +122,7 @@ class QuestionViews:
         return GapsView(village, said_of_gaps([gap.flag for gap in gaps]), entries, len(gaps) - len(entries))
 
     def _step(self, slug: str, step: Step, *, is_old: bool = False) -> StepView:
-        title = _(_STEP_LABELS[step.kind]) + (_("（改动以前的）") if is_old else "")
+        title = translate_message(_STEP_LABELS[step.kind]) + (_(" (before the change)") if is_old else "")
         store = file_store(self._worklist.villages[slug], self._worklist.private)
         stored = (look_up(store, sha256) for sha256 in step.files)
         files = [self._to.answer_file(slug, one) if one.is_sound else "" for one in stored]
@@ -130,20 +138,24 @@ class QuestionViews:
             if row.village == question.village.slug
             else self._worklist.names[row.village] + row.title
         )
-        return _("{table}第 {line} 行").format(table=table, line=row.line) if row.line else table
+        return _("{table}, line {line}").format(table=table, line=row.line) if row.line else table
 
     def _age(self, question: Question) -> str:
         status, today = question.status, self._worklist.as_of
         days = status.age(today)
         if status.state is FlagState.CLOSED:
-            return _("{day}办结").format(day=day(status.steps[-1].day))
+            return _("Closed on {day}").format(day=day(status.steps[-1].day))
         if days is None:
             since = question.flag.day
             elapsed = (today - since).days
             text = (
-                ngettext("事情过去 {days} 天", elapsed)
+                ngettext("Happened {days} day ago", "Happened {days} days ago", elapsed)
                 if question.flag.is_dated
-                else ngettext("记录截至 {day}，至今 {days} 天", elapsed)
+                else ngettext(
+                    "The records end on {day}, {days} day ago",
+                    "The records end on {day}, {days} days ago",
+                    elapsed,
+                )
             )
             return text.format(days=elapsed, day=day(since)) if since < today else ""
         return _since_asked(status.state, days)
@@ -157,9 +169,9 @@ class QuestionViews:
         name = flag.id
         return DetailView(
             anchor=name,
-            reference=_("{id}（校验值 {digest}）").format(id=name, digest=flag.digest),
+            reference=_("{id} (digest {digest})").format(id=name, digest=flag.digest),
             entry=entry._replace(rule=Link(entry.rule.title, ""), note="") if is_for_village else entry,
-            look_at="" if is_for_village else _(self._worklist.rules[flag.name].look_at),
+            look_at="" if is_for_village else translate_message(self._worklist.rules[flag.name].look_at),
             rows=[
                 RowView(
                     f"{name}-{number}",
@@ -197,11 +209,11 @@ class QuestionViews:
             gone.as_asked,
             [self._step(slug, step) for step in gone.steps],
             self._to.gone_button(slug, gone),
-            heading=_("问过、这次没有列出的"),
+            heading=_("Asked earlier but no longer listed"),
             state=gone.state.value,
-            state_title=_("办结过，重新打开")
+            state_title=_("closed before, reopened")
             if gone.state is FlagState.OPEN
-            else _(STATE_LABELS[gone.state]),
+            else translate_message(STATE_LABELS[gone.state]),
             age="" if days is None else _since_asked(gone.state, days),
             is_overdue=_is_overdue(gone.state, days),
         )
@@ -210,10 +222,11 @@ class QuestionViews:
         """Return a question whose flag is gone, with no more than the village needs to answer it."""
         rule = self._worklist.rules.get(gone.rule)
         return self._gone(slug, gone)._replace(
-            heading=_(rule.question) if rule else _("问过、这次没有列出的"),
+            heading=translate_message(rule.question) if rule else _("Asked earlier but no longer listed"),
             sentence=_(
-                "这件事现在没有列出：可能是有关的行改了、删了、看不到，或者后来有了退款、补记的账或会议。"
-                "它还没有办结；改过的话，请在答复里写明改了什么、为什么改。"
+                "This matter is no longer listed. The rows concerned may have been changed or deleted, "
+                "or may be unavailable, or there may have been a later refund, entry or meeting. The matter "
+                "is still open. If anything was changed, explain in your answer what was changed and why."
             ),
             steps=[self._step(slug, step) for step in gone.steps if step.kind is not StepKind.CLOSE],
             button=None,
@@ -226,25 +239,29 @@ def _is_overdue(state: FlagState, days: int | None) -> bool:
 
 def _since_asked(state: FlagState, days: int) -> str:
     if _is_overdue(state, days):
-        return _("问了 {days} 天，超过 {limit} 天").format(days=days, limit=_ANSWER_DAYS)
-    return ngettext("问了 {days} 天", days).format(days=days) if days else _("今天问的")
+        return _("Asked {days} days ago, over the {limit}-day limit").format(days=days, limit=_ANSWER_DAYS)
+    return (
+        ngettext("Asked {days} day ago", "Asked {days} days ago", days).format(days=days)
+        if days
+        else _("Asked today")
+    )
 
 
 def ledger_words(worklist: Worklist, slug: str) -> str:
     """Return how far the ledger of a village reaches that the red flags have seen."""
     if slug not in worklist.examined:
-        return _("这次没有查成，规则看不到它。")
+        return _("It could not be checked this time, so no rules were applied to it.")
     end = worklist.examined[slug].ledger_end
     if end is None and worklist.villages[slug].kind in ("township", "county"):
-        return _("这是乡镇或县自己的公开内容。")
+        return _("These records belong to a township or to the county itself.")
     if end and (gaps := worklist.examined[slug].gaps):
-        return _("账查到 {month}，{months} 的账还没有或者暂不公开。").format(
-            month=Period.holding(end, "month").title, months=months_named(gaps)
-        )
+        return _(
+            "The ledger was checked up to {month}; the ledger for {months} is missing or withheld for now."
+        ).format(month=Period.holding(end, "month").title, months=months_named(gaps))
     return (
-        _("账查到 {month}。").format(month=Period.holding(end, "month").title)
+        _("The ledger was checked up to {month}.").format(month=Period.holding(end, "month").title)
         if end
-        else _("没有一个月的账可查。")
+        else _("There is no monthly ledger to check.")
     )
 
 

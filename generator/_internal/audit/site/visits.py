@@ -8,7 +8,7 @@ from datetime import date, timedelta
 
 from generator._internal.audit.flags.flag_log import FlagState
 from generator._internal.audit.site.worklist import Question, Worklist
-from generator._internal.messages import _, ngettext
+from generator._internal.messages import _, ngettext, translate_message
 from generator._internal.messages.translate import in_current_language
 from generator._internal.model.flag import short_digest
 from generator._internal.model.frozen import frozen
@@ -66,9 +66,13 @@ def next_visits(
     for village in drawn[: min(_MOST_LOTS, 1 + len(present) // _VILLAGES_PER_LOT)]:
         listed = visits.get(village.slug)
         visits[village.slug] = (
-            Visit(village, listed.reason + _("本季度抽签也抽到了它。"), listed.look_at)
+            Visit(village, listed.reason + _(" It was also selected at random this quarter."), listed.look_at)
             if listed
-            else Visit(village, _("本季度抽签抽到，哪个村都有可能。"), _("存折、误工单，再问领钱的人"))
+            else Visit(
+                village,
+                _("Selected at random this quarter; any village may be chosen."),
+                _("passbooks and timesheets; then talk to the people who were paid"),
+            )
         )
     return list(visits.values())
 
@@ -77,21 +81,27 @@ def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
     matter = _matter(worklist, question, unclosed)
     days = question.status.age(worklist.as_of)
     if question.status.reopening:
-        reason = _("{matter}，{state}。").format(matter=matter, state=question.status.reopening)
+        reason = _("{matter}: {state}.").format(matter=matter, state=question.status.reopening)
     elif question.state is FlagState.OPEN:
-        reason = _("{matter}，还没问。").format(matter=matter)
+        reason = _("{matter}. The question has not been asked yet.").format(matter=matter)
     elif question.state is FlagState.UNKNOWN:
-        reason = _("{matter}，看不到问过、办结过没有。").format(matter=matter)
+        reason = _("{matter}. It is not known whether the question has been asked or closed.").format(
+            matter=matter
+        )
     elif days is None:
-        reason = _("{matter}，看不到哪天问过。").format(matter=matter)
+        reason = _("{matter}. It is not known whether or when the question was asked.").format(matter=matter)
     elif not days:
-        reason = _("{matter}，今天刚问。").format(matter=matter)
+        reason = _("{matter}. The question was asked today.").format(matter=matter)
     else:
-        reason = ngettext("{matter}，问了 {days} 天没有答复。", days).format(matter=matter, days=days)
+        reason = ngettext(
+            "{matter}. The question has gone unanswered for {days} day.",
+            "{matter}. The question has gone unanswered for {days} days.",
+            days,
+        ).format(matter=matter, days=days)
     return Visit(
         question.village,
         reason + in_current_language(question.flag.caveat),
-        _(worklist.rules[question.flag.name].look_at),
+        translate_message(worklist.rules[question.flag.name].look_at),
     )
 
 
@@ -99,28 +109,36 @@ def _matter(worklist: Worklist, question: Question, unclosed: int) -> str:
     """Return the matter to begin with; among several it is named, as others may share its state."""
     amount = plain_amount(question.flag.amount) if question.flag.amount else ""
     if unclosed == 1:
-        return _("有一件涉及 {amount} 元的事").format(amount=amount) if amount else _("有一件事")
+        return (
+            _("There is one matter, involving {amount} yuan").format(amount=amount)
+            if amount
+            else _("There is one matter")
+        )
     is_unknown = question.state is FlagState.UNKNOWN
     total = (
-        ngettext("共列出 {count} 件事。", unclosed)
+        ngettext("{count} matter is listed. ", "{count} matters are listed. ", unclosed)
         if is_unknown
-        else ngettext("共 {count} 件事没有办结。", unclosed)
+        else ngettext("{count} matter is still open. ", "{count} matters are still open. ", unclosed)
     )
-    first = _("先看「{title}」（涉及 {amount} 元）") if amount else _("先看「{title}」")
-    title = _(worklist.rules[question.flag.name].title)
+    first = _("Start with “{title}”, which involves {amount} yuan") if amount else _("Start with “{title}”")
+    title = translate_message(worklist.rules[question.flag.name].title)
     return total.format(count=unclosed) + first.format(title=title, amount=amount)
 
 
 def _vanished(village: Village, count: int) -> Visit:
-    reason = ngettext("问过的 {count} 件事这次没有列出，还没有办结。", count).format(count=count)
-    return Visit(village, reason, _("那几行改了没有、为什么改，原始单据"))
+    reason = ngettext(
+        "{count} matter raised with the village is no longer listed but is still open.",
+        "{count} matters raised with the village are no longer listed but are still open.",
+        count,
+    ).format(count=count)
+    return Visit(village, reason, _("the original receipts, and whether and why the rows were changed"))
 
 
 def _answered(worklist: Worklist, question: Question) -> Visit:
     return Visit(
         question.village,
-        _("有答复，还没有核实。") + in_current_language(question.flag.caveat),
-        _(worklist.rules[question.flag.name].look_at),
+        _("An answer has been given but not yet verified.") + in_current_language(question.flag.caveat),
+        translate_message(worklist.rules[question.flag.name].look_at),
     )
 
 
@@ -130,13 +148,13 @@ def _silent(worklist: Worklist, villages: Sequence[Village]) -> Iterator[Visit]:
     for village in sorted(villages, key=lambda one: ends.get(one.slug) or date.min):
         end = ends.get(village.slug)
         if village.slug not in ends:
-            reason = _("这次没有查成，规则看不到它。")
+            reason = _("It could not be checked this time, so no rules were applied to it.")
         elif worklist.as_of - (end or village.valid_from or date.min) <= _SILENCE:
             continue
         elif end is None:
-            reason = _("没有一个月的账可查，规则看不到它。")
+            reason = _("There is no monthly ledger for the rules to check.")
         else:
-            reason = _("{month}以后没有账可查，规则看不到它。").format(
+            reason = _("There is no ledger after {month}, so the rules cannot check later months.").format(
                 month=Period.holding(end, "month").title
             )
-        yield Visit(village, reason, _("账本、存折"))
+        yield Visit(village, reason, _("the books and passbooks"))

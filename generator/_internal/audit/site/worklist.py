@@ -146,15 +146,34 @@ def _notices(worklist: Worklist, config: CountyConfig, together: VillageFlags) -
     examined = worklist.examined.values()
     notices = []
     if config.settings.private_content is None:
-        notices.append(_("这里没有不公开的目录：名单和涉及个人的规则没有比对，也看不到谁答复过、办结过"))
+        notices.append(
+            _(
+                "The private content folder is not available, so private lists were not compared, "
+                "rules about individuals were not applied, and answers and closures cannot be shown"
+            )
+        )
     if unread := len(worklist.villages) - len(examined):
-        text = ngettext("有 {count} 个村这次没有查成，它们的事不在这里。", unread)
+        text = ngettext(
+            "{count} village could not be checked this time, so its questions are not shown here.",
+            "{count} villages could not be checked this time, so their questions are not shown here.",
+            unread,
+        )
         notices.append(text.format(count=unread))
     if failures := len(together.failures) + sum(len(one.found.failures) for one in examined):
-        notices.append(ngettext("程序出错 {count} 次，有的规则没有比对", failures).format(count=failures))
+        notices.append(
+            ngettext(
+                "There was {count} program error, so some rules were not applied",
+                "There were {count} program errors, so some rules were not applied",
+                failures,
+            ).format(count=failures)
+        )
     if damaged := [worklist.names[slug] for slug, one in worklist.examined.items() if one.log.problems]:
         text = ngettext(
-            "{village}等 {count} 个村的问答记录里有没算上的行，各村的页上写了原因。", len(damaged)
+            "Some lines were ignored in the question log of {count} village, {village}. "
+            "Its page explains why.",
+            "Some lines were ignored in the question logs of {count} villages, including {village}. "
+            "Each village's page explains why.",
+            len(damaged),
         )
         notices.append(text.format(village=damaged[0], count=len(damaged)))
     return notices

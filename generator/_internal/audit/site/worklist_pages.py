@@ -25,7 +25,7 @@ from generator._internal.audit.site.worklist_views import (
     VisitView,
     WorklistView,
 )
-from generator._internal.messages import _, ngettext
+from generator._internal.messages import _, ngettext, pgettext, translate_message
 from generator._internal.messages.translate import in_current_language
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
@@ -51,7 +51,7 @@ class WorklistPages:
         self._worklist = worklist
         self._to = addresses
         self._renderer = renderer
-        self._place = place or _("全县")
+        self._place = place or _("Whole county")
         self._views = QuestionViews(worklist, addresses)
         self._visits: dict[str, list[Visit]] = {}
         self._scopes: dict[tuple[str, str], list[Question]] = {}
@@ -131,7 +131,7 @@ class WorklistPages:
         titles = _tab_titles(selection, everything, unlisted, unknown=counts[FlagState.UNKNOWN])
         closed = [question for question in everything if question.state is FlagState.CLOSED]
         closed.sort(key=lambda question: question.status.steps[-1].day, reverse=True)
-        rule = _(worklist.rules[selection.rule].title) if selection.rule else ""
+        rule = translate_message(worklist.rules[selection.rule].title) if selection.rule else ""
         is_front = not first.state and page == 1
         view = WorklistView(
             heading=self._heading(selection.township, rule, counts[""], counts[FlagState.UNKNOWN]),
@@ -141,9 +141,9 @@ class WorklistPages:
                 (self._link(title, replace(first, state=key), first, not key or counts[key] > 0), counts[key])
                 for key, title in titles.items()
             ],
-            township=worklist.townships.get(selection.township, _("全部乡镇")),
+            township=worklist.townships.get(selection.township, _("All townships")),
             townships=self._township_choices(first),
-            rule=rule or _("全部规则"),
+            rule=rule or _("All rules"),
             rules=self._rule_choices(first),
             entries=[
                 self._views.entry(one) for one in selected[(page - 1) * _FLAGS_PER_PAGE :][:_FLAGS_PER_PAGE]
@@ -161,7 +161,7 @@ class WorklistPages:
             gaps=self.gaps_in(selection) if is_front else (),
         )
         words = (worklist.townships.get(first.township), rule, first.state and titles[first.state])
-        title = " · ".join(filter(None, (_("要问的事"), *words, str(page) if page > 1 else "")))
+        title = " · ".join(filter(None, (_("Questions"), *words, str(page) if page > 1 else "")))
         return self._page("worklist.html.j2", to.listing(selection), title, view=view)
 
     def _tab_counts(
@@ -182,11 +182,17 @@ class WorklistPages:
 
     def _heading(self, township: str, rule: str, count: int, unknown: int) -> str:
         place = self._worklist.townships.get(township, self._place)
-        place = _("{place}「{rule}」").format(place=place, rule=rule) if rule else place
+        place = _("{place}, “{rule}”").format(place=place, rule=rule) if rule else place
         heading = (
-            ngettext("{place} {count} 件事还没问清", count) if count else _("{place}现在没有列出要问的事")
+            ngettext("{place}: {count} open question", "{place}: {count} open questions", count)
+            if count
+            else _("{place}: no questions are currently listed")
         )
-        heading = ngettext("{place}列出 {count} 件事", count) if unknown else heading
+        heading = (
+            ngettext("{place}: {count} matter listed", "{place}: {count} matters listed", count)
+            if unknown
+            else heading
+        )
         return heading.format(place=place, count=count)
 
     def _link(self, title: str, target: Selection, here: Selection, exists: bool = True) -> Link:
@@ -194,7 +200,7 @@ class WorklistPages:
 
     def _township_choices(self, here: Selection) -> list[Link]:
         kept = here if self._to.combines else Selection()
-        townships = {"": _("全部乡镇"), **self._worklist.townships}
+        townships = {"": _("All townships"), **self._worklist.townships}
         if len(townships) <= 1 + self._to.combines:
             return []
         return [
@@ -206,13 +212,13 @@ class WorklistPages:
         kept = here if self._to.combines else Selection()
         rules = self._worklist.rules
         # Without townships and rules at once, a rule leads to its list for the whole county.
-        suffix = _("（全县）") if here.township and not self._to.combines else ""
+        suffix = _(" (whole county)") if here.township and not self._to.combines else ""
         everything = replace(here, rule="") if self._to.combines else Selection(township=here.township)
         return [
-            Link(_("全部规则"), self._to.listing(everything), not here.rule),
+            Link(_("All rules"), self._to.listing(everything), not here.rule),
             *(
                 Link(
-                    _(rules[name].title) + suffix,
+                    translate_message(rules[name].title) + suffix,
                     self._to.listing(replace(kept, rule=name)),
                     name == here.rule,
                 )
@@ -236,7 +242,7 @@ class WorklistPages:
 
     def visit_sheet(self, township: str) -> Page:
         """Return the visits to print."""
-        title = _("{place}走访单").format(place=self._worklist.townships.get(township, self._place))
+        title = _("Visit sheets: {place}").format(place=self._worklist.townships.get(township, self._place))
         return self._page(
             "worklist_visits.html.j2",
             self._to.visits(township),
@@ -245,9 +251,15 @@ class WorklistPages:
             notices=self._worklist.notices,
             as_of=self._worklist.as_of,
             visits=[self._visit(visit, has_entries=True) for visit in self.visits(township)],
-            lot=_("每季度抽签一次，依据不公开的记录，外人无法预知结果。")
+            lot=_(
+                "Villages are selected at random each quarter. "
+                "The selection is based on private records, so outsiders cannot predict it."
+            )
             if self._worklist.seed
-            else _("每季度抽签一次。本季度以前还没有不公开的记录可作依据，所以别人也算得出抽到哪个村。"),
+            else _(
+                "Villages are selected at random each quarter. There are no private records from before this "
+                "quarter to base the selection on, so outsiders can work out which villages will be selected."
+            ),
             script=self._to.asset(SCRIPT),
         )
 
@@ -261,14 +273,17 @@ class WorklistPages:
             (*examined.log.problems, *examined.found.left_out, *examined.found.unfit) if examined else ()
         )
         view = VillageView(
-            _("{village}要问的事").format(village=village.name),
+            _("Questions about {village}").format(village=village.name),
             [self._views.detail(question) for question in own],
             notices=notices,
             gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
             ledger=ledger_words(worklist, village.slug),
             spot_check=examined.found.spot_check if examined else None,
             not_compared=[
-                (in_current_language(sentence), _("、").join(_(worklist.rules[name].title) for name in names))
+                (
+                    in_current_language(sentence),
+                    _(", ").join(translate_message(worklist.rules[name].title) for name in names),
+                )
                 for sentence, names in ordered_notes(notes).items()
             ],
             gaps=self._views.gaps(village.slug) if village.slug in worklist.gaps else None,
@@ -279,7 +294,7 @@ class WorklistPages:
     def question(self, question: Question, *, is_for_village: bool = False) -> Page:
         """Return one flag in full; the village is shown no more than it needs to answer."""
         detail = self._views.detail(question, is_for_village=is_for_village)
-        heading = _("问{village}的事") if is_for_village else _("{village}要问的事")
+        heading = _("Questions for {village}") if is_for_village else _("Questions about {village}")
         detail = detail._replace(entry=detail.entry._replace(button=None))
         view = VillageView(heading.format(village=question.village.name), [detail])
         return self._page("worklist_village.html.j2", self._to.flag(question), view.heading, view=view)
@@ -287,10 +302,10 @@ class WorklistPages:
     def gone(self, village: Village, flag: GoneFlag, *, is_for_village: bool = False) -> Page:
         """Return one flag that is no longer raised."""
         if is_for_village:
-            heading = _("问{village}的事")
+            heading = _("Questions for {village}")
             gone = self._views.gone_for_village(village.slug, flag)
         else:
-            heading = _("{village}要问的事")
+            heading = _("Questions about {village}")
             gone = self._views.gone(village.slug, [flag])[0]
         view = VillageView(heading.format(village=village.name), (), gone=[gone._replace(button=None)])
         return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
@@ -316,14 +331,14 @@ class WorklistPages:
             states = Counter(question.state for question in raised)
             gone = self.gone_by_rule.get(name, ())
             views[name] = RuleView(
-                _(rule.title),
+                translate_message(rule.title),
                 self._to.rule(name),
-                _(rule.question),
+                translate_message(rule.question),
                 [
-                    (_("规则"), rule.stated_rule),
-                    (_("为什么问"), _(rule.why)),
-                    (_("也许只是"), _(rule.innocent)),
-                    (_("去看什么"), _(rule.look_at)),
+                    (_("Rule"), rule.stated_rule),
+                    (_("Why it matters"), translate_message(rule.why)),
+                    (_("Possible explanation"), translate_message(rule.innocent)),
+                    (_("What to look at"), translate_message(rule.look_at)),
                 ],
                 len(raised),
                 None if states[FlagState.UNKNOWN] else states[FlagState.CLOSED],
@@ -344,7 +359,7 @@ class WorklistPages:
         return self._page(
             "worklist_rules.html.j2",
             url,
-            _("规则和误报"),
+            _("Rules and false alarms"),
             rules=list(self.rule_views.values()),
             unplaced=self.gone_by_rule[""],
         )
@@ -360,7 +375,7 @@ class WorklistPages:
                 ledger_words(worklist, slug),
                 str(len({note.name for note in worklist.not_compared.get(slug, ())}))
                 if slug in worklist.examined
-                else _("全部"),
+                else _("All"),
             )
             for slug, village in worklist.villages.items()
         ]
@@ -373,7 +388,11 @@ class WorklistPages:
         pages = [Link(str(n), self._to.coverage(n), n == page) for n in range(1, len(chunks) + 1)]
         url = self._to.coverage(page)
         return self._page(
-            "worklist_coverage.html.j2", url, _("哪些没能比对"), rows=chunks[page - 1], pages=pages
+            "worklist_coverage.html.j2",
+            url,
+            _("What could not be compared"),
+            rows=chunks[page - 1],
+            pages=pages,
         )
 
     def _page(self, template: str, url: str, title: str, **context: object) -> Page:
@@ -392,15 +411,18 @@ def _tab_titles(
     unknown: int,
 ) -> dict[str, str]:
     """Return the title of each tab by state; ``unknown`` is the number of flags whose state is not known."""
-    titles = {"": _("没办结的"), **{state.value: _(label) for state, label in STATE_LABELS.items()}}
+    titles = {
+        "": pgettext("not closed", "Open"),
+        **{state.value: translate_message(label) for state, label in STATE_LABELS.items()},
+    }
     if any(one.status.reopening for one in everything) or any(
         gone.state is FlagState.OPEN for _slug, gone in unlisted
     ):
-        titles[FlagState.OPEN] = _("还没问或重新打开")
+        titles[FlagState.OPEN] = _("Not yet asked, or reopened")
     if not unknown and selection.state != FlagState.UNKNOWN:
         del titles[FlagState.UNKNOWN]
     elif unknown == len(everything) and not selection.state:
-        titles = {"": _("全部")}
+        titles = {"": _("All")}
     elif unknown:
-        titles[""] = _("没办结或看不到的")
+        titles[""] = _("Open or unknown")
     return titles

@@ -101,7 +101,11 @@ class Posters:
         scanned = html.replace(view.log_head, "").replace(view.proof.short if view.proof else "", "")
         file = File(f"{self._file_stem(resource, paper)}.html", scanned.encode("utf-8"))
         if self.guard.leaks_of_files(self.village_data.village, [file]):
-            raise SetupError(_("{title}含有不该公开的个人信息，没有印").format(title=view.page.title))
+            raise SetupError(
+                _(
+                    "{title} contains personal information that must not be disclosed and was not printed"
+                ).format(title=view.page.title)
+            )
         return html
 
     def _file_stem(self, resource: Resource, paper: str) -> str:
@@ -119,7 +123,7 @@ def open_posters(root: Path, village: str, as_of: date, today: date | None = Non
     county = walk_county(config)
     chosen = county.village_named(village)
     if chosen is None:
-        raise SetupError(_("找不到村「{village}」").format(village=village))
+        raise SetupError(_("Village “{village}” not found").format(village=village))
     records = read_with_receipts(PackageReader(config), chosen, config)
     village_data = load_village(
         records, config, as_of, read_history(chosen, config), today=max(as_of, today or as_of)

@@ -85,28 +85,34 @@ class DaskExecutor:
                 if not isinstance(error, CancelledError | CommClosedError) and client.status == "running":
                     raise
                 raise SetupError(
-                    _("和调度器断开了：已经做好的都在，再运行一次，从断开的地方接着做")
+                    _(
+                        "The connection to the scheduler was lost. Finished work is kept; "
+                        "run the command again to resume"
+                    )
                 ) from error
 
     def _client(self) -> Any:
         try:
             from distributed import Client
         except ImportError as error:
-            raise SetupError(_("要用多台机器，请先安装：pip install 'cunwu-….whl[cluster]'")) from error
+            raise SetupError(
+                _("To use several machines, install: pip install 'cunwu-….whl[cluster]'")
+            ) from error
         try:
             client: Any = cast(Any, Client)(self.scheduler, timeout=self.arrival, set_as_default=False)
         except (OSError, ValueError) as error:
             raise SetupError(
-                _("连不上调度器 {scheduler}：看看它是不是开着，地址写得对不对").format(
-                    scheduler=self.scheduler
-                )
+                _(
+                    "Cannot reach the scheduler {scheduler}: "
+                    "check that it is running and that the address is right"
+                ).format(scheduler=self.scheduler)
             ) from error
         try:
             client.wait_for_workers(1, timeout=self.arrival)
         except TimeoutError as error:
             client.close()
             raise SetupError(
-                _("调度器 {scheduler} 那里一台工作机也没有").format(scheduler=self.scheduler)
+                _("The scheduler {scheduler} has no workers").format(scheduler=self.scheduler)
             ) from error
         return client
 
@@ -121,13 +127,25 @@ class DaskExecutor:
             or not commit
             or git_output(settings.content, "rev-parse", "--show-toplevel") != repo_root
         ):
-            raise SetupError(_("用 --content-from，县的整个文件夹要在同一个 git 仓库里"))
+            raise SetupError(
+                _("With --content-from, the county's whole folder must be in one git repository")
+            )
         private = settings.private_content
         if private is not None and private.is_relative_to(root) and private.parent != root:
-            raise SetupError(_("用 --content-from，私密目录要直接放在县的文件夹里，或者放在它外面"))
+            raise SetupError(
+                _(
+                    "With --content-from, the private folder must be directly in the county's folder, "
+                    "or outside it"
+                )
+            )
         read = [str(settings.content), *(str(root / name) for name in SET_UP_PATHS)]
         if git_output(root, "status", "--porcelain", "--untracked-files=all", "--", *read):
-            raise SetupError(_("有改动还没有提交：工作机取的是仓库里的，请先提交，再生成"))
+            raise SetupError(
+                _(
+                    "There are uncommitted changes. "
+                    "Workers build from the repository, so commit before you build"
+                )
+            )
         location = str(root.relative_to(repo_root))
         return brief_of(context, remote=self.remote, commit=commit, location=location, deliver=self.deliver)
 
@@ -179,7 +197,7 @@ class _DaskRun:
         try:
             yield from future.result()
         except KilledWorker:
-            reason = _("做这个村的工作进程一再中断，可能是内存不足")
+            reason = _("The worker for this village crashed repeatedly; there may be too little memory")
             yield from self._retry(batch, reason, batch.strikes + _KILLED_WORKER_PENALTY)
 
     def _retry(self, batch: _Batch, reason: str, failures: int) -> Iterator[Result]:
@@ -202,21 +220,26 @@ class _DaskRun:
             return
         hosts = sorted({worker for _future, worker in stuck})
         self.notify(
-            _("{seconds:.0f} 秒没有动静，重新启动：{workers}").format(
-                seconds=self.timeout, workers=_("、").join(hosts)
+            _("Nothing happened for {seconds:.0f} seconds; restarting: {workers}").format(
+                seconds=self.timeout, workers=_(", ").join(hosts)
             )
         )
         again = [self.running.pop(future) for future, _worker in stuck]
         self.client.cancel([future for future, _worker in stuck], force=True)
         self.client.restart_workers(hosts, timeout=_RESTART_TIMEOUT, raise_for_error=False)
-        reason = _("做了 {seconds:.0f} 秒还没有做完").format(seconds=self.timeout)
+        reason = _("Not finished after {seconds:.0f} seconds").format(seconds=self.timeout)
         for batch in again:
             yield from self._retry(batch, reason, batch.strikes + 1)
 
     def _require_workers(self) -> None:
         if self.client.scheduler_info()["workers"]:
             return
-        raise SetupError(_("工作机都不在了：已经做好的都在，接上工作机再运行一次，接着做"))
+        raise SetupError(
+            _(
+                "All workers have disconnected. Finished work is kept; "
+                "connect workers and run the command again to resume"
+            )
+        )
 
 
 def run_batch_on_worker(worker_config: WorkerConfig, tasks: Sequence[VillageJob]) -> list[Result]:
@@ -332,9 +355,10 @@ def _open(worker_config: WorkerConfig, scratch: Path) -> VillageBuilder:
     setup_digest = config_digest(root)
     if setup_digest != worker_config.setup:
         raise SetupError(
-            _("工作机 {host} 上的程序或者设置，和发出任务的机器不一样：两边装同一个版本，再运行一次").format(
-                host=socket.gethostname()
-            )
+            _(
+                "The program or the settings on worker {host} differ from those here: "
+                "install the same version on both and run it again"
+            ).format(host=socket.gethostname())
         )
     settings = replace(
         config.settings,
@@ -372,7 +396,8 @@ def _root(worker_config: WorkerConfig, scratch: Path) -> Path:
 def _require(folder: Path) -> None:
     if not folder.is_dir():
         raise SetupError(
-            _("工作机 {host} 上看不到文件夹 {folder}：把它放在每台机器都能用同一路径打开的共享目录里").format(
-                host=socket.gethostname(), folder=folder
-            )
+            _(
+                "Worker {host} cannot access the folder {folder}; "
+                "put it in a shared directory that has the same path on every machine"
+            ).format(host=socket.gethostname(), folder=folder)
         )

@@ -70,4 +70,8 @@ def _attempt(builder: VillageBuilder, job: VillageJob) -> Result:
 
 
 def _interrupted(job: VillageJob) -> BuildFailure:
-    return BuildFailure(job.village.slug, job.village.name, _("工作进程中断，可能是内存不足"))
+    return BuildFailure(
+        job.village.slug,
+        job.village.name,
+        _("A worker process stopped, possibly because it ran out of memory"),
+    )

@@ -106,8 +106,11 @@ class RunningBalance(Check):
     """
 
     name = "running_balance"
-    title = N_("逐行核对结余：上一行结余 ＋ 收入 － 支出 ＝ 本行结余")
-    mistake = N_("结余接不上：漏了一行、收入和支出写反，或改了金额没有改下面各行的结余")
+    title = N_("Balance checked row by row: previous balance + income − expense = balance of the row")
+    mistake = N_(
+        "The running balance is wrong: a row is missing, income and expense are swapped, "
+        "or an amount was changed without updating the balances below it"
+    )
 
     by: Columns = ()
     transfers: ColumnWords = field(default_factory=dict)
@@ -198,8 +201,11 @@ class PeriodBalance(Check):
     """
 
     name = "period_balance"
-    title = N_("上期结余 ＋ 收入 － 支出 ＝ 本期结余")
-    mistake = N_("上期结余加收入减支出，不等于本期结余：四个数里有一个抄错")
+    title = N_("Opening balance + income − expense = closing balance")
+    mistake = N_(
+        "The opening balance plus income minus expense does not equal the closing balance: "
+        "one of the four figures was copied incorrectly"
+    )
     needs_with: ClassVar = {"kind": ("amount", "label", "total", *_BALANCE_ROLES)}
     rests_on = Total
 
@@ -277,7 +283,11 @@ def _require_amounts(item: DisclosureItem, roles: Sequence[str]) -> None:
     columns = [column_with_role(item.schema, role, is_number=True) for role in roles]
     if len({column.unit for column in columns} - {""}) > 1:
         stated = "、".join(f"{column.name}（{column.unit}）" for column in columns if column.unit)
-        raise OptionError(_("这几列要相加减，单位（unit）要一样：{columns}").format(columns=stated))
+        raise OptionError(
+            _("These columns are added and subtracted, so their unit must be the same: {columns}").format(
+                columns=stated
+            )
+        )
 
 
 def balance_check(item: DisclosureItem) -> RunningBalance | PeriodBalance | None:
@@ -321,8 +331,10 @@ def no_balance_text(*resources: Resource) -> str:
     """Return a sentence on why the first table with an unknown balance lacks it; "" if all are known."""
     for resource in filter(unknown_series, resources):
         if resource.gap is None:
-            return _("不知道期初有多少钱，算不出结余。")
-        return _("缺{period}的账，算不出结余。").format(period=resource.gap.title)
+            return _("The opening balance is unknown, so the balance cannot be calculated.")
+        return _("The ledger for {period} is missing, so the balance cannot be calculated.").format(
+            period=resource.gap.title
+        )
     return ""
 
 

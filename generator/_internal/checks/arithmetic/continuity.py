@@ -45,8 +45,14 @@ class Continuity(Check):
     """
 
     name = "continuity"
-    title = N_("上期期末结余 ＝ 本期期初结余，有钱的账户一个不少")
-    mistake = N_("期初结余和上期期末不同：更正过上期的，本期也要随着改")
+    title = N_(
+        "The last period's closing balances are this period's opening balances, "
+        "and no account that held money is missing"
+    )
+    mistake = N_(
+        "The opening balance differs from the last closing balance: "
+        "if the last period was corrected, change this one too"
+    )
     needs_with: ClassVar = {"opening": ("by", "closing"), "closing": ("by", "opening")}
 
     by: Columns = ()
@@ -62,10 +68,12 @@ class Continuity(Check):
         balance = balance_check(item)
         if balance is None:
             raise OptionError(
-                _("要和 {names} 之一同写").format(names=f"{RunningBalance.name}、{PeriodBalance.name}")
+                _("Must be used together with one of {names}").format(
+                    names=f"{RunningBalance.name}、{PeriodBalance.name}"
+                )
             )
         if self.by != balance.by:
-            raise OptionError(_("只写 by，并与结余那条规则的 by 相同"))
+            raise OptionError(_("Write only “by”, the same as the “by” of the balance rule"))
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield nothing for a single table: ``check_sequence`` calls ``continuity`` with all periods."""

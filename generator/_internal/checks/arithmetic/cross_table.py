@@ -47,8 +47,8 @@ class Reference(CrossRule):
     """
 
     name = "reference"
-    title = N_("提到的别的记录确实有")
-    mistake = N_("写法和另一张表不同，在那边找不到")
+    title = N_("Referenced records exist")
+    mistake = N_("Written differently from the other table, so it is not found there")
 
     column: Column
     to: OtherColumn
@@ -64,7 +64,7 @@ class Reference(CrossRule):
         is_hidden = rows.table.schema.field_named(self.column).privacy or rows.resource.item.is_private
         for index, cell in rows.filled(self.column):
             if cell not in targets:
-                value = _("这一格") if is_hidden else _("「{value}」").format(value=cell)
+                value = _("This cell") if is_hidden else _("“{value}”").format(value=cell)
                 message_args = {"value": value, "item": self.other_title(rows), "to": self.to}
                 yield Finding.of("reference-missing", rows.place(index, self.column), **message_args)
 
@@ -77,8 +77,8 @@ class CrossTotal(CrossRule):
     """
 
     name = "cross_total"
-    title = N_("和另一张表的合计一致")
-    mistake = N_("合计和另一张表不一致：改了一张，没有改另一张")
+    title = N_("Agrees with the total in the other table")
+    mistake = N_("The total differs from the other table: one was changed, the other was not")
 
     of: NumberColumn
     other: OtherNumberColumn
@@ -290,8 +290,8 @@ class Exclusive(Rule):
     """
 
     name = "exclusive"
-    title = N_("不能同时享受的没有同时出现")
-    mistake = N_("同一人同时写进了不能同时享受的两项")
+    title = N_("No one receives two benefits that exclude each other")
+    mistake = N_("The same person is entered under two benefits that exclude each other")
     looks_across = True
 
     columns: Columns
@@ -332,8 +332,8 @@ class Precedes(CrossRule):
     """
 
     name = "precedes"
-    title = N_("早于应当早于的日子")
-    mistake = N_("日期写得比应当早于的那一天还晚")
+    title = N_("Comes before the date that it must precede")
+    mistake = N_("The date is later than the day it must precede")
 
     column: DateColumn
     other: OtherDateColumn

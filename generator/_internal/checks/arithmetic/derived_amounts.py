@@ -54,7 +54,7 @@ def require_derivable(item: DisclosureItem) -> None:
     derivable = frozenset[str]() if item.is_document or item.is_private else derivable_columns(item)
     for field in fields:
         if field.is_derived and field.name not in derivable:
-            problem = _("没有哪条规则算得出「{key}」这一列，不能写 derived")
+            problem = _("the column “{key}” cannot be derived, because no rule calculates it")
             raise SetupError(problem.format(key=field.name), file=item.source, key=f"fields.{field.name}")
 
 

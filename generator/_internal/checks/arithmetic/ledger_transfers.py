@@ -88,9 +88,9 @@ def _deserves_question(halves: Sequence[Half]) -> bool:
 def _doubt(asked: _Row, other: _Row) -> Finding:
     ledger = asked.ledger
     line = other.ledger.table.lines[other.row]
-    where = _("第 {line} 行").format(line=line)
+    where = _("row {line}").format(line=line)
     if other.ledger is not ledger:
-        where = _("「{file}」第 {line} 行").format(file=other.ledger.path.rpartition("/")[2], line=line)
+        where = _("row {line} of {file}").format(file=other.ledger.path.rpartition("/")[2], line=line)
     place = Place(ledger.path, ledger.table.lines[asked.row])
     category = transfer_categories(ledger.item)[0]
     is_newer = not _was_asked_before(asked, other)

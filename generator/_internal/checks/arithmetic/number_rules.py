@@ -21,7 +21,7 @@ from generator._internal.checks.options import (
 )
 from generator._internal.checks.phrases.tender_sides import hints_at_letting, said_to_let
 from generator._internal.formats.cells.numerals import read_sum
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, pgettext
 from generator._internal.model.finding import Finding
 from generator._internal.model.table import OF_WHICH
 
@@ -34,8 +34,8 @@ class Ratios(Rule):
     """
 
     name = "ratios"
-    title = N_("百分数和平均数按人数重算")
-    mistake = N_("百分数、平均数没有随人数改过来")
+    title = N_("Percentages and averages recalculated from the head counts")
+    mistake = N_("Percentages and averages not updated with the head counts")
 
     is_: NumberColumn
     of: NumberColumn
@@ -86,8 +86,8 @@ class OfWhich(Rule):
     """
 
     name = "of_which"
-    title = N_("「其中」不超过全部")
-    mistake = N_("「其中」各行加起来，比那一行还多")
+    title = N_("“Of which” rows do not exceed the whole")
+    mistake = N_("The “of which” rows add up to more than the row they belong to")
 
     label: Column
     of: NumberColumns
@@ -143,8 +143,8 @@ class InWords(Rule):
     """
 
     name = "in_words"
-    title = N_("大写金额和数字一致")
-    mistake = N_("大写金额和数字不一致")
+    title = N_("The amount in words agrees with the figure")
+    mistake = N_("The amount in words does not agree with the figure")
 
     number: NumberColumn
     words: Column
@@ -171,8 +171,8 @@ class Budget(Rule):
     """
 
     name = "budget"
-    title = N_("没有超出计划或预算")
-    mistake = N_("超出了计划或预算，没有写明原因")
+    title = N_("Within the plan or budget")
+    mistake = N_("Over the plan or budget, without a reason")
 
     plan: NumberColumn
     actual: NumberColumn
@@ -180,7 +180,7 @@ class Budget(Rule):
 
     def _is_let(self, rows: Rows, index: int) -> bool:
         name, *others = [str(rows.table.values[one][index] or "") for one in self.unless_let] or [""]
-        said = said_to_let(name, method := _("，").join(others))
+        said = said_to_let(name, method := pgettext("clauses", ", ").join(others))
         return hints_at_letting(name, method) if said is None else said
 
     def check(self, rows: Rows) -> Iterator[Finding]:
@@ -200,8 +200,8 @@ class NotNegative(Rule):
     """
 
     name = "not_negative"
-    title = N_("不会少于 0")
-    mistake = N_("结余写成负数：收入和支出写反，或漏了一笔收入")
+    title = N_("Not less than 0")
+    mistake = N_("Negative balance: income and expense swapped, or an income left out")
 
     column: NumberColumn
 
@@ -221,8 +221,8 @@ class Ceilings(Rule):
     """
 
     name = "ceilings"
-    title = N_("没有超过规定的数")
-    mistake = N_("超过了规定的数，没有在备注里说明")
+    title = N_("Within the set limit")
+    mistake = N_("Over the set limit, with no explanation in the remarks")
     needs = ("threshold|articles",)
 
     column: NumberColumn

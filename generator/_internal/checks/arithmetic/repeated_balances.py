@@ -85,7 +85,7 @@ def possible_openings(resource: Resource, rows: Iterable[int]) -> Iterator[Findi
             place = Place(resource.path, table.lines[row])
             cells = {name: texts[row] for name, texts in table.texts.items()}
             if place.line not in asked:
-                yield row_doubt(place, _("结余"), lines_with_category(cells, schema), Role.OPENING)
+                yield row_doubt(place, _("balance"), lines_with_category(cells, schema), Role.OPENING)
 
 
 def repeated_balances(derived: DerivedTable) -> Iterator[Finding]:
@@ -108,4 +108,4 @@ def repeated_balances(derived: DerivedTable) -> Iterator[Finding]:
             yield Finding.of("opening-as-income", replace(place, column=income))
         else:
             cells = {name: texts[row] for name, texts in table.texts.items()}
-            yield row_doubt(place, _("结余"), lines_with_category(cells, table.schema), Role.BALANCE)
+            yield row_doubt(place, _("balance"), lines_with_category(cells, table.schema), Role.BALANCE)

@@ -35,8 +35,8 @@ class Sums(Rule):
     """
 
     name = "sums"
-    title = N_("同一行里，合计等于各项相加减")
-    mistake = N_("同一行里合计和各项对不上：正负号写反、漏填一格最常见")
+    title = N_("Within a row, the total agrees with its parts")
+    mistake = N_("The total of a row does not match its parts: usually a wrong sign or an empty cell")
 
     is_: NumberColumn
     of: NumberColumns
@@ -82,8 +82,8 @@ class Limits(Rule):
     """
 
     name = "limits"
-    title = N_("部分不多于全部")
-    mistake = N_("部分写得比全部还多：两格填颠倒了")
+    title = N_("A part is no more than the whole")
+    mistake = N_("A part is larger than the whole: the two cells were swapped")
 
     less: NumberColumn
     more: NumberColumn
@@ -106,8 +106,8 @@ class Counts(Rule):
     """
 
     name = "counts"
-    title = N_("写的个数等于列出的条数")
-    mistake = N_("写的个数和下面列出的条数不同")
+    title = N_("The stated number equals the entries listed")
+    mistake = N_("The stated number differs from the entries listed below")
     needs = ("part",)
 
     stated: HeadNumberColumn
@@ -138,8 +138,8 @@ class PartTotals(Rule):
     """
 
     name = "part_totals"
-    title = N_("写的总数等于各行相加")
-    mistake = N_("写的总数和下面各行相加不同")
+    title = N_("The stated total equals the sum of the rows")
+    mistake = N_("The stated total differs from the sum of the rows below")
     needs = ("part",)
 
     stated: HeadNumberColumn
@@ -175,8 +175,8 @@ class Distinct(Rule):
     """
 
     name = "distinct"
-    title = N_("应当分开的职责不由一人兼办")
-    mistake = N_("应当分开办的两件事写成同一个人")
+    title = N_("Duties that should be kept apart are not held by one person")
+    mistake = N_("Two duties that should be kept apart are recorded under one person")
 
     columns: Columns
 
@@ -199,8 +199,8 @@ class CreditCode(Rule):
     """
 
     name = "credit_code"
-    title = N_("统一社会信用代码的校验位正确")
-    mistake = N_("统一社会信用代码抄错：18 位，没有字母 I、O、S、V、Z")
+    title = N_("The check digit of the unified social credit code is correct")
+    mistake = N_("Unified social credit code miscopied: 18 characters, without the letters I, O, S, V, Z")
 
     column: Column
     prefixes: Texts = ()
@@ -212,4 +212,4 @@ class CreditCode(Rule):
             if not has_credit_check(code):
                 yield Finding.of("credit-code", place, value=code)
             elif self.prefixes and not code.startswith(self.prefixes):
-                yield Finding.of("credit-code-kind", place, value=code, allowed=_("、").join(self.prefixes))
+                yield Finding.of("credit-code-kind", place, value=code, allowed=_(", ").join(self.prefixes))

@@ -28,8 +28,13 @@ class Sides(Rule):
     """
 
     name = "sides"
-    title = N_("收入和支出各用自己的类别，结转只在第一行")
-    mistake = N_("收入写了支出的类别，或支出写了收入的类别；「上月结转」写在了中间")
+    title = N_(
+        "Income and expenses have their own categories, "
+        "and a brought-forward balance appears only in the first row"
+    )
+    mistake = N_(
+        "Income has an expense category or vice versa, or a brought-forward balance is not in the first row"
+    )
     needs = ("opening|carried|income|expense",)
 
     # The categories of an account's first row: ``opening`` for a newly declared balance, and ``carried`` for
@@ -121,7 +126,7 @@ def _late_openings(resource: Resource, where: Where) -> Iterator[Finding]:
 
 
 def _category(resource: Resource, where: Where, index: int) -> str:
-    return _("、").join(str(resource.table.column(name)[index]) for name in where)
+    return _(", ").join(str(resource.table.column(name)[index]) for name in where)
 
 
 def carried_lines(resource: Resource) -> frozenset[int]:
@@ -141,8 +146,8 @@ class Reversals(Rule):
     """
 
     name = "reversals"
-    title = N_("负数写明冲销哪一笔")
-    mistake = N_("写了负数，没有说明冲销哪一笔")
+    title = N_("A negative amount says which entry it reverses")
+    mistake = N_("A negative amount does not say which entry it reverses")
 
     column: NumberColumn
     told_in: Columns
@@ -161,7 +166,7 @@ class Reversals(Rule):
             explanation = "".join(str(rows.table.column(name)[index] or "") for name in self.told_in)
             is_linked = any(rows.table.column(name)[index] for name in self.unless)
             if not is_linked and not any(word.lower() in explanation.lower() for word in self.words):
-                message_args = {"amount": money(amounts[index]), "told_in": _("、").join(self.told_in)}
+                message_args = {"amount": money(amounts[index]), "told_in": _(", ").join(self.told_in)}
                 yield Finding.of(
                     "reversal-untold", rows.place(index, self.column), column=self.column, **message_args
                 )

@@ -32,8 +32,8 @@ class Total(Check):
     """
 
     name = "total"
-    title = N_("合计等于各行相加")
-    mistake = N_("合计写的和各行相加不同，或者漏了合计行")
+    title = N_("The total equals the sum of the rows")
+    mistake = N_("The total differs from the sum of the rows, or the total row is missing")
 
     label: Column
     total: Text
@@ -80,8 +80,8 @@ class Product(Check):
     """
 
     name = "product"
-    title = N_("金额等于各项相乘")
-    mistake = N_("数量、标准和金额乘不上：改了一个，没有改金额")
+    title = N_("The amount equals the product of its factors")
+    mistake = N_("Quantity times rate does not equal the amount: one was changed without updating the amount")
 
     of: NumberColumns
     is_: NumberColumn

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.phrases.wording import plain
-from generator._internal.messages import N_, WordedError, _
+from generator._internal.messages import WordedError, _, stored_word
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
@@ -60,10 +60,10 @@ class LineKind(StrEnum):
     """The type of a transaction, guessed from its description. The bank's own text is never displayed."""
 
     PLAIN = ""
-    REVERSAL = N_("冲正")
-    FEE = N_("手续费")
-    INTEREST = N_("利息")
-    CASH = N_("现金支取")
+    REVERSAL = stored_word("冲正", "reversal")
+    FEE = stored_word("手续费", "fee")
+    INTEREST = stored_word("利息", "interest")
+    CASH = stored_word("现金支取", "cash withdrawal")
 
 
 CHARGES = (LineKind.FEE, LineKind.INTEREST)
@@ -165,8 +165,8 @@ class BankAccount(NamedTuple):
     def title(self) -> str:
         """Return the account's name in the bank reconciliation report."""
         if self.tail:
-            return _("尾号 {tail} 的账户").format(tail=self.tail)
-        return _("第 {number} 个账户").format(number=self.number)
+            return _("account ending in {tail}").format(tail=self.tail)
+        return _("account {number}").format(number=self.number)
 
 
 class Statement(NamedTuple):

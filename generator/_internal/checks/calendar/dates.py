@@ -34,8 +34,8 @@ class DateOrder(Rule):
     """
 
     name = "date_order"
-    title = N_("日期先后不颠倒")
-    mistake = N_("日期前后颠倒，多半是月和日写错")
+    title = N_("Dates are in order")
+    mistake = N_("Dates in the wrong order; usually month and day are wrong")
 
     dates: DateColumns
 
@@ -71,8 +71,8 @@ class Gaps(_Span):
     """
 
     name = "gaps"
-    title = N_("两步之间隔够法定的天数")
-    mistake = N_("两步之间的天数不够：请核对日期，确实不满的要说明原因")
+    title = N_("The time between two steps meets the legal minimum")
+    mistake = N_("Too few days between two steps: check the dates; if they really are too few, explain why")
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning where two dates are closer than the statute in force on the later one allows."""
@@ -95,8 +95,10 @@ class Within(_Span):
     """
 
     name = "within"
-    title = N_("两步之间没有超过规定的天数")
-    mistake = N_("两步之间的天数超过规定：请核对日期，确实超过的要说明原因")
+    title = N_("The time between two steps is within the limit")
+    mistake = N_(
+        "More days between two steps than allowed: check the dates; if it really took longer, explain why"
+    )
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning where two dates are further apart than the statute in force on the first allows.
@@ -133,8 +135,8 @@ class Terms(_Span):
     """
 
     name = "terms"
-    title = N_("任期或期限没有超过规定的年数")
-    mistake = N_("任期或期限写得比规定的长")
+    title = N_("The term or time limit is no longer than the years allowed")
+    mistake = N_("The term or time limit is longer than allowed")
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning where a term is longer than the article in force at its start allows."""
@@ -173,8 +175,10 @@ class InPeriod(Rule):
     """
 
     name = "in_period"
-    title = N_("日期在本期里")
-    mistake = N_("日期不在这一期里：写错了年月，或把上月的单据写进了本月")
+    title = N_("Dates are within the period")
+    mistake = N_(
+        "The date is outside the period: wrong year or month, or last month's receipt entered in this month"
+    )
 
     dates: DateColumns
 
@@ -198,8 +202,8 @@ class Ageing(Rule):
     """
 
     name = "ageing"
-    title = N_("到期的已经办结")
-    mistake = N_("到期的事项没有写后来怎样")
+    title = N_("Everything due has been settled")
+    mistake = N_("Something has fallen due, but no outcome is recorded")
     needs = ("open|done|where",)
     looks_across = True
 
@@ -262,8 +266,8 @@ class Stages(Check):
     """
 
     name = "stages"
-    title = N_("各步骤齐全，日期先后不颠倒")
-    mistake = N_("漏了一步的日期，或者后一步写得比前一步早")
+    title = N_("All steps are there and their dates are in order")
+    mistake = N_("A step has no date, or a later step is dated before an earlier one")
 
     part: Part
     stage: Column
@@ -276,7 +280,7 @@ class Stages(Check):
 
     def all_missing(self, resource: Resource) -> Finding:
         """Return the warning that a record shows none of the stages."""
-        stages = _("、").join(map(translate_term, self.order))
+        stages = _(", ").join(map(translate_term, self.order))
         return Finding.of("stages-missing", Place(resource.path, 1), stages=stages)
 
     def check(self, rows: Rows) -> Iterator[Finding]:

@@ -78,10 +78,14 @@ class VoteCheck(Check):
             part = getattr(self, option)
             for column in (column_with_role(item.parts[part], role) for role in roles if part):
                 if not column.is_required and column.role not in self.optional_roles:
-                    raise OptionError(_("「{key}」这一列要写明 required: true").format(key=column.name))
+                    raise OptionError(
+                        _("The column “{key}” must state required: true").format(key=column.name)
+                    )
                 if not _has_type_for_role(column):
                     raise OptionError(
-                        _("「{key}」这一列的 type 或 enum 不合这条规则").format(key=column.name)
+                        _("The type or enum of the column “{key}” does not suit this rule").format(
+                            key=column.name
+                        )
                     )
 
 
@@ -103,8 +107,10 @@ class Ballots(VoteCheck):
     """
 
     name = "ballots"
-    title = N_("票数相符：有效票 ＋ 废票 ＝ 收回选票，收回不多于发出")
-    mistake = N_("票数合不上：有效票加废票应等于收回的选票，没有的写 0")
+    title = N_("Ballots agree: valid + invalid = returned, and no more returned than issued")
+    mistake = N_(
+        "Ballots do not agree: valid plus invalid should equal those returned; write 0 where there are none"
+    )
     part_roles: ClassVar = {
         "rounds": ("round", "registered", "voted", "issued", "returned", "valid", "invalid"),
         "seats": ("round", "post", "seats"),
@@ -203,7 +209,7 @@ def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: i
             if total > row["voted"] or (is_whole and total != row["voted"]):
                 place = Place(resource.path, line, names[stated_roles[0]])
                 message_args = {
-                    "names": _("、").join(names[role] for role in stated_roles),
+                    "names": _(", ").join(names[role] for role in stated_roles),
                     "sum": total,
                     "voted": row["voted"],
                 }
@@ -255,7 +261,7 @@ def seat_findings(
     """Yield findings where the candidates for ``seats`` have too many winners, or too many votes."""
     names = role_names(resource.parts[check.results])
     rounds = resource.parts[check.rounds]
-    post = _("、").join(dict.fromkeys(row["post"] or "" for row, _line in entries))
+    post = _(", ").join(dict.fromkeys(row["post"] or "" for row, _line in entries))
     line = entries[0][1]
     for count, _count_line in by_role(rounds):
         own = [(row, line) for row, line in entries if row["round"] == count["round"]]

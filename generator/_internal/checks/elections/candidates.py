@@ -47,8 +47,11 @@ class Contest(VoteCheck):
     """
 
     name = "contest"
-    title = N_("候选人多于名额，得票多的当选，有妇女成员，另行选举合规")
-    mistake = N_("候选人不多于名额，或得票多的没有写当选")
+    title = N_(
+        "There are more candidates than seats, those with the most votes are elected, "
+        "at least one member is a woman, and follow-up elections comply with the rules"
+    )
+    mistake = N_("No more candidates than seats, or someone with more votes is not recorded as elected")
     rests_on = Ballots
     part_roles: ClassVar = {
         "rounds": ("round", "date"),
@@ -224,8 +227,8 @@ def _composition_findings(
     if head.get("seats") is not None:
         for article in in_force(context, "size", resource, day):
             if len(won) < article.number("least"):
-                requirement = asked_number(article.number("least"), 0, _("人"))
-                message_args = {"part": check.elected, "size": len(won), "unit": _("人")}
+                requirement = asked_number(article.number("least"), 0, _("people"))
+                message_args = {"part": check.elected, "size": len(won), "unit": _("people")}
                 yield Finding.of(
                     "members-number", place, asked=requirement, basis=cited(article.citation), **message_args
                 )
@@ -235,7 +238,7 @@ def _composition_findings(
     for article in in_force(context, "women", resource, day):
         message_args = {"part": check.elected, "size": len(won), "held": 0, "words": check.woman}
         basis = cited(article.citation)
-        yield Finding.of("members-include", place, asked=_("至少 1 人"), basis=basis, **message_args)
+        yield Finding.of("members-include", place, asked=_("at least 1 person"), basis=basis, **message_args)
 
 
 def procedure_findings(
@@ -268,7 +271,11 @@ def procedure_findings(
         return
     for article in in_force(context, "term", resource, day):
         place = Place(resource.path, resource.table.line_of(0, names["term_before"]), names["extended"])
-        message_args = {"reason": _("选举晚于{column} {end}").format(column=names["term_before"], end=end)}
+        message_args = {
+            "reason": _("The election was later than {column} {end}").format(
+                column=names["term_before"], end=end
+            )
+        }
         basis = cited(article.citation)
         yield Finding.of("required-when", place, column=names["extended"], basis=basis, **message_args)
 

@@ -22,8 +22,8 @@ class Deciders(Rule):
     """
 
     name = "deciders"
-    title = N_("由有权决定的会议决定")
-    mistake = N_("只写了先商量的会议，漏了最后表决的那一次")
+    title = N_("Decided by a body with the authority to do so")
+    mistake = N_("Only a preliminary meeting is recorded, not the one that took the final vote")
 
     column: Column
     articles: Articles
@@ -56,5 +56,5 @@ class Deciders(Rule):
                         place = rows.place(steps[-1][0], self.column)
                         basis = cited(article.citation)
                         yield Finding.of(
-                            "decided-by", place, named=_("、").join(named), allowed=allowed[0], basis=basis
+                            "decided-by", place, named=_(", ").join(named), allowed=allowed[0], basis=basis
                         )

@@ -39,8 +39,8 @@ class Majority(VoteCheck):
     """
 
     name = "majority"
-    title = N_("人数和票数达到法定的多数")
-    mistake = N_("得票没有过半却写了当选，或实到人数不够")
+    title = N_("Attendance and votes reach the legal majority")
+    mistake = N_("Recorded as elected without more than half the votes, or too few people present")
     needs_with: ClassVar = {"rounds": ("results", "first", "elected"), "urgent": ("is_urgent",)}
     rests_on = Ballots
     part_roles: ClassVar = {
@@ -114,11 +114,11 @@ def _winners(resource: Resource, check: Majority, context: CheckContext) -> Iter
         if row["round"] == check.first:
             keys = mode.elected
             whole = count["voted"]
-            template = _("参加投票 {whole} 人的{share}")
+            template = _("{share} of the {whole} who voted")
         else:
             keys = mode.again
             whole = count["returned"]
-            template = _("收回选票 {whole} 张的{share}")
+            template = _("{share} of the {whole} ballots returned")
         for article in context.statutes.in_force(keys, count["date"]):
             if whole is not None and not reaches(article, row["votes"], whole):
                 place = Place(resource.path, line, role_names(results)["votes"])
@@ -181,7 +181,7 @@ def _agreement(
     for article in context.statutes.in_force(body.agree, row["date"]):
         if None not in (row["yes"], row[base]) and not reaches(article, row["yes"], row[base]):
             place = Place(resource.path, line, names["yes"])
-            whole = _("全体成员") if body.of_all else _("到会人员")
+            whole = _("all members") if body.of_all else _("those present")
             message_args = {"of_name": names[base], "of": row[base], "yes": row["yes"], "whole": whole}
             basis = cited(article.citation)
             yield Finding.of(
@@ -200,10 +200,15 @@ def _size(
         size = row["members"]
         least = article.number("least")
         most = article.number("most")
-        message_args = {"part": row["body"], "size": size, "unit": _("人"), "basis": cited(article.citation)}
+        message_args = {
+            "part": row["body"],
+            "size": size,
+            "unit": _("people"),
+            "basis": cited(article.citation),
+        }
         if size < least or (most and size > most):
             yield Finding.of(
-                "members-number", place, asked=asked_number(least, most, _("人")), **message_args
+                "members-number", place, asked=asked_number(least, most, _("people")), **message_args
             )
         if article.number("odd") and size % 2 == 0:
             yield Finding.of("members-odd", place, **message_args)

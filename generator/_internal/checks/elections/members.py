@@ -20,8 +20,8 @@ class Shares(Rule):
     """
 
     name = "shares"
-    title = N_("同意的达到规定的份额")
-    mistake = N_("同意的没有达到规定的份额：请核对票数和人数")
+    title = N_("Those in favour reach the required share")
+    mistake = N_("Those in favour do not reach the required share: check votes and head counts")
     needs = ("at_least|more_than|articles",)
 
     votes: NumberColumn
@@ -72,8 +72,8 @@ class Sizes(Rule):
     """
 
     name = "sizes"
-    title = N_("人数在规定的范围里")
-    mistake = N_("人数不在规定的范围里")
+    title = N_("The number of people is within the limits")
+    mistake = N_("The number of people is outside the limits")
     needs = ("part|number|where",)
 
     articles: Articles
@@ -86,7 +86,7 @@ class Sizes(Rule):
         The size is the number of selected rows, or the value in the column ``number``. ``unit`` replaces the
         word 人 ("persons") in the message. A rule that selects no row is skipped.
         """
-        unit = _("人") if self.unit is None else self.unit
+        unit = _("people") if self.unit is None else self.unit
         name = self.number or self.rows_title(rows.resource.item.title)
         for size, place in self._sizes(rows):
             for article in rows.articles(self.articles):
@@ -118,12 +118,12 @@ class Sizes(Rule):
 def asked_number(least: int, most: int, unit: str) -> str:
     """Return a required range in words, such as 3 至 5 人 ("3 to 5 persons"). A bound of 0 means no bound."""
     if not most:
-        return _("{least} {unit}以上").format(least=least, unit=unit)
+        return _("at least {least} {unit}").format(least=least, unit=unit)
     if not least:
-        return _("{most} {unit}以下").format(most=most, unit=unit)
+        return _("at most {most} {unit}").format(most=most, unit=unit)
     if least == most:
         return _("{least} {unit}").format(least=least, unit=unit)
-    return _("{least} 至 {most} {unit}").format(least=least, most=most, unit=unit)
+    return _("{least} to {most} {unit}").format(least=least, most=most, unit=unit)
 
 
 @dataclass(frozen=True)
@@ -134,8 +134,8 @@ class Includes(Rule):
     """
 
     name = "includes"
-    title = N_("成员里有应当有的人")
-    mistake = N_("成员里少了应当有的人，多半是这一列漏写")
+    title = N_("All required members are included")
+    mistake = N_("Someone who must be among the members is missing; usually this column was left empty")
 
     column: Column
     words: Texts
@@ -158,8 +158,10 @@ class Includes(Rule):
                     "size": len(cells),
                     "held": matching,
                 }
-                message_args |= {"words": _("、").join(self.words), "basis": cited(article.citation)}
-                least = _("达到 {share}").format(share=article.share) if article.share else _("有 1 人以上")
+                message_args |= {"words": _(", ").join(self.words), "basis": cited(article.citation)}
+                least = (
+                    _("at least {share}").format(share=article.share) if article.share else _("at least 1")
+                )
                 yield Finding.of(
                     "members-include", rows.place(rows.indexes[0], self.column), asked=least, **message_args
                 )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from generator._internal.config.catalogue.statutes import Article
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, translate_message
 from generator._internal.model.frozen import frozen
 
 Keys = tuple[str, ...]
@@ -104,13 +104,13 @@ MODES: Mapping[str, Mapping[str, Mode]] = {
 }
 
 _SHARES = {
-    ("1/2", True): N_("过半数"),
-    ("1/2", False): N_("半数以上"),
-    ("2/3", True): N_("超过三分之二"),
-    ("2/3", False): N_("三分之二以上"),
-    ("1/3", False): N_("三分之一以上"),
-    ("1/5", False): N_("五分之一以上"),
-    ("1/10", False): N_("十分之一以上"),
+    ("1/2", True): N_("more than half"),
+    ("1/2", False): N_("at least half"),
+    ("2/3", True): N_("more than two thirds"),
+    ("2/3", False): N_("at least two thirds"),
+    ("1/3", False): N_("at least one third"),
+    ("1/5", False): N_("at least one fifth"),
+    ("1/10", False): N_("at least one tenth"),
 }
 
 
@@ -130,4 +130,4 @@ def reaches(article: Article, part: int, whole: int) -> bool:
 def share_words(article: Article) -> str:
     """Return the share that ``article`` requires in words, such as "more than half"."""
     is_strict = bool(article.number("strict"))
-    return _(_SHARES.get((article.share, is_strict), article.share))
+    return translate_message(_SHARES.get((article.share, is_strict), article.share))

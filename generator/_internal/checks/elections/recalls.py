@@ -45,8 +45,8 @@ class Recall(VoteCheck):
     """
 
     name = "recall"
-    title = N_("罢免的联名、参加投票和同意票达到法定的多数")
-    mistake = N_("联名人数或同意票没有达到法定的多数，结果却写了通过")
+    title = N_("Signatures, turnout and votes for the recall reach the legal majority")
+    mistake = N_("Signatures or votes in favour do not reach the legal majority, yet the result says passed")
     part_roles: ClassVar = {
         "part": ("by", "asked", "signers", "eligible", "date", "registered", "voted", "yes", "outcome")
     }

@@ -31,8 +31,8 @@ class SameTerm(CrossRule):
     """
 
     name = "same_term"
-    title = N_("任期与本届同时届满")
-    mistake = N_("补选的任期写得超过本届届满的那一天")
+    title = N_("The term ends together with the current term")
+    mistake = N_("The term of a by-election runs past the end of the current term")
 
     from_: DateColumn
     to: DateColumn
@@ -88,8 +88,8 @@ class Ahead(CrossRule):
     """
 
     name = "ahead"
-    title = N_("比那一天早够法定的天数")
-    mistake = N_("提前的天数不够")
+    title = N_("Enough days before that date, as the law requires")
+    mistake = N_("Not enough days in advance")
 
     column: DateColumn
     other: OtherDateColumn
@@ -140,8 +140,8 @@ class EachFor(Rule):
     """
 
     name = "each_for"
-    title = N_("每个代表所代表的户数在规定的范围里")
-    mistake = N_("代表人数和户数不相配")
+    title = N_("The number of households per representative is within the limits")
+    mistake = N_("The number of representatives is out of proportion to the number of households")
 
     number: NumberColumn
     base: NumberColumn

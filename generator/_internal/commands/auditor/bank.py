@@ -41,7 +41,7 @@ from generator._internal.config.county_config import load_config, mask_digits
 from generator._internal.config.permissions import BANK_MARKS
 from generator._internal.formats.bank.statement_names import COLUMN_NAMES
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
-from generator._internal.messages import N_, _, for_user, in_user_language, join_texts
+from generator._internal.messages import N_, _, for_user, in_user_language, join_texts, translate_message
 from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
@@ -49,9 +49,9 @@ from generator._internal.system.atomic_write import write_atomic
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 _ADVICE = {
-    Override.NEW_ACCOUNT: N_("确是本村的一个新账户的，加 --new-account。"),
-    Override.WHOLE: N_("确是整月的，加 --whole。"),
-    Override.REPLACE: N_("要以这一份为准，加 --replace。"),
+    Override.NEW_ACCOUNT: N_("If it is a new village account, add --new-account."),
+    Override.WHOLE: N_("If these are whole months, add --whole."),
+    Override.REPLACE: N_("To use this one, add --replace."),
 }
 
 
@@ -61,7 +61,9 @@ def bank() -> None:
 
 
 def _village_options(command: _Command) -> _Command:
-    village = click.option("--village", required=True, help=N_("哪个村：网址名、12 位代码或村名"))
+    village = click.option(
+        "--village", required=True, help=N_("The village: its slug, 12-digit code or name")
+    )
     return village(root_option(as_of_option(command)))
 
 
@@ -75,13 +77,18 @@ def _books(root: Path, village: str, as_of: date | None) -> Iterator[Books]:
     try:
         yield Books(check_village(package, config, day).package, config, day)
     except BankError as error:
-        advice = _(_ADVICE[error.override]) if error.override else ""
+        advice = translate_message(_ADVICE[error.override]) if error.override else ""
         if isinstance(error, ColumnsError) and error.columns:
-            advice = _("\n现在的读法：{read}\n不对的用 --map 表头=列名 指明，会记住。列名有：{names}").format(
-                read=_("、").join(f"{heading}={name}" for heading, name in error.columns.items()),
-                names=_("、").join(COLUMN_NAMES),
+            advice = _(
+                "\nCurrent column mapping: {read}\nTo correct it, use --map HEADING=COLUMN; "
+                "the mapping is remembered. The columns are: {names}"
+            ).format(
+                read=_(", ").join(f"{heading}={name}" for heading, name in error.columns.items()),
+                names=_(", ").join(COLUMN_NAMES),
             )
-        warn(_("没有改动：{problem}。").format(problem=for_user(str(error)).rstrip("。. ")) + advice)
+        warn(
+            _("Nothing was changed: {problem}.").format(problem=for_user(str(error)).rstrip("。. ")) + advice
+        )
         raise SystemExit(1) from None
 
 
@@ -100,30 +107,59 @@ def _apply(books: Books, change: BankChange) -> None:
     with in_user_language():
         say(join_texts("\n", sheets_text(books.village.name, sheets_of(change.concerned, now))))
     for month, entity in sorted(before - {(mark.month, mark.entity) for mark in now}):
-        say(_("{month} {entity}不再记为已与银行对账。").format(month=month, entity=entity))
+        say(
+            _("{month} {entity} is no longer marked as reconciled with the bank.").format(
+                month=month, entity=entity
+            )
+        )
     for path in change.files:
-        say(_("已更新 {path}").format(path=books.config.display_path(path)))
+        say(_("Updated {path}").format(path=books.config.display_path(path)))
     if change.files:
-        say(_("请提交这些文件，再运行 cunwu sync。"))
+        say(_("Commit these files, then run cunwu sync."))
 
 
 def _required(results: Sequence[Reconciliation], books: Books) -> Sequence[Reconciliation]:
     if not results:
         raise BankError(
-            _("{village}没有可以对的对账单，请先用 cunwu bank import 交来").format(village=books.village.name)
+            _("{village} has no statement to compare; import one with cunwu bank import").format(
+                village=books.village.name
+            )
         )
     return results
 
 
-@bank.command("import", help=N_("收下银行导出的对账单（xlsx、xls、csv），和账逐笔核对"))
+@bank.command(
+    "import", help=N_("Import a bank statement (xlsx, xls, csv), and compare it with the ledger line by line")
+)
 @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @_village_options
-@click.option("--entity", default="", help=N_("账户是哪个主体的，如 村集体；看得出的不用写"))
-@click.option("--new-account", is_flag=True, help=N_("确是本村的一个还没有交过的账户"))
-@click.option("--whole", is_flag=True, help=N_("确是整月的，一页不缺"))
-@click.option("--replace", "replaces", is_flag=True, help=N_("换掉同一个月已经交过的对账单"))
 @click.option(
-    "--map", "mappings", multiple=True, metavar=N_("表头=列名"), help=N_("这个表头是哪一列，会记住")
+    "--entity",
+    default="",
+    help=N_("The entity that owns the account, such as “村集体”; not needed if it can be inferred"),
+)
+@click.option(
+    "--new-account",
+    is_flag=True,
+    help=N_("Confirm that this is a village account that has not been imported before"),
+)
+@click.option(
+    "--whole",
+    is_flag=True,
+    help=N_("Confirm that the statement covers whole months and has no missing pages"),
+)
+@click.option(
+    "--replace",
+    "replaces",
+    is_flag=True,
+    help=N_("Replace the statement already imported for the same month"),
+)
+@click.option(
+    "--map",
+    "mappings",
+    multiple=True,
+    metavar=N_("heading=column"),
+    help=N_("Map a heading to a column; the mapping is remembered"),
 )
 def import_statement(
     file: Path,
@@ -146,10 +182,16 @@ def import_statement(
         _apply(books, take_statement(books, brought, books.as_of))
 
 
-@bank.command(help=N_("列出银行存款余额调节表，不改动文件；有没对平的，退出码是 1"))
+@bank.command(
+    help=N_(
+        "Show the bank reconciliations without changing anything; exit with code 1 if any does not balance"
+    )
+)
 @_village_options
-@click.option("--period", help=N_("只列这个期间的，如 2026-03、2026Q1"))
-@click.option("--format", "form", type=click.Choice(["text", "html"]), default="text", help=N_("输出格式"))
+@click.option("--period", help=N_("Show only this period, such as 2026-03 or 2026Q1"))
+@click.option(
+    "--format", "form", type=click.Choice(["text", "html"]), default="text", help=N_("Output format")
+)
 @output_option
 def show(
     village: str, root: Path, as_of: date | None, period: str | None, form: str, output: Path | None
@@ -171,7 +213,12 @@ def show(
     raise SystemExit(int(not all(sheet.agrees for sheet in sheets)))
 
 
-@bank.command(help=N_("账改过以后重新对账，更新网页上的「已与银行对账」；有没对平的，退出码是 1"))
+@bank.command(
+    help=N_(
+        "Reconcile again after the ledger has changed, "
+        "and update the reconciliation status shown on the site; exit with code 1 if a month does not balance"
+    )
+)
 @_village_options
 def reconcile(village: str, root: Path, as_of: date | None) -> None:
     """Bring the marks up to date; exit 1 unless all months agree."""
@@ -185,35 +232,51 @@ def reconcile(village: str, root: Path, as_of: date | None) -> None:
 
 @bank.command(
     help=N_(
-        "说明没有对上的一笔，或回答调节表里的问题，记录在案：cunwu bank explain 编号 原因 --village 青石村"
+        "Record an explanation for an unmatched line, or answer a reconciliation question: "
+        "cunwu bank explain REFERENCE REASON --village qingshi"
     )
 )
 @click.argument("reference")
 @click.argument("text")
 @_village_options
-@click.option("--by", "role", default="", help=N_("说明人的身份，不写姓名；默认是审计人员"))
+@click.option(
+    "--by",
+    "role",
+    default="",
+    help=N_("The role (not the name) of the person giving the explanation; defaults to the auditor"),
+)
 def explain(reference: str, text: str, village: str, root: Path, as_of: date | None, role: str) -> None:
     """Put an explanation on record."""
     with _books(root, village, as_of) as books:
-        _apply(books, explain_line(books, Explanation(reference, text, role or _("审计人员"), books.as_of)))
+        _apply(books, explain_line(books, Explanation(reference, text, role or _("Auditor"), books.as_of)))
 
 
-@bank.command(help=N_("把账上和银行没有对上的几笔记为同一笔：cunwu bank pair 编号 编号 --village 青石村"))
+@bank.command(
+    help=N_(
+        "Pair unmatched ledger entries with bank transactions: "
+        "cunwu bank pair REFERENCE REFERENCE --village qingshi"
+    )
+)
 @click.argument("references", nargs=-1, required=True)
 @_village_options
-@click.option("--undo", is_flag=True, help=N_("不是同一笔"))
-@click.option("--by", "role", default="", help=N_("说明人的身份，不写姓名；默认是审计人员"))
+@click.option("--undo", is_flag=True, help=N_("Not the same"))
+@click.option(
+    "--by",
+    "role",
+    default="",
+    help=N_("The role (not the name) of the person giving the explanation; defaults to the auditor"),
+)
 def pair(
     references: Sequence[str], village: str, root: Path, as_of: date | None, undo: bool, role: str
 ) -> None:
     """Make one match of some lines, or undo one."""
     with _books(root, village, as_of) as books:
-        _apply(books, (part_lines if undo else join_lines)(books, references, role or _("审计人员")))
+        _apply(books, (part_lines if undo else join_lines)(books, references, role or _("Auditor")))
 
 
 @bank.command(hidden=True)
 @root_option
-@click.option("--as", "user", required=True, help=N_("推送人"))
+@click.option("--as", "user", required=True, help=N_("The user who is pushing"))
 def guard(root: Path, user: str) -> None:
     """Exit 1 if ``user`` may not push the lists' paths on standard input; ``root`` holds the records."""
     from generator._internal.server.push.push_rules import forbidden_evidence

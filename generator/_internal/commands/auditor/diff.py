@@ -83,7 +83,9 @@ def _highlighter(comparison: SnapshotDiff) -> str:
     tables = [table for file in comparison.files for table in file.changes.tables]
     if len(tables) > 1:
         raise click.UsageError(
-            _("highlighter 格式一次只写一张表，现在有 {count} 张，请写明路径").format(count=len(tables))
+            _("The highlighter format writes one table at a time, but there are {count}; give a path").format(
+                count=len(tables)
+            )
         )
     return highlight(tables[0].difference, tables[0].after) if tables else ""
 
@@ -104,27 +106,38 @@ _FORMATS: Mapping[str, Callable[[SnapshotDiff], str]] = {
 
 
 @click.command(context_settings={"ignore_unknown_options": False})
-@click.argument("names", nargs=-1, metavar=N_("[甲 [乙] | 甲..乙 | 甲...乙] [路径…]"))
+@click.argument("names", nargs=-1, metavar=N_("[A [B] | A..B | A...B] [PATH…]"))
 @root_option
-@click.option("--periods", nargs=2, default=None, help=N_("比较同一项的两期：--periods 2026-02 2026-03 路径"))
+@click.option(
+    "--periods",
+    nargs=2,
+    default=None,
+    help=N_("Compare two periods of the same item: --periods 2026-02 2026-03 PATH"),
+)
 @click.option(
     "--corrections",
     "is_report",
     is_flag=True,
-    help=N_("公开后更正报告，按金额排：--corrections 2026Q3，或者两个日子；都不写是上一季度"),
+    help=N_(
+        "Report corrections made after publication, largest amount first. "
+        "Give a period (--corrections 2026Q3) or two dates; defaults to the last quarter"
+    ),
 )
 @click.option(
     "--format",
     "form",
     type=click.Choice([*_FORMATS, "csv"]),
     default="text",
-    help=N_("输出格式；csv 只和 --corrections 一起用"),
+    help=N_("Output format; csv requires --corrections"),
 )
 @output_option
 @click.option(
-    "--install", "action", flag_value="install", help=N_("让这份克隆里的 git diff 逐行说明表格的变动")
+    "--install",
+    "action",
+    flag_value="install",
+    help=N_("Make git diff in this clone explain changes to tables row by row"),
 )
-@click.option("--uninstall", "action", flag_value="uninstall", help=N_("撤去 --install 的设置"))
+@click.option("--uninstall", "action", flag_value="uninstall", help=N_("Undo the changes made by --install"))
 @click.option("--driver", "action", flag_value="driver", hidden=True)
 @click.option("--textconv", "action", flag_value="textconv", hidden=True)
 def diff(
@@ -148,20 +161,26 @@ def diff(
     elif is_report:
         if form not in _CORRECTION_FORMATS:
             raise click.UsageError(
-                _("--corrections 的格式有：{names}").format(names=_("、").join(_CORRECTION_FORMATS))
+                _("--corrections supports these formats: {names}").format(
+                    names=_(", ").join(_CORRECTION_FORMATS)
+                )
             )
         corrections = _corrections(root, names)
         with language:
             write_report(_CORRECTION_FORMATS[form](corrections), output)
     elif form not in _FORMATS:
-        raise click.UsageError(_("csv 格式要和 --corrections 一起用"))
+        raise click.UsageError(_("The csv format requires --corrections"))
     else:
         comparison = _compare(root, names, periods)
         with language:
             write_report(_FORMATS[form](comparison), output)
         if form == "text" and len(names) > 1 and all(map(DAY.fullmatch, names[:2])):
             days = " ".join(names[:2])
-            warn(_("更正和新公布分开看：cunwu diff --corrections {days}").format(days=days))
+            warn(
+                _("To see corrections separately from new records: cunwu diff --corrections {days}").format(
+                    days=days
+                )
+            )
         if comparison.refused:
             raise SystemExit(1)
 
@@ -185,12 +204,16 @@ def _compare(root: Path, names: tuple[str, ...], periods: tuple[str, str] | None
             comparison = compare_periods(arguments.states[0], config, villages, periods, arguments.below)
             if not comparison.looked_at:
                 raise click.UsageError(
-                    _("没有哪一项同时有 {first} 和 {second} 两期").format(first=periods[0], second=periods[1])
+                    _("No item has both periods {first} and {second}").format(
+                        first=periods[0], second=periods[1]
+                    )
                 )
             return comparison
         arguments = resolver.asked(_with_range_ends(names, config), 2)
         if len(arguments.states) < 2:
-            raise click.UsageError(_("请写要比较的两个版本：提交、标签、日期（2026-06-30）或文件夹"))
+            raise click.UsageError(
+                _("Give the two versions to compare: commits, tags, dates (2026-06-30) or folders")
+            )
         before, after = arguments.states
         renamed = _renamed(config, before, after)
         snapshot_diff = compare_states(
@@ -217,7 +240,9 @@ def _with_range_ends(names: Sequence[str], config: CountyConfig) -> Sequence[str
     if match[2] == "...":
         base = git_output(content, "merge-base", "--end-of-options", first, last)
         if base is None:
-            raise click.UsageError(_("找不到 {first} 和 {last} 共同的提交").format(first=first, last=last))
+            raise click.UsageError(
+                _("{first} and {last} have no common ancestor").format(first=first, last=last)
+            )
         first = git_output(content, "rev-parse", "--short", base) or base
     return (first, last, *names[1:])
 
@@ -232,7 +257,10 @@ def _last_change(config: CountyConfig, before: str, after: str) -> tuple[str, ..
     last = (
         git_output(content, "log", "-1", "--first-parent", "--format=%h %p", after, "--", ".") or ""
     ).split()
-    note = _("这一段是发布时记的公开日志。上一次改动记录：cunwu diff {parent}..{commit}")
+    note = _(
+        "This range contains only a publication log entry. "
+        "To see the last change to the records, run cunwu diff {parent}..{commit}"
+    )
     return (note.format(commit=last[0], parent=last[1]),) if len(last) > 1 else ()
 
 
@@ -248,12 +276,17 @@ def _set_driver(root: Path, action: str) -> None:
     content = load_settings(root).content
     if action == "uninstall":
         was_there = remove_driver(content)
-        say(_("已撤去，git diff 恢复原样") if was_there else _("没有设置过，不用撤"))
+        say(_("Uninstalled; git diff works as before") if was_there else _("Not set up; nothing to remove"))
         return
     if install_driver(content, *driver_commands(root)):
-        say(_("已设置：在这份克隆里，git diff 和 git log -p --ext-diff 会逐行说明表格的变动"))
+        say(
+            _(
+                "Installed: in this clone, "
+                "git diff and git log -p --ext-diff explain changes to tables row by row"
+            )
+        )
     else:
-        say(_("已经设置过，不用再写"))
+        say(_("Already set up; nothing to write"))
 
 
 @frozen
@@ -288,7 +321,9 @@ class SnapshotResolver:
         if most > 1 and not snapshots:
             snapshots += filter(None, [self._snapshot("HEAD")])
         if len(snapshots) < most:
-            snapshots.append(state_of_folder(self._content, self._content_display_path, _("现在的文件夹")))
+            snapshots.append(
+                state_of_folder(self._content, self._content_display_path, _("the working folder"))
+            )
         below = tuple(self._path(name, snapshots) for name in rest)
         return DiffArguments(tuple(snapshots), tuple(path for path in below if path))
 
@@ -314,9 +349,11 @@ class SnapshotResolver:
         commit = commit_on(self._content, day) if has_commits(self._content) else None
         if commit is None:
             why = (
-                _("这份克隆只有最近一段历史（浅克隆）") if is_shallow(self._content) else _("那时还没有记录")
+                _("This clone has only the most recent history (shallow clone)")
+                if is_shallow(self._content)
+                else _("No records existed at that time")
             )
-            raise click.UsageError(_("找不到 {day} 的版本：{why}").format(day=name, why=why))
+            raise click.UsageError(_("No version was found for {day}: {why}").format(day=name, why=why))
         snapshot = state_at_commit(self._content, self._content_display_path, commit, name, self._reader)
         log = self._config.root / LOG
         entries = read_log(log.read_bytes())[0] if log.is_file() else []
@@ -329,13 +366,20 @@ class SnapshotResolver:
         display_path = path.relative_to(root).as_posix() if root in path.parents else ""
         if path.exists():
             if private is not None and path.is_relative_to(private.resolve()):
-                raise click.UsageError(_("不公开的名单不逐行比较；户数和合计的变动看公开目录里的承诺文件"))
+                raise click.UsageError(
+                    _(
+                        "Private lists are not compared row by row; for changes in household counts "
+                        "and totals, see the commitment files in the public folder"
+                    )
+                )
             return display_path
         for gone in filter(None, (display_path, name.strip("/"))):
             if any(is_below(file, [gone]) for snapshot in snapshots for file in snapshot.content_ids):
                 return gone
         raise click.UsageError(
-            _("「{name}」不是提交、标签、日期（2026-06-30）、文件夹，也不是记录的路径").format(name=name)
+            _(
+                "“{name}” is not a commit, a tag, a date (2026-06-30), a folder, or the path of a record"
+            ).format(name=name)
         )
 
 
@@ -350,7 +394,7 @@ def asked_span(names: Sequence[str], as_of: date) -> tuple[tuple[date, date], li
     if days:
         last = days[1] if len(days) > 1 else as_of
         if last < days[0]:
-            raise click.UsageError(_("前一个日子要早于后一个"))
+            raise click.UsageError(_("The first date must be before the second"))
         return (days[0] + _ONE_DAY, last), list(names[len(days) :])
     try:
         period = Period.parse(names[0]) if names else None
@@ -366,7 +410,7 @@ def _parse_day(name: str) -> date:
     try:
         return date.fromisoformat(name)
     except ValueError:
-        raise click.UsageError(_("没有「{day}」这一天").format(day=name)) from None
+        raise click.UsageError(_("“{day}” is not a valid date").format(day=name)) from None
 
 
 def asked_path(name: str, root: Path) -> str:
@@ -374,5 +418,5 @@ def asked_path(name: str, root: Path) -> str:
     path = typed_path(name, root)
     if path.exists() and path.is_relative_to(root):
         return "" if path == root else path.relative_to(root).as_posix()
-    problem = _("「{name}」不是日期（2026-06-30）、期间（2026Q3），也不是记录的路径")
+    problem = _("“{name}” is not a date (2026-06-30), a period (2026Q3) or the path of a record")
     raise click.UsageError(problem.format(name=name))

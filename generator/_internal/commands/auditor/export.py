@@ -27,8 +27,8 @@ _FORMATS = ("sqlite", "datapackage", "csv", "parquet")
     type=click.Choice(_FORMATS),
     default="sqlite",
     help=N_(
-        "sqlite：一个数据库文件（默认）；datapackage：CSV 加各列说明；csv：用表格软件打开；"
-        "parquet：要另装 pyarrow"
+        "sqlite: a single database file (default); datapackage: CSV files with column descriptions; "
+        "csv: CSV files for use in a spreadsheet; parquet: Parquet files (requires pyarrow)"
     ),
 )
 @root_option
@@ -41,17 +41,26 @@ def export(target: Path, form: str, root: Path, as_of: date | None) -> None:
     day = effective_date(as_of, settings_without_lists(root).as_of)
     result = export_county(root, target, form, as_of=day, query_lines=QUERY_LINES, progress=draw_progress)
     say(
-        ngettext("已导出 {villages} 个村（含乡镇、县）共 {rows} 行到 {folder}", result.rows).format(
-            villages=result.villages, rows=result.rows, folder=target
-        )
+        ngettext(
+            "Exported {rows} row to {folder} (villages, townships and county: {villages})",
+            "Exported {rows} rows to {folder} (villages, townships and county: {villages})",
+            result.rows,
+        ).format(villages=result.villages, rows=result.rows, folder=target)
     )
-    say(_("补贴、救助等名单不在其中"))
+    say(_("Private lists, such as those for subsidies and relief, are not included"))
     if result.held:
-        say(ngettext("{count} 张待更正的表没有导出，见 periods 表", result.held).format(count=result.held))
+        say(
+            ngettext(
+                "{count} table awaiting correction was not exported; see the periods table",
+                "{count} tables awaiting correction were not exported; see the periods table",
+                result.held,
+            ).format(count=result.held)
+        )
     if result.withheld:
         warn(
-            _("含有不该公开的个人信息，没有导出：{villages}。先运行 cunwu check").format(
-                villages=_("、").join(result.withheld)
-            )
+            _(
+                "Not exported, because these contain personal information that must not be disclosed: "
+                "{villages}. Run cunwu check first"
+            ).format(villages=_(", ").join(result.withheld))
         )
         raise SystemExit(1)

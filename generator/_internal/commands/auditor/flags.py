@@ -45,23 +45,27 @@ _CRASHED = 70
 
 
 @click.command()
-@click.argument("names", nargs=-1, metavar=N_("[村、乡镇、路径、期间…]"))
+@click.argument("names", nargs=-1, metavar=N_("[VILLAGE, TOWNSHIP, PATH, PERIOD…]"))
 @root_option
-@click.option("--village", "villages", multiple=True, help=N_("只看这个村：网址名、代码或村名"))
-@click.option("--period", "periods", multiple=True, help=N_("只看这段时间：2026-03、2026Q1、2026"))
+@click.option(
+    "--village", "villages", multiple=True, help=N_("Show only this village (its slug, code or name)")
+)
+@click.option(
+    "--period", "periods", multiple=True, help=N_("Show only this period, such as 2026-03, 2026Q1 or 2026")
+)
 @as_of_option
 @click.option(
-    "--format", "form", type=click.Choice(["text", "csv", "json"]), default="text", help=N_("输出格式")
+    "--format", "form", type=click.Choice(["text", "csv", "json"]), default="text", help=N_("Output format")
 )
 @output_option
 @workers_option
-@click.option("--open", "hides_closed", is_flag=True, help=N_("不列已办结的"))
-@click.option("--ask", metavar="ID", help=N_("记下：这个疑点已经问了村里"))
-@click.option("--remind", metavar="ID", help=N_("记下：催过村里答复"))
-@click.option("--answer", metavar="ID", help=N_("记下村里的答复，内容写在 --text 里"))
-@click.option("--close", metavar="ID", help=N_("办结这个疑点，理由写在 --text 里"))
-@click.option("--text", default="", help=N_("问的话、答复的内容或办结的理由"))
-@click.option("--by", default="", help=N_("经办人的职务或账号"))
+@click.option("--open", "hides_closed", is_flag=True, help=N_("Hide closed flags"))
+@click.option("--ask", metavar="ID", help=N_("Record that the village was asked about this flag"))
+@click.option("--remind", metavar="ID", help=N_("Record that the village was reminded to answer"))
+@click.option("--answer", metavar="ID", help=N_("Record the village's answer, given in --text"))
+@click.option("--close", metavar="ID", help=N_("Close this flag, giving the reason with --text"))
+@click.option("--text", default="", help=N_("The question, the answer, or the reason for closing"))
+@click.option("--by", default="", help=N_("The role or account of the person taking this step"))
 def flags(
     names: tuple[str, ...],
     root: Path,
@@ -79,7 +83,9 @@ def flags(
     """Print the flags, most money first, or note one step; exit 0 however many there are."""
     steps = [(StepKind[option.upper()], name) for option, name in ids.items() if name is not None]
     if len(steps) > 1 or (not steps and (text or by)):
-        raise click.UsageError(_("--ask、--remind、--answer、--close 一次写一个；--text 和 --by 跟它一起写"))
+        raise click.UsageError(
+            _("Use only one of --ask, --remind, --answer and --close; --text and --by require one of them")
+        )
     config = load_config(root)
     require_valid_checks(config.catalogue)
     county = walk_county(config)
@@ -104,7 +110,7 @@ def flags(
     report = FlagReport(found, tuple(spans), tuple(below), hides_closed)
     if steps:
         kind, name = steps[0]
-        by = by or (_("村里") if kind is StepKind.ANSWER else _("审计"))
+        by = by or (_("village") if kind is StepKind.ANSWER else _("auditor"))
         _note(found, Step.on_gone(name.strip().lower(), kind, found.as_of, by, text))
     elif form == "text":
         write_report_parts(report.text(), output)
@@ -136,7 +142,10 @@ def _named(name: str, config: CountyConfig, county: County) -> Period | tuple[se
             return inside, ()
         if around := {slug for slug, folder in folders if path.is_relative_to(folder)}:
             return around, [config.display_path(path)]
-    problem = _("「{name}」不是村（网址名、代码或不重名的村名）、乡镇、期间（2026Q3），也不是记录的路径")
+    problem = _(
+        "“{name}” is not a village (slug, code or unique name), a township, "
+        "a period (2026Q3) or a path to records"
+    )
     raise click.UsageError(problem.format(name=name))
 
 
@@ -146,12 +155,20 @@ def _note(found: CountyFlags, step: Step) -> None:
     flag, before = next((one for one in chain(found.flags(), gaps) if one[0].id == step.id), (None, None))
     slugs = [flag.village] if flag else [slug for slug, gone in found.gone if gone.id == step.id]
     if not slugs and len(found.villages) > 1:
-        problem = _("现在没有编号是 {id} 的疑点。请核对编号；它不再出现而仍要记下的，请加上 --village")
+        problem = _(
+            "No current flag has the id {id}. "
+            "Check the id, or add --village to record a step for a flag that is no longer raised"
+        )
         raise click.UsageError(problem.format(id=step.id))
     village = found.villages[next(iter(slugs or found.villages))]
     path = log_path(village, found.config)
     if path is None:
-        raise click.UsageError(_("这里没有不公开的目录，记不了：询问和答复只存在那里"))
+        raise click.UsageError(
+            _(
+                "Cannot record this step: "
+                "questions and answers are stored in the private content folder, which is not available"
+            )
+        )
     if flag:
         step = Step.on(flag, step.kind, step.day, step.by, step.text)
     try:
@@ -159,11 +176,11 @@ def _note(found: CountyFlags, step: Step) -> None:
     except FlagLogError as error:
         raise click.UsageError(str(error)) from None
     log = read_flag_log(village, found.config, found.as_of)
-    say(_("已记在 {file}").format(file=found.config.display_path(path)))
+    say(_("Recorded in {file}").format(file=found.config.display_path(path)))
     if flag:
         say(flag.message + "\n" + log.status(flag).title)
         if before and before.note:
-            say(_("请注意，在这一步以前：{note}").format(note=before.note))
+            say(_("Note that before this step: {note}").format(note=before.note))
     else:
         unseen = found.unseen(village.slug)
         gone = log.gone((), is_unsure=bool(unseen.left_out), unfit=unseen.unfit)

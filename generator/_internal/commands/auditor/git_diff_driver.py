@@ -27,7 +27,9 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     Where rows cannot be matched, lines are shown instead, after the reason.
     """
     if len(arguments) < 7:
-        say(_("{path} 有冲突，还没有解决").format(path=arguments[0] if arguments else ""))
+        say(
+            _("{path} has a conflict that is not yet resolved").format(path=arguments[0] if arguments else "")
+        )
         return
     old = _content(arguments[1])
     new = _content(arguments[4])
@@ -48,7 +50,12 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     file = FileDiff(subject, title, kind, redacted(changes), former)
     with in_user_language():
         say(file_heading(file))
-        for line in list(file_lines(file)) or [_("只是写法不同（编码、换行、引号、行列顺序），记录一样")]:
+        for line in list(file_lines(file)) or [
+            _(
+                "Only the formatting differs (encoding, line breaks, quotes, order of rows and columns); "
+                "the records are the same"
+            )
+        ]:
             say(f"  {line}")
     if changes.refusal is None:
         return

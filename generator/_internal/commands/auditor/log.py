@@ -19,10 +19,15 @@ from generator._internal.messages import N_, for_user, in_user_language
 
 @click.command()
 @click.argument(
-    "names", nargs=-1, required=True, metavar=N_("村 [项目 期间] [序号或凭证号] | 编号 | 网址 | 路径")
+    "names",
+    nargs=-1,
+    required=True,
+    metavar=N_("VILLAGE [ITEM PERIOD] [NUMBER or VOUCHER] | REFERENCE | URL | PATH"),
 )
 @root_option
-@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
+@click.option(
+    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+)
 @output_option
 def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> None:
     """Print the versions; exit 2 if there is no such village or row."""

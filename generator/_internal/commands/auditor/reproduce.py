@@ -12,17 +12,17 @@ from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.reproduce_site import MismatchKind, SiteMismatch, reproduce_site
 from generator._internal.commands.common_options import root_option, workers_option
 from generator._internal.commands.terminal import say
-from generator._internal.messages import N_, _, ngettext
+from generator._internal.messages import N_, _, ngettext, translate_message
 from generator._internal.publish.releases.release_notice import kept_notes
 
 _MAX_LISTED = 50
-_CAUSED_BY_LIST = N_("只因名单不同：那时在公示，现在已过期或不在手上")
+_CAUSED_BY_LIST = N_("Differs only because lists that were on display then have expired or are unavailable")
 
 
 _KINDS = {
-    MismatchKind.MISSING: N_("发布的网站里有，重做的没有"),
-    MismatchKind.EXTRA: N_("重做的有，发布的网站里没有"),
-    MismatchKind.DIFFERENT: N_("内容不同"),
+    MismatchKind.MISSING: N_("on the published site, but not in the rebuilt one"),
+    MismatchKind.EXTRA: N_("in the rebuilt site, but not on the published one"),
+    MismatchKind.DIFFERENT: N_("different content"),
 }
 
 
@@ -44,20 +44,30 @@ def _print_mismatches(
 ) -> None:
     others = [mismatch for mismatch in mismatches if mismatch not in by_lists]
     for mismatch in others[:_MAX_LISTED]:
-        say(mismatch.path + _("：") + _(_KINDS[mismatch.kind]))
+        say(mismatch.path + _(": ") + translate_message(_KINDS[mismatch.kind]))
     if len(others) > _MAX_LISTED:
-        say(_("还有 {count} 处没有列出").format(count=len(others) - _MAX_LISTED))
+        say(_("{count} more not listed").format(count=len(others) - _MAX_LISTED))
     if by_lists:
         for mismatch in by_lists[:_MAX_LISTED]:
-            say(_("{path}：{what}").format(path=mismatch.path, what=_(_CAUSED_BY_LIST)))
+            say(_("{path}: {what}").format(path=mismatch.path, what=translate_message(_CAUSED_BY_LIST)))
         say(
-            ngettext("名单类的 {count} 个文件不同：名单不在公开的历史里，只能核对承诺", len(by_lists)).format(
-                count=len(by_lists)
-            )
+            ngettext(
+                "{count} list file differs: "
+                "lists are not in the public history, so only their commitments can be verified",
+                "{count} list files differ: "
+                "lists are not in the public history, so only their commitments can be verified",
+                len(by_lists),
+            ).format(count=len(by_lists))
         )
-    verdict = _("其余的文件都相同") if by_lists else _("一个字节都不差")
+    verdict = _("all other files are the same") if by_lists else _("byte-for-byte identical")
     if others:
-        verdict = ngettext("有 {count} 个文件不同", len(others)).format(count=len(others))
-    say(_("从版本 {commit} 按 {day} 重做：{told}").format(commit=commit, day=day.isoformat(), told=verdict))
+        verdict = ngettext("{count} file differs", "{count} files differ", len(others)).format(
+            count=len(others)
+        )
+    say(
+        _("Rebuilt from version {commit} as of {day}: {told}").format(
+            commit=commit, day=day.isoformat(), told=verdict
+        )
+    )
     if others:
         raise SystemExit(1)

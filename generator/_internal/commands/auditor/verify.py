@@ -35,24 +35,43 @@ _MAX_LISTED = 50
     "--log",
     "older",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help=N_("以前留存的一份公开日志：核对现在的是不是接着它写的"),
+    help=N_("An earlier copy of the publication log; verify that the current log continues it"),
 )
-@click.option("--head", default="", help=N_("海报上印的日志校验值，前 8 位就够"))
+@click.option(
+    "--head", default="", help=N_("The log checksum printed on a poster; the first 8 characters are enough")
+)
 @click.option(
     "--tsa-ca",
     "authority",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help=N_("时间戳机构的根证书（PEM）：核对日志各条的时间戳"),
+    help=N_(
+        "Root certificate (PEM) of the timestamp authority, used to verify the timestamps of log entries"
+    ),
 )
-@click.option("--no-history", "skips_history", is_flag=True, help=N_("不核对仓库的历史（手上没有仓库时）"))
-@click.option("--no-lists", "skips_lists", is_flag=True, help=N_("不逐行核对名单和承诺"))
+@click.option(
+    "--no-history",
+    "skips_history",
+    is_flag=True,
+    help=N_("Skip verifying the git history (use this if you do not have the repository)"),
+)
+@click.option(
+    "--no-lists",
+    "skips_lists",
+    is_flag=True,
+    help=N_("Do not compare the rows of lists with their commitments"),
+)
 @click.option(
     "--all",
     "reads_all",
     is_flag=True,
-    help=N_("每个文件都重读；不写时，本机上核对过、没有改动的不重读，并且说明"),
+    help=N_(
+        "Read every file again. "
+        "By default, local files that are unchanged since the last check are skipped, and the output says so"
+    ),
 )
-@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
+@click.option(
+    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+)
 def verify(
     site: str | None,
     root: Path,
@@ -66,7 +85,7 @@ def verify(
 ) -> None:
     """Check SITE, a folder or an address (without it the log alone); exit 1 on any mismatch."""
     if site is not None and not is_web_address(site) and not Path(site).is_dir():
-        raise click.UsageError(_("找不到 {path}").format(path=site))
+        raise click.UsageError(_("{path} not found").format(path=site))
     notes_head = is_verbose() or form == "json"
     options = VerifyOptions(site, older, head, authority, skips_history, skips_lists, reads_all, notes_head)
     result = verify_county(root, options, effective_date(None, None))
@@ -92,10 +111,16 @@ def print_verification(result: Verification, form: str = "text") -> None:
     for finding in sorted(findings, key=lambda finding: not finding.is_error)[:_MAX_LISTED]:
         say(line_with_file(finding))
     if len(findings) > _MAX_LISTED:
-        say(_("还有 {count} 处没有列出，用 --format json 全部列出").format(count=len(findings) - _MAX_LISTED))
+        say(
+            _("{count} more not listed; list them all with --format json").format(
+                count=len(findings) - _MAX_LISTED
+            )
+        )
     if len(findings) > errors:
-        say(_("提醒 {count} 处，不影响核对的结果").format(count=len(findings) - errors))
+        say(_("{count} warning (warnings do not affect the result)").format(count=len(findings) - errors))
     if errors:
-        say(ngettext("不相符 {count} 处", errors).format(count=errors), "red")
+        say(ngettext("{count} mismatch", "{count} mismatches", errors).format(count=errors), "red")
     else:
-        detail(_("这次看过的都相符") if result.skipped else _("全部相符"))
+        detail(
+            _("Everything that was checked this time matches") if result.skipped else _("Everything matches")
+        )

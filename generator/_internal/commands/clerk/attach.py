@@ -27,7 +27,7 @@ from generator._internal.importer.receipts.list_receipts import (
     unused_receipts,
 )
 from generator._internal.importer.receipts.propose_rows import described
-from generator._internal.messages import N_, _, ngettext
+from generator._internal.messages import N_, _, ngettext, translate_message
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.receipt import SHA256
 from generator._internal.model.village import Village
@@ -53,47 +53,87 @@ _DIGEST_PREFIX = 8
 @click.argument("files", nargs=-1, type=click.Path(path_type=Path))
 @root_option
 @as_of_option
-@click.option("--village", default="", help=N_("是哪个村（村名、网址名或 12 位代码）"))
-@click.option("--item", default="", help=N_("是哪一项（名称或 finance 这样的代号）"))
-@click.option("--period", default="", help=N_("是哪一期（2026-03、2026Q1、2026）"))
-@click.option("--row", default="", help=N_("附在哪一行（表里的序号或编号）；不写是附在整期上"))
+@click.option("--village", default="", help=N_("The village (its name, slug or 12-digit code)"))
+@click.option("--item", default="", help=N_("The item (its title, or a code such as finance)"))
+@click.option("--period", default="", help=N_("The period (2026-03, 2026Q1, 2026)"))
+@click.option(
+    "--row",
+    default="",
+    help=N_(
+        "The row to attach to (its number or reference); "
+        "by default, the receipt is attached to the whole period"
+    ),
+)
 @click.option(
     "--caption",
     "captions",
     multiple=True,
-    help=N_("是什么票据，例如 电费发票；几个文件可以各写一次，写一次的都用这一句"),
+    help=N_(
+        "A caption for the receipt, such as “electricity invoice”; "
+        "give one for each file, or one for all files"
+    ),
 )
 @click.option(
     "--looked-at",
     "has_looked",
     is_flag=True,
-    help=N_("我已看过每张图，图上没有身份证号、银行卡号、手机号"),
+    help=N_(
+        "Confirm that you have checked every image and that none shows an ID, bank card or mobile number"
+    ),
 )
 @click.option(
     "--redact",
     "covers",
     is_flag=True,
-    help=N_("图上的身份证号、手机号、账号自动涂黑再存；人脸和签名要自己遮"),
+    help=N_(
+        "Black out ID, phone and account numbers before storing the images; "
+        "you must cover faces and signatures yourself"
+    ),
 )
 @click.option(
-    "--detach", default="", metavar="SHA256", help=N_("去掉这一张（校验值的前 8 位以上），图像仍留在票据库")
+    "--detach",
+    default="",
+    metavar="SHA256",
+    help=N_(
+        "Detach this receipt (give at least the first 8 characters of its checksum); "
+        "the image stays in the receipt store"
+    ),
 )
 @click.option(
-    "--erase", default="", metavar="SHA256", help=N_("销毁这一张图像：推送以后，服务器和别的电脑上的也删去")
+    "--erase",
+    default="",
+    metavar="SHA256",
+    help=N_(
+        "Permanently delete this image; after a push, it is also deleted from the server and other computers"
+    ),
 )
-@click.option("--reason", default="", help=N_("为什么销毁，写进公开日志；不要写出图上的内容"))
-@click.option("--list", "lists", is_flag=True, help=N_("列出已附的票据"))
-@click.option("--unused", is_flag=True, help=N_("列出票据库里没有哪张表提到的图像；不会删去"))
 @click.option(
-    "--propose", "proposes", is_flag=True, help=N_("读发票，找出每张是哪一笔支出；给的是文件夹就不用写")
+    "--reason",
+    default="",
+    help=N_("The reason for erasing the image, for the publication log; do not repeat what the image shows"),
+)
+@click.option("--list", "lists", is_flag=True, help=N_("List the receipts already attached"))
+@click.option(
+    "--unused",
+    is_flag=True,
+    help=N_("List the images in the receipt store that no table refers to; nothing is deleted"),
+)
+@click.option(
+    "--propose",
+    "proposes",
+    is_flag=True,
+    help=N_("Read invoices and match each to its payment; implied when you give a folder"),
 )
 @click.option(
     "--yes",
     "is_confirmed",
     is_flag=True,
-    help=N_("照找出的那一笔附上，不写只列出来；个人的发票同意只公开摘录"),
+    help=N_(
+        "Attach invoices to the matching payments instead of only listing the matches, "
+        "and agree to publish only an excerpt of any invoice from a private individual"
+    ),
 )
-@click.option("--read", "reads", is_flag=True, help=N_("补读以前附的发票"))
+@click.option("--read", "reads", is_flag=True, help=N_("Read the invoices that were attached earlier"))
 def attach(
     files: tuple[Path, ...],
     root: Path,
@@ -122,7 +162,7 @@ def attach(
         _erase(config, erase.lower(), " ".join(reason.split()))
         return
     if reason:
-        raise click.UsageError(_("--reason 要和 --erase 一起写"))
+        raise click.UsageError(_("--reason requires --erase"))
     county = walk_county(config)
     chosen_village = resolve_village(county, village) if village else None
     if unused:
@@ -137,15 +177,17 @@ def attach(
     proposes = proposes or (not row and any(path.is_dir() for path in files))
     files = _expand_folders(files)
     if not detach and not files:
-        raise click.UsageError(_("请写明要附的照片或 PDF"))
+        raise click.UsageError(_("Specify the photos or PDFs to attach"))
     day = effective_date(as_of, config.settings.as_of)
     _prepare_ocr(config, is_required=covers and not detach)
     if proposes:
         if chosen_village is None or row or detach or not _is_ledger(config, item, period, day):
-            raise click.UsageError(_("发票只和财务收支对：请写 --village，不写 --row 和 --detach"))
+            raise click.UsageError(
+                _("Invoices are matched only with the ledger: give --village, and neither --row nor --detach")
+            )
         if is_confirmed and not has_looked:
-            raise click.UsageError(_("--yes 要和 --looked-at 一起写：每张图都要有人看过"))
-        uploads = _uploads(files, captions or (_("发票"),))
+            raise click.UsageError(_("--yes requires --looked-at: somebody must have checked every image"))
+        uploads = _uploads(files, captions or (_("Invoice"),))
         is_done = attach_proposed(
             config, county, chosen_village, period, uploads, day, is_confirmed=is_confirmed, covers=covers
         )
@@ -176,13 +218,22 @@ def _prepare_ocr(config: CountyConfig, *, is_required: bool) -> None:
     """Select the OCR models; raises UsageError if --redact requires OCR and this machine has none."""
     use_models(config.settings.ocr_models)
     if is_required and ocr_problem():
-        raise click.UsageError(_("这台电脑不会认图上的字，不能自动涂黑：{why}").format(why=_(ocr_problem())))
+        raise click.UsageError(
+            _(
+                "This machine cannot read text in images, so it cannot black out numbers automatically: {why}"
+            ).format(why=translate_message(ocr_problem()))
+        )
 
 
 def _report_missing_ocr() -> None:
     """Print that a person must check the pictures, if this machine cannot read them."""
     if ocr_problem():
-        say(_("图上的字和二维码程序没有看（{why}），要人看").format(why=_(ocr_problem())))
+        say(
+            _(
+                "The text and QR codes in the images were not scanned ({why}), "
+                "so they must be checked by hand"
+            ).format(why=translate_message(ocr_problem()))
+        )
 
 
 def _is_ledger(config: CountyConfig, item: str, period: str, day: date) -> bool:
@@ -193,7 +244,9 @@ def _is_ledger(config: CountyConfig, item: str, period: str, day: date) -> bool:
 def _target(config: CountyConfig, village: Village | None, item: str, period: str, row: str) -> ReceiptTarget:
     """Return the record or row that the options name; raises UsageError if they are incomplete."""
     if village is None or not item or not period:
-        raise click.UsageError(_("请用 --village、--item、--period 写明附在哪里"))
+        raise click.UsageError(
+            _("Use --village, --item and --period to specify where to attach the receipts")
+        )
     key = tuple(row.split(",")) if row else ()
     return ReceiptTarget(village, _item(config, item, period), period, key)
 
@@ -203,24 +256,40 @@ def _erase(config: CountyConfig, digest: str, reason: str) -> None:
     from generator._internal.privacy.scan.scan_message import scan_message
 
     if any(leak.is_error for leak in scan_message(reason)):
-        raise click.UsageError(_("--reason 里有个人信息；公开日志改不了，请换个说法"))
+        raise click.UsageError(
+            _(
+                "--reason contains personal data. "
+                "Reword it, because the publication log cannot be changed later"
+            )
+        )
     store = ReceiptFolder(config.settings.receipts or config.root / "receipts")
     found = {digest_of(name) for name in store.names() if digest_of(name).startswith(digest)}
     found |= {digest} if SHA256.fullmatch(digest) else set()
     if len(found) != 1 or len(digest) < _DIGEST_PREFIX:
-        raise click.UsageError(_("票据库里没有这一张：请写校验值的前 8 位以上，cunwu attach --list 看得到"))
+        raise click.UsageError(
+            _(
+                "No such receipt in the store. "
+                "Give at least the first 8 characters of its checksum, as shown by cunwu attach --list"
+            )
+        )
     reasons = erasure_reasons(config.root)
     reasons |= {sha256: reason or reasons.get(sha256, "") for sha256 in found}
     lines = (f"{sha256} {why}".strip() for sha256, why in sorted(reasons.items()))
     write_atomic(config.root / ERASED, "".join(f"{line}\n" for line in lines).encode())
     store.remove(found)
-    message = _("已从这里的票据库删去。请提交 {file} 并推送；还附着它的记录会写「票据图像暂缺」")
+    message = _(
+        "Deleted from the local receipt store. Commit {file} and push; "
+        "records that still refer to the image will show “票据图像暂缺” (receipt image missing)"
+    )
     say(message.format(file=ERASED))
     for path in erase_invoices(config, found):
-        message = _("发票上读到的已从 {file} 删去，请一起提交；历史里的用 cunwu privacy purge 清除")
+        message = _(
+            "The invoice data was deleted from {file}; "
+            "commit that too, and remove it from the history with cunwu privacy purge"
+        )
         say(message.format(file=config.display_path(path)))
     if not all(reasons[sha256] for sha256 in found):
-        say(_("没有写 --reason：公开日志只记销毁了一张票据，不记为什么"))
+        say(_("No --reason given: the publication log will say that a receipt was erased, but not why"))
 
 
 def _item(config: CountyConfig, wanted: str, period: str) -> DisclosureItem:
@@ -246,10 +315,10 @@ def _uploads(files: Sequence[Path], captions: Sequence[str]) -> list[UploadedFil
 
 def _captions(files: Sequence[Path], captions: Sequence[str]) -> list[str]:
     if len(captions) <= 1:
-        return [captions[0] if captions else _("票据")] * len(files)
+        return [captions[0] if captions else _("Receipts")] * len(files)
     if len(captions) != len(files):
         raise click.UsageError(
-            _("有 {files} 个文件，写了 {captions} 句说明；请一个文件一句，或只写一句").format(
+            _("There are {files} files but {captions} captions; give one for each file, or only one").format(
                 files=len(files), captions=len(captions)
             )
         )
@@ -258,7 +327,7 @@ def _captions(files: Sequence[Path], captions: Sequence[str]) -> list[str]:
 
 def _content(path: Path) -> bytes:
     if not path.is_file():
-        raise click.UsageError(_("找不到 {path}").format(path=path))
+        raise click.UsageError(_("{path} not found").format(path=path))
     with path.open("rb") as file:
         # A bounded read is enough to see that the file is over the size limit.
         return file.read(_READ_LIMIT)
@@ -268,7 +337,11 @@ def _write(config: CountyConfig, target: ReceiptTarget, outcome: AttachResult, *
     for finding in outcome.findings:
         warn(line_with_file(finding))
     if outcome.has_errors:
-        warn(_("没有附上，什么也没有改") if not is_detached else _("没有去掉，什么也没有改"))
+        warn(
+            _("Nothing was attached and nothing changed")
+            if not is_detached
+            else _("Nothing was detached and nothing changed")
+        )
         raise SystemExit(1)
     write_attached(config, target, outcome)
     for receipt in outcome.added:
@@ -277,13 +350,19 @@ def _write(config: CountyConfig, target: ReceiptTarget, outcome: AttachResult, *
         for invoice in outcome.invoices.get(receipt.sha256, ()):
             say("    " + described(invoice))
     if outcome.covered:
-        message = ngettext("图上涂黑了 {count} 处，请打开票据库里的图再看一眼", outcome.covered)
+        message = ngettext(
+            "{count} number was blacked out; check the stored images again",
+            "{count} numbers were blacked out; check the stored images again",
+            outcome.covered,
+        )
         say(message.format(count=outcome.covered))
     if not outcome.added:
-        say(_("这些票据已经附过，没有变化"))
+        say(_("These receipts are already attached; nothing changed"))
     else:
         text = ngettext(
-            "{path} 已写好，这里现在有票据 {count} 张；请运行 cunwu check，再提交", len(outcome.receipts)
+            "Wrote {path} ({count} receipt attached here); run cunwu check, then commit",
+            "Wrote {path} ({count} receipts attached here); run cunwu check, then commit",
+            len(outcome.receipts),
         )
         say(text.format(path=outcome.display_path, count=len(outcome.receipts)))
 
@@ -297,8 +376,11 @@ def _require_row(config: CountyConfig, target: ReceiptTarget, digest: str) -> No
         and reference.receipt.sha256.startswith(digest)
     ]
     if keys and all(keys):
-        problem = _("这张票据附在第 {keys} 号上，请用 --row 写明从哪一行去掉，如 --row {key}")
-        raise click.UsageError(problem.format(keys=_("、").join(keys), key=keys[0]))
+        problem = _(
+            "This receipt is attached to no. {keys}; "
+            "use --row to choose the row to detach it from, such as --row {key}"
+        )
+        raise click.UsageError(problem.format(keys=_(", ").join(keys), key=keys[0]))
 
 
 def _print_receipts(
@@ -313,17 +395,17 @@ def _print_receipts(
             continue
         count += 1
         say(_receipt_line(config, reference))
-    say(_("共 {count} 张").format(count=count))
+    say(_("{count} in total").format(count=count))
 
 
 def _receipt_line(config: CountyConfig, reference: ReceiptReference) -> str:
     title = config.catalogue.versions[reference.item][-1].title
-    where = _("第 {key} 号").format(key=",".join(reference.key)) if reference.key else _("整期")
+    where = _("no. {key}").format(key=",".join(reference.key)) if reference.key else _("whole period")
     state = ""
     if reference.stored.is_changed:
-        state = _("（与登记的校验值不符）")
+        state = _(" (does not match the recorded checksum)")
     elif not reference.stored.kind:
-        state = _("（图像不在票据库里）")
+        state = _(" (image not in the receipt store)")
     caption, digest = reference.receipt.caption, reference.receipt.sha256
     return f"{reference.village.name} {title} {reference.stem} {where} {caption} {digest}{state}"
 
@@ -335,6 +417,10 @@ def _print_unused(config: CountyConfig, county: County) -> None:
         say(name)
     say(
         ngettext(
-            "票据库里没有哪张表提到的图像 {count} 张；以前的版本可能还提到，删不删由县里定", len(names)
+            "The receipt store has {count} image that no table refers to. "
+            "Earlier versions may still use it, so the county must decide whether to delete it",
+            "The receipt store has {count} images that no table refers to. "
+            "Earlier versions may still use them, so the county must decide whether to delete them",
+            len(names),
         ).format(count=len(names))
     )

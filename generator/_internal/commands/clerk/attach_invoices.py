@@ -34,7 +34,7 @@ from generator._internal.system.atomic_write import write_atomic
 def write_attached(config: CountyConfig, target: ReceiptTarget, outcome: AttachResult) -> None:
     """Write the changed table, and what was read from its new invoices."""
     if outcome.content != outcome.before and is_outside(outcome.path, config.settings.content):
-        raise click.UsageError(_("{path} 是一个链接，没有写").format(path=outcome.display_path))
+        raise click.UsageError(_("{path} is a link; nothing was written").format(path=outcome.display_path))
     _note(config, target.village, target.item.name, target.stem, outcome.invoices)
     if outcome.content != outcome.before:
         write_atomic(outcome.path, outcome.content)
@@ -42,10 +42,19 @@ def write_attached(config: CountyConfig, target: ReceiptTarget, outcome: AttachR
 
 def _note(config: CountyConfig, village: Village, item: str, stem: str, invoices: Invoices) -> None:
     if invoices and config.settings.private_content is None:
-        say(_("这里没有不公开的目录，发票上读到的没有记下；请在有它的电脑上运行 cunwu attach --read"))
+        say(
+            _(
+                "There is no private content folder here, so the invoice data was not stored; "
+                "run cunwu attach --read on a computer that has it"
+            )
+        )
     for path, content in with_invoices_noted(config, village.folder, item, stem, invoices).items():
         write_atomic(path, content)
-        say(_("发票上读到的记在 {path}，不公开；请一起提交").format(path=config.display_path(path)))
+        say(
+            _("The invoice data is stored in {path}, which is not public; commit it too").format(
+                path=config.display_path(path)
+            )
+        )
 
 
 def attach_proposed(
@@ -72,7 +81,9 @@ def attach_proposed(
                 ledger.item.schema, ledger.stem, content, parties.get(ledger.stem, b""), known
             )
     if not payments:
-        raise click.UsageError(_("账上还没有可以附发票的支出，请先导入这一期的财务收支"))
+        raise click.UsageError(
+            _("The ledger has no payment to attach an invoice to; import that period first")
+        )
     files, findings = invoice_files(uploads)
     for finding in findings:
         warn(line_with_file(finding))
@@ -81,7 +92,7 @@ def attach_proposed(
     for file, proposal in zip(files, propose([file.invoices or () for file in files], payments), strict=True):
         invoices = file.invoices or ()
         name = file.shown_name
-        sellers = ("· " + _("销售方") + " " + printable(one.seller) for one in invoices if one.seller)
+        sellers = ("· " + _("seller") + " " + printable(one.seller) for one in invoices if one.seller)
         say(join_texts(" ", (name, *map(described, invoices), *sellers)))
         if (payment := proposal.payment) is None:
             say("  ? " + proposal.why)
@@ -111,10 +122,11 @@ def attach_proposed(
             write_attached(config, target, outcome)
         done += 1
     if is_confirmed:
-        say(_("附好 {count} 张，{left} 张没有附；请运行 cunwu check，再提交").format(count=done, left=left))
+        say(_("Attached {count}, skipped {left}; run cunwu check, then commit").format(count=done, left=left))
     else:
         text = _(
-            "{count} 张找到了那一笔，{left} 张没有。还没有附：核对过、看过图的，加 --yes --looked-at 再运行"
+            "{count} matched to a payment, {left} unmatched. Nothing has been attached yet. "
+            "Check the matches and the images, then run the command again with --yes --looked-at"
         )
         say(text.format(count=done, left=left))
     return not left
@@ -123,7 +135,7 @@ def attach_proposed(
 def read_stored(config: CountyConfig, villages: Sequence[Village]) -> None:
     """Read the invoices among the stored receipts that have not been read."""
     if config.settings.private_content is None:
-        raise click.UsageError(_("这里没有不公开的目录，发票上读到的没有地方记"))
+        raise click.UsageError(_("There is no private content folder in which to store invoice data"))
     store = store_of(config.settings)
     count = 0
     unread = 0
@@ -140,7 +152,11 @@ def read_stored(config: CountyConfig, villages: Sequence[Village]) -> None:
                 count = count + len(invoices)
                 unread = unread + (not invoices)
     say(
-        ngettext("新读了 {count} 张发票；{left} 张票据不是电子发票、读不出或不在票据库里", count).format(
-            count=count, left=unread
-        )
+        ngettext(
+            "Read {count} more invoice; "
+            "skipped {left} (not an electronic invoice, unreadable or not in the store)",
+            "Read {count} more invoices; "
+            "skipped {left} (not an electronic invoice, unreadable or not in the store)",
+            count,
+        ).format(count=count, left=unread)
     )

@@ -15,7 +15,7 @@ from generator._internal.commands.common_options import effective_date, root_opt
 from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.write.catch_up import CaughtUp, catch_up
-from generator._internal.messages import _, join_texts, ngettext
+from generator._internal.messages import _, join_texts, ngettext, pgettext
 from generator._internal.programs.server_user import require_owner
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
@@ -49,28 +49,34 @@ def carry(village: str | None, root: Path) -> None:
         count += len(tables)
         errors += left
     if count:
-        say(ngettext("已结转 {count} 张表，请核对后提交", count).format(count=count))
+        say(
+            ngettext(
+                "Carried balances forward into {count} table. Review the changes, then commit",
+                "Carried balances forward into {count} tables. Review the changes, then commit",
+                count,
+            ).format(count=count)
+        )
     if errors:
-        say(_("下面的错误不能靠结转改对，请核对、改好后再运行一次："))
+        say(_("Carrying forward cannot fix these errors. Correct them, then run it again:"))
         for error in errors:
             # The usual hint would advise this very command.
             hint = error.sheet_hint if error.code == "continuity" else error.hint
             say(line_with_file(masked(replace(error, hint=hint))))
         raise SystemExit(1)
     if not count:
-        say(_("没有要结转的"))
+        say(_("Nothing to carry forward"))
 
 
 def _change_lines(table: CaughtUp) -> Iterator[str]:
     yield table.old.village.name + " " + table.old.title
     for old, new in zip(carried_flows(table.old), carried_flows(table.new), strict=True):
         figures = (
-            (_("期初"), old.opening, new.opening),
-            (_("进账"), old.income, new.income),
-            (_("出账"), old.expense, new.expense),
-            (_("期末"), old.closing, new.closing),
+            (pgettext("short", "Opening balance"), old.opening, new.opening),
+            (_("Money in"), old.income, new.income),
+            (_("Money out"), old.expense, new.expense),
+            (pgettext("short", "Closing balance"), old.closing, new.closing),
         )
         if changes := [word + f" {money(was)} → {money(now)}" for word, was, now in figures if was != now]:
-            yield account_prefix(table.old, old) + _("，").join(changes)
+            yield account_prefix(table.old, old) + pgettext("clauses", ", ").join(changes)
     if not table.keeps_layout:
-        yield _("已改写成规范写法：{path}").format(path=table.old.path)
+        yield _("Rewritten in the canonical form: {path}").format(path=table.old.path)

@@ -27,7 +27,7 @@ def checked_address(address: str) -> str:
     """Return the desk's address as browsers send it; raises UsageError for any but a TLS or local one."""
     address = address.lower().rstrip("/").removesuffix(":443")
     if not _ADDRESS.fullmatch(address):
-        raise click.UsageError(_("填报台的地址要写成 https://域名，后面不带路径"))
+        raise click.UsageError(_("Give the desk's address as https://host, without a path"))
     return address
 
 
@@ -68,14 +68,18 @@ def serve_county_desk(
             trusted_proxy_headers={"x-forwarded-for", "x-forwarded-proto"},
         )
     except OSError:
-        raise SetupError(_("端口 {port} 用不了，多半是填报台或网站已经在运行").format(port=port)) from None
+        raise SetupError(
+            _("Port {port} cannot be used; most likely the desk or the site is already running").format(
+                port=port
+            )
+        ) from None
     # Only now: the port shows that no other desk is working in the clones.
     context.start_publishing()
     if problem := retire_unused_keys(context):
         warn(problem)
     start_clean_up(context)
     sys.setswitchinterval(_SWITCH_SECONDS)
-    say(_("填报台已经打开，请用浏览器打开 {address}").format(address=f"{county_desk.address}/"))
+    say(_("The desk is running; open {address} in a browser").format(address=f"{county_desk.address}/"))
     sys.stdout.flush()
     start_daily_warm_up(context)
     serve()

@@ -20,40 +20,67 @@ from generator._internal.messages.languages import ASKED
 @click.command()
 @root_option
 @click.option(
-    "--port", type=click.IntRange(0, 65535), default=8765, show_default=True, help=N_("端口，占用了就换一个")
+    "--port",
+    type=click.IntRange(0, 65535),
+    default=8765,
+    show_default=True,
+    help=N_("The port to listen on; choose another if it is in use"),
 )
-@click.option("--lan", is_flag=True, help=N_("同一网络里的手机也能打开（要扫码；线路不加密）"))
+@click.option(
+    "--lan",
+    is_flag=True,
+    help=N_(
+        "Let phones on the same network open the desk by scanning a QR code (the connection is not encrypted)"
+    ),
+)
 @click.option(
     "--home",
     type=click.Path(file_okay=False, resolve_path=True, path_type=Path),
     default=None,
-    help=N_("没交完的表和审核人的密钥放在哪里，默认是本机用户的数据文件夹"),
+    help=N_(
+        "The folder for unfinished tables and reviewers' keys; defaults to the current user's data folder"
+    ),
 )
-@click.option("--no-browser", is_flag=True, help=N_("不自动打开浏览器"))
+@click.option("--no-browser", is_flag=True, help=N_("Do not open the browser"))
 @click.option(
     "--address",
     default="",
     metavar="URL",
-    help=N_("作为全县的填报台运行，凭账号登录；写浏览器里的地址，如 https://tianbao.example.gov.cn"),
+    help=N_(
+        "Run as the county's desk, where people sign in with an account; "
+        "give the address as typed in a browser, such as https://tianbao.example.gov.cn"
+    ),
 )
 @click.option(
     "--site",
     type=click.Path(file_okay=False, resolve_path=True, path_type=Path),
-    help=N_("全县的填报台：网站发布到的文件夹，用来确认真的公开了"),
+    help=N_(
+        "For the county's desk: the folder of the published site, used to confirm that a record is online"
+    ),
 )
 @click.option(
     "--invite",
     default="",
     metavar="NAME",
-    help=N_("全县的填报台：给这位管理员做一份邀请（已有的就重设密码），印出链接后退出"),
+    help=N_(
+        "For the county's desk: print an invitation link for this administrator and exit; "
+        "an existing administrator's passphrase is reset"
+    ),
 )
 @click.option(
     "--server",
     "repository",
     type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
-    help=N_("全县的填报台：本机接收推送的仓库。在 --home 里自己克隆，不看 --root；账号交给它备份"),
+    help=N_(
+        "For the county's desk: the local repository that receives pushes. "
+        "The desk clones it into --home and ignores --root. User accounts are backed up with this repository"
+    ),
 )
-@click.option("--demo", is_flag=True, help=N_("演示全县的填报台：虚构的县，每种身份一个账号，只在本机"))
+@click.option(
+    "--demo",
+    is_flag=True,
+    help=N_("Run a local demo of the county's desk, with a fictitious county and an account for each role"),
+)
 def desk(
     root: Path,
     port: int,
@@ -81,7 +108,10 @@ def desk(
 
         if lan or address or site or invite or repository:
             raise click.UsageError(
-                _("--demo 只在本机打开虚构的县，只能和 --home、--port、--no-browser 一起写")
+                _(
+                    "--demo opens a fictitious county on this machine only; "
+                    "it accepts only --home, --port and --no-browser"
+                )
             )
         with open_demonstration(home or _user_folder() / "demo", port, china_now, TERMINAL) as shown:
             if not no_browser:
@@ -96,26 +126,33 @@ def desk(
         from generator._internal.server.desk_service import DeskPaths
 
         if lan or invite or not address:
-            raise click.UsageError(_("--server 要和 --address 一起写，不能和 --lan、--invite 一起写"))
+            raise click.UsageError(_("--server needs --address, and cannot be used with --lan or --invite"))
         root = link_to_server(DeskPaths(repository), home, port, TERMINAL)
         server_gate = DeskPaths(repository).gate_command()
     else:
         server_gate = ()
     if home.is_relative_to(root):
-        raise click.UsageError(_("--home 不能放在县的文件夹里：没交的表和密钥不能进记录。"))
+        raise click.UsageError(
+            _(
+                "--home must be outside the county folder, "
+                "so that keys and unsubmitted tables stay out of the records."
+            )
+        )
     if address:
         if lan:
-            raise click.UsageError(_("--lan 只用于一台电脑的填报台，不能和 --address 一起写"))
+            raise click.UsageError(
+                _("--lan is only for a single-computer desk and cannot be used with --address")
+            )
         if invite:
             say(invite_administrator(checked_address(address), home, invite, china_now()))
         else:
             serve_county_desk(root, home, port, address, site, server_gate=server_gate)
         return
     if site or invite:
-        raise click.UsageError(_("--site 和 --invite 要和 --address 一起写"))
+        raise click.UsageError(_("--site and --invite require --address"))
     lan_host = lan_address() if lan else ""
     if lan and not lan_host:
-        raise click.UsageError(_("这台电脑没有连上网络，不能用 --lan。"))
+        raise click.UsageError(_("This computer is not connected to a network, so --lan cannot be used."))
     hosts = ["127.0.0.1", *([lan_host] if lan_host else [])]
     port = free_port(port, hosts)
     access = AccessControl(port, lan_host)
@@ -130,12 +167,15 @@ def desk(
         clear_untrusted_proxy_headers=True,
     )
     address = f"http://127.0.0.1:{port}/"
-    say(_("填报台已经打开，请用浏览器打开 {address}").format(address=address))
+    say(_("The desk is running; open {address} in a browser").format(address=address))
     if lan_host:
-        message = _("手机连上同一个网络，扫首页上的二维码，或打开（只能用一次）：{address}")
+        message = _(
+            "Connect the phone to the same network and scan the QR code on the home page, "
+            "or open (works only once): {address}"
+        )
         say(message.format(address=access.invitation))
-        say(_("注意：这条线路没有加密，请只在自己单位的网络里用。"))
-    say(_("用完按 Ctrl+C，或直接关掉这个窗口。"))
+        say(_("Note: this connection is not encrypted. Use it only on your own office network."))
+    say(_("When done, press Ctrl+C or just close this window."))
     sys.stdout.flush()
     if not no_browser:
         threading.Timer(0.5, webbrowser.open, [address]).start()

@@ -30,7 +30,9 @@ class _RefusalPage(ErrorTask):
         request: Any = self.request
         error = request.error
         title, advice = problem_words(error.code if error.code == _TOO_LARGE else 500)
-        page = _PAGE.format(title=escape(title), advice=escape(advice), home=escape(_("回到首页"))).encode()
+        page = _PAGE.format(
+            title=escape(title), advice=escape(advice), home=escape(_("Back to the home page"))
+        ).encode()
         self.status = f"{error.code} {error.reason}"
         self.response_headers = [("Content-Type", "text/html; charset=utf-8"), ("Connection", "close")]
         self.close_on_finish = True

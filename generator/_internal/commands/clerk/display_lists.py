@@ -44,7 +44,12 @@ def display_lists(
     """
     config = run.config
     if config.settings.requires_sign_off:
-        raise click.UsageError(_("本县的名单要由审核人签字：请把文件移到仓库外面，在填报台交"))
+        raise click.UsageError(
+            _(
+                "In this county a reviewer must sign lists: "
+                "move the file out of the repository and submit it at the desk"
+            )
+        )
     require_private_root(config)
     identities = {printable(name): _identity_of(path, run) for path, name in names.items()}
     options = replace(run.options, files=identities, replaces=True, writes=False)
@@ -52,7 +57,7 @@ def display_lists(
     report = import_tables(sources, config, options, run.as_of, run.county)
     if other := next((table.draft.item for table in report.placed if not table.draft.item.is_private), None):
         raise click.UsageError(
-            _("「{item}」不是列有个人的名单，导入时不用加 --display").format(item=other.title)
+            _("“{item}” is not a list of people; import it without --display").format(item=other.title)
         )
     try:
         registers = plan_displays(report, config, today=run.as_of, until=until, replaces=run.options.replaces)
@@ -95,11 +100,20 @@ def _seal(table: ImportedTable, run: DocumentImport) -> str:
     write_commitment(run.config, draft.village, resource, lambda: secrets.token_hex(_SALT_BYTES))
     lines = (line for line in package.publications if (line.item, line.stem) == (draft.item.name, draft.stem))
     display = postings_of(lines)[-1]
-    text = _("{title}：承诺已写好，姓名从 {start} 显示到 {end}。照常 git add --all、提交、推送即可")
+    text = _(
+        "{title}: commitment written; names are shown from {start} to {end}. "
+        "Now run git add --all, then commit and push as usual"
+    )
     if draft.item.withholds(draft.slug):
-        text = _("{title}：承诺已写好，网上只有合计。照常 git add --all、提交、推送即可")
+        text = _(
+            "{title}: commitment written; the site shows totals only. "
+            "Now run git add --all, then commit and push as usual"
+        )
     elif display.posted_to is not None and display.posted_to < run.as_of:
-        text = _("{title}：承诺已写好。公示期到 {end} 已满，网上只有合计；要再公示，加 --until 日期")
+        text = _(
+            "{title}: commitment written. The display period ended on {end}, so the site shows totals only; "
+            "to display the list again, add --until DATE"
+        )
     return text.format(
         title=draft.village.name + " " + resource.title, start=display.posted_from, end=display.posted_to
     )
@@ -111,7 +125,7 @@ def _commit_private(paths: Sequence[Path], config: CountyConfig) -> None:
     top = repository_root(private) if private is not None and private.is_dir() else None
     if top is not None and top != repository_root(config.root):
         own = [path.resolve() for path in paths if path.resolve().is_relative_to(top)]
-        commit_changed_files(top, own, _("收下名单"))
+        commit_changed_files(top, own, _("Add a list"))
 
 
 def _move_out(path: Path, config: CountyConfig) -> Iterator[str]:
@@ -132,9 +146,13 @@ def _move_out(path: Path, config: CountyConfig) -> Iterator[str]:
     with suppress(OSError):  # it goes only if it is empty: Subsidy/ would be reported as an unknown item
         path.parent.rmdir()
     shown = printable(str(target.with_name(mask_digits(target.name))))
-    yield _("原来的文件不能留在公开的仓库里，移到了 {path}；不再用的，请删去").format(path=shown)
+    yield _(
+        "The original cannot stay in the public repository and was moved to {path}; "
+        "delete it once you no longer need it"
+    ).format(path=shown)
     if was_committed:
         yield _(
-            "它已经提交过，历史里还有姓名。还没有推送的，请先用 git reset --soft 退回那次提交以前，再提交；"
-            "推送过的，请管理员用 cunwu privacy purge --file 清除"
+            "The file has already been committed, so the history still contains the names. "
+            "If you have not pushed, undo that commit with git reset --soft and commit again. "
+            "If you have pushed, ask the administrator to run cunwu privacy purge --file"
         )

@@ -28,7 +28,7 @@ from generator._internal.importer.reports.import_readings import add_readings
 from generator._internal.importer.reports.import_report import finding_lines_of, report_facts, report_findings
 from generator._internal.importer.staging.register_entry import proposed_line
 from generator._internal.importer.write.borrowed_openings import WAITING
-from generator._internal.messages import N_, _, ngettext, translate_term
+from generator._internal.messages import N_, _, ngettext, translate_message, translate_term
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.reading import Reading
@@ -38,16 +38,22 @@ from generator._internal.reports.reading_text import MOST_READINGS, readings_rep
 
 _MAX_NAMES_LISTED = 20
 _SECTIONS = {
-    "errors": N_("要改的（改好再导入一次，已经收下的不会重复）"),
-    "waiting": N_("等前面的账（表里没有余额，前面的收下以后才算得出）"),
-    "gaps": N_("中间缺的账（前后的余额没有对过）"),
-    "unproved": N_("收下了，但表里没有可以核对的数，请和存折或付款单对一下"),
-    "register": N_("要补的公开登记（谁编制、谁审核，照实际的改）"),
-    "reminders": N_("提醒"),
-    "unread": N_("没有读的文件（要读的，请写出文件名；压缩包先解开）"),
-    "empty": N_("里面没有表的文件"),
-    "copies": N_("内容相同的副本，只收了一份"),
-    "villages": N_("各村"),
+    "errors": N_("Fix these and import again (nothing is imported twice)"),
+    "waiting": N_(
+        "Waiting for an earlier ledger (these sheets have no balances, "
+        "which can be computed only once that ledger is imported)"
+    ),
+    "gaps": N_("Gaps between ledgers (the balances on either side were not compared)"),
+    "unproved": N_(
+        "Imported, but the sheet has no figure to verify it against; "
+        "compare it with the passbook or payment order"
+    ),
+    "register": N_("Register entries to add (fill in the actual preparer and reviewer)"),
+    "reminders": N_("Warning"),
+    "unread": N_("Files that were skipped (name a file explicitly to import it; unpack archives first)"),
+    "empty": N_("Files without a table"),
+    "copies": N_("Duplicate files (only one copy was imported)"),
+    "villages": N_("By village"),
 }
 
 
@@ -148,28 +154,35 @@ class FolderReport:
         """Yield what needs a person, the most pressing first, and then the totals."""
         for name, title in _SECTIONS.items():
             if self.sections[name]:
-                yield _("【{title}】").format(title=_(title))
+                yield _("[{title}]").format(title=translate_message(title))
                 yield from self.sections[name]
                 yield ""
         if self.readings:
             yield from readings_report(self.readings, unread=self.counts["written"] - len(self.readings))
         if self.counts["unstated"]:
             text = ngettext(
-                "{count} 行登记写的是「{words}」：表上没有写谁编制或谁审核。审核日、张贴日只照表上写的填",
+                "{count} register entry says “{words}”: the sheet does not say who prepared or reviewed it. "
+                "Review and posting dates are taken only from the sheets",
+                "{count} register entries say “{words}”: the sheet does not say who prepared "
+                "or reviewed it. Review and posting dates are taken only from the sheets",
                 self.counts["unstated"],
             )
             yield text.format(count=self.counts["unstated"], words=UNSTATED)
         if self.counts["lists"] and not is_dry:
-            yield _("收了列有个人的名单，请运行 cunwu privacy seal")
+            yield _("Lists of people were imported. Run cunwu privacy seal")
         yield _(
-            "找到 {found} 个文件：收 {taken} 个，收一部分 {partly} 个，不收 {refused} 个，"
-            "副本 {copies} 个，没有读 {unread} 个"
+            "Files found: {found} ({taken} imported, {partly} partly imported, {refused} not imported, "
+            "{copies} duplicated, {unread} not read)"
         ).format_map(Counter({**self.outcomes, "found": self.outcomes.total()}))
         totals = _(
-            "写 {written} 份，没有变化 {same} 份，没有收 {held} 份，未核对 {unproved} 份，"
-            "登记 {registered} 行；错误 {errors} 处，提醒 {warnings} 处"
+            "{written} written, {same} unchanged, {held} not imported, {unproved} unverified; "
+            "register entries: {registered}; errors: {errors}, warnings: {warnings}"
         ).format_map(self.counts)
-        yield _("试运行，什么也没有写。将{totals}").format(totals=totals) if is_dry else totals
+        yield (
+            _("Dry run; nothing was written. The result would be: {totals}").format(totals=totals)
+            if is_dry
+            else totals
+        )
 
 
 def import_folder(
@@ -191,8 +204,12 @@ def import_folder(
         summary.facts["unread"] = list(unread)
     batches = list(village_batches(originals))
     for number, batch in enumerate(batches, 1):
-        name = batch[0].villages[0].name if batch[0].villages else _("看不出是哪个村的")
-        text = ngettext("[{done}/{total}] {village}：{count} 个文件", len(batch))
+        name = batch[0].villages[0].name if batch[0].villages else _("Village unknown")
+        text = ngettext(
+            "[{done}/{total}] {village}; {count} file",
+            "[{done}/{total}] {village}; {count} files",
+            len(batch),
+        )
         warn(text.format(done=number, total=len(batches), village=name, count=len(batch)))
         report = import_batch(batch, run)
         if not summary.facts and len(summary.readings) < MOST_READINGS:
@@ -207,7 +224,7 @@ def _outcome(table: ImportedTable) -> str:
 
 
 def _shortened(names: Sequence[str]) -> list[str]:
-    rest = _("还有 {count} 个，用 --format json 全部列出").format(count=len(names) - _MAX_NAMES_LISTED)
+    rest = _("And {count} more; --format json lists them all").format(count=len(names) - _MAX_NAMES_LISTED)
     return [*names[:_MAX_NAMES_LISTED], *([rest] if names[_MAX_NAMES_LISTED:] else [])]
 
 
@@ -215,14 +232,14 @@ def _by_series(tables: Sequence[ImportedTable]) -> Mapping[str, list[ImportedTab
     series: dict[str, list[ImportedTable]] = {}
     for table in sorted(tables, key=lambda table: (table.draft.village.folder, table.draft.item.name)):
         village = table.draft.village
-        place = _("{place}（{words}）").format(place=village.name, words=village.slug)
-        title = _("{first}{second}").format(first=place, second=translate_term(table.draft.item.title))
+        place = _("{place} ({words})").format(place=village.name, words=village.slug)
+        title = _("{first} {second}").format(first=place, second=translate_term(table.draft.item.title))
         series.setdefault(title, []).append(table)
     return series
 
 
 def _period_lines(tables: Sequence[ImportedTable], *, is_following: bool = False) -> Iterator[str]:
-    text = _("{title}：{periods}，结余跟着改") if is_following else _("{title}：{periods}")
+    text = _("{title}: {periods}, with recalculated balances") if is_following else _("{title}: {periods}")
     for title, series in _by_series(tables).items():
         yield text.format(title=title, periods=_period_ranges([table.draft.period for table in series]))
 
@@ -245,7 +262,7 @@ def _gap_lines(report: ImportReport) -> Iterator[str]:
             if period not in known and not stored_file(folder, period.text).exists():
                 missing.append(period)
         if missing:
-            yield _("{title}：{periods}").format(title=title, periods=_period_ranges(missing))
+            yield _("{title}: {periods}").format(title=title, periods=_period_ranges(missing))
 
 
 def _period_ranges(periods: Sequence[Period]) -> str:
@@ -256,4 +273,4 @@ def _period_ranges(periods: Sequence[Period]) -> str:
             runs[-1][1:] = [period]
         else:
             runs.append([period])
-    return _("、").join("～".join(period.text for period in run) for run in runs)
+    return _(", ").join("～".join(period.text for period in run) for run in runs)

@@ -79,15 +79,15 @@ _RANGE = re.compile(r"([0-9]{1,5})(?:[-–]([0-9]{1,5}))?")
 def given_rows(answers: Sequence[str], files: Sequence[Path]) -> dict[tuple[str, str, str], Role]:
     """Return the answers of --row by file, sheet and cell; raises UsageError."""
     if answers and (len(files) > 1 or not files[0].is_file()):
-        raise click.UsageError(_("--row 说的是一个文件里的行，请把这个文件单独导入"))
+        raise click.UsageError(_("--row refers to a row in a single file; import that file by itself"))
     found = {}
     for answer in answers:
         location, _equals, word = (part.strip() for part in answer.rpartition("="))
         role = ANSWERS.get(word) or ENGLISH_ANSWERS.get(word.lower())
         if not location or role is None:
             problem = _(
-                "--row 要写成「工作表:格子=是什么」，"
-                "等号后面是记录、合计、期初、期末、其中、不收，「{text}」不是"
+                "--row expects SHEET:CELL=TYPE, where TYPE is entry, total, opening, closing, part or skip, "
+                "but got “{text}”"
             )
             raise click.UsageError(problem.format(text=answer))
         sheet, _colon, cell = location.replace("：", ":").rpartition(":")
@@ -98,16 +98,20 @@ def given_rows(answers: Sequence[str], files: Sequence[Path]) -> dict[tuple[str,
 def given_figures(figures: Sequence[str], reason: str) -> tuple[GivenFigure, ...]:
     """Return the figures of --against, each with the reason of --outstanding; raises UsageError."""
     if reason.strip() and not figures:
-        raise click.UsageError(_("--outstanding 说的是和哪个数不同，请同时写 --against"))
+        raise click.UsageError(
+            _("--outstanding explains a difference, so it requires a figure from --against")
+        )
     if len(reason) > _LONGEST_REASON or detect(reason):
-        raise click.UsageError(_("--outstanding 的原因会公开：请写短一些，不要写个人信息"))
+        raise click.UsageError(
+            _("The reason given with --outstanding is published: keep it short and free of personal data")
+        )
     found = []
     for figure in figures:
         names, _equals, text = figure.rpartition("=")
         amount = read_amount(text.strip())
         if amount is None:
             raise click.UsageError(
-                _("--against 要写成数目或「账户=数目」，「{text}」不是").format(text=figure)
+                _("--against expects AMOUNT or ACCOUNT=AMOUNT, but got “{text}”").format(text=figure)
             )
         words = tuple(filter(None, re.split(r"[\s,，、]+", names)))
         found.append(GivenFigure(amount.number, words, " ".join(reason.split()), is_registered=True))
@@ -121,7 +125,7 @@ def _parse_line_numbers(
     for text in map(str.strip, re.split("[,，、]", ",".join(texts)) if texts else ()):
         match = _RANGE.fullmatch(text)
         if match is None:
-            raise click.UsageError(_("段号要写成 5 或 5-9，「{text}」不是").format(text=text))
+            raise click.UsageError(_("Write paragraph numbers as 5 or 5-9, not “{text}”").format(text=text))
         numbers.update(range(int(match[1]), int(match[2] or match[1]) + 1))
     return frozenset(numbers)
 
@@ -131,16 +135,21 @@ leave_out_option = click.option(
     "left_out",
     multiple=True,
     callback=_parse_line_numbers,
-    metavar=N_("段号"),
-    help=N_("文书里没有着落的这几段不收，例如 5,8-12"),
+    metavar=N_("NUMBERS"),
+    help=N_(
+        "Omit these paragraphs of a document, which the importer could not assign to a field, such as 5,8-12"
+    ),
 )
 keep_option = click.option(
     "--keep",
     "kept",
     multiple=True,
     callback=_parse_line_numbers,
-    metavar=N_("段号"),
-    help=N_("文书里没有着落的这几段，照原样放进正文或说明"),
+    metavar=N_("NUMBERS"),
+    help=N_(
+        "Copy these paragraphs of a document, which the importer could not assign to a field, "
+        "unchanged into the record's body or notes"
+    ),
 )
 
 
@@ -148,26 +157,47 @@ keep_option = click.option(
 @click.argument("files", nargs=-1, required=True, type=click.Path(path_type=Path))
 @root_option
 @as_of_option
-@click.option("--item", default="", help=N_("是哪一项（名称或 finance 这样的代号），表里看不出时写"))
-@click.option("--village", default="", help=N_("是哪个村（村名、网址名或 12 位代码），表里看不出时写"))
-@click.option("--period", default="", help=N_("是哪一期（2026-03、2026Q1、2026），表里看不出时写"))
 @click.option(
-    "--slug", default="", help=N_("同一期有几份时，这一份叫什么（小写字母、数字、短横，或补贴的名称）")
+    "--item",
+    default="",
+    help=N_("The item (its title, or a code such as finance), if the table does not state it"),
 )
-@click.option("--sheet", default="", help=N_("只读这一个工作表"))
+@click.option(
+    "--village",
+    default="",
+    help=N_("The village (its name, slug or 12-digit code), if the table does not state it"),
+)
+@click.option(
+    "--period", default="", help=N_("The period (2026-03, 2026Q1, 2026), if the table does not state it")
+)
+@click.option(
+    "--slug",
+    default="",
+    help=N_(
+        "A name for this table, if the period has several (lower-case letters, digits, hyphens, "
+        "or a subsidy's name)"
+    ),
+)
+@click.option("--sheet", default="", help=N_("Read only this sheet"))
 @click.option(
     "--map",
     "mappings",
     multiple=True,
-    metavar=N_("表头=列名"),
-    help=N_("这个表头是哪一列；等号后不写是不收；「列名:写法=规定写法」改写法。会记住"),
+    metavar=N_("heading=column"),
+    help=N_(
+        "Map a heading to a column, or put nothing after the equals sign to ignore it. "
+        "Use “column:spelling=required spelling” to map a value. Mappings are remembered"
+    ),
 )
 @click.option(
     "--set",
     "constants",
     multiple=True,
-    metavar=N_("列名=内容"),
-    help=N_("表里没有的列，全表都填这个内容，会记住；文书里是填一格，例如 表决.1.应到=35"),
+    metavar=N_("column=content"),
+    help=N_(
+        "Set the value of a column that the sheet lacks (this is remembered), "
+        "or set one field of a document, such as “表决.1.应到=35”"
+    ),
 )
 @leave_out_option
 @keep_option
@@ -175,50 +205,83 @@ keep_option = click.option(
     "--row",
     "rows",
     multiple=True,
-    metavar=N_("工作表:格子=是什么"),
-    help=N_("问到的那一行是什么：记录、合计、期初、期末、其中或不收。会记住"),
+    metavar=N_("SHEET:CELL=WHAT"),
+    help=N_(
+        "Classify an ambiguous row as entry, total, opening, closing, part (of the row above) or skip; "
+        "the answer is remembered"
+    ),
 )
 @click.option(
     "--against",
     "figures",
     multiple=True,
-    metavar=N_("数目"),
-    help=N_("存折上的期末余额，或付款单上的合计，用来核对；有几个账户的，写成「银行=数目」"),
+    metavar=N_("AMOUNT"),
+    help=N_(
+        "Check against this passbook closing balance or payment order total; "
+        "for several accounts, use NAME=AMOUNT"
+    ),
 )
-@click.option("--outstanding", default="", help=N_("和 --against 的数不同的原因（未达账项），写进公开登记簿"))
-@click.option("--looked-at", "has_compared", is_flag=True, help=N_("照片里的表，我已逐个对照过照片"))
+@click.option(
+    "--outstanding",
+    default="",
+    help=N_(
+        "Explain why the --against figure differs (outstanding items); "
+        "the explanation is added to the register"
+    ),
+)
+@click.option(
+    "--looked-at",
+    "has_compared",
+    is_flag=True,
+    help=N_("Confirm that you have checked every figure against the images that the tables were read from"),
+)
 @click.option(
     "--mask-names",
     "masks_names",
     is_flag=True,
-    help=N_("和疾病、救助、孩子写在一起的姓名改成「某某」"),
+    help=N_("Replace names with “某某” where they are linked to an illness, welfare or a child"),
 )
 @click.option(
     "--replace",
     "replaces",
     is_flag=True,
-    help=N_("已有的内容不同时，换成这一份；用 --display 更正名单不用加，除非程序提示"),
+    help=N_(
+        "Replace the existing record if it differs. "
+        "With --display, a list is replaced without this option, unless cunwu asks for it"
+    ),
 )
 @click.option(
     "--display",
     "displays",
     is_flag=True,
-    help=N_("公示列有个人的名单：收进不公开的仓库，写好承诺和公示期；改过的名单也用它"),
+    help=N_(
+        "Publish a new or corrected list of people: "
+        "store it in the private repository, write its commitment and register its display period"
+    ),
 )
-@click.option("--until", type=DateParam(), help=N_("和 --display 一起用：公示到哪一天，默认是规定的天数"))
-@click.option("--dry-run", is_flag=True, help=N_("只说会写什么，不写"))
+@click.option(
+    "--until",
+    type=DateParam(),
+    help=N_(
+        "With --display: the last day of the display period; "
+        "by default, the period lasts the required number of days"
+    ),
+)
+@click.option("--dry-run", is_flag=True, help=N_("Show what would be written without writing anything"))
 @click.option(
     "--mark",
     type=click.Path(file_okay=False, path_type=Path),
     default=None,
-    help=N_("把有问题的表另存一份到这个文件夹：要改的格子涂了颜色、加了批注"),
+    help=N_(
+        "Save annotated copies of tables with findings to this folder, with the cells to fix highlighted"
+    ),
 )
 @click.option(
     "--format",
     "form",
     type=click.Choice(["text", "json", "html", "markdown"]),
     default="text",
-    help=N_("输出格式"),
+    help=N_("Output format"),
 )
 @output_option
 def import_sheets(
@@ -249,7 +312,9 @@ def import_sheets(
 ) -> None:
     """Import ``files`` and print what became of them; exit 1 when anything is an error."""
     if until is not None and not displays:
-        raise click.UsageError(_("--until 是名单公示的最后一天，请同时写 --display"))
+        raise click.UsageError(
+            _("--until sets the last day of a list's display period, so it requires --display")
+        )
     require_owner(root)
     config, county = load_county(root)
     identity = _given_identity(config, county, item, village, period, slug, sheet)
@@ -272,7 +337,12 @@ def import_sheets(
         require_outside(mark, config)
     sources = ((names[path], read_bytes(str(path), names[path])) for path in files)
     if (left_out or kept) and len(files) > 1:
-        raise click.UsageError(_("--leave-out 和 --keep 的段号只对一个文件，请一次导入一个"))
+        raise click.UsageError(
+            _(
+                "The paragraph numbers in --leave-out and --keep refer to a single file; "
+                "import one file at a time"
+            )
+        )
     day = effective_date(as_of, config.settings.as_of)
     run = DocumentImport(config, county, options, day, LineChoices(left_out, kept))
     # A figure from a passbook is about one table, which the report on a folder would not show.
@@ -287,7 +357,7 @@ def import_sheets(
         (warn if form != "text" else say)(note)
     if mark is not None:
         for written in write_annotated(files, report, mark):
-            (warn if form != "text" else say)(_("要改的地方标在 {path}").format(path=written))
+            (warn if form != "text" else say)(_("The cells to fix are marked in {path}").format(path=written))
     if report.has_errors:
         raise SystemExit(1)
 
@@ -306,7 +376,7 @@ def _import_folders(
     ):
         if mark:
             for written in _annotated({file.path: file.name for file in batch}, report, mark):
-                warn(_("要改的地方标在 {path}").format(path=written))
+                warn(_("The cells to fix are marked in {path}").format(path=written))
     lines = list(summary.lines(is_dry=not run.options.writes))
     write_report(_rendered(summary.facts, summary.findings, lines, form), output)
     if summary.counts["errors"]:
@@ -331,7 +401,7 @@ def _rendered(
     from generator._internal.reports.report_formats import REPORTS
 
     with in_user_language():
-        return REPORTS[form](findings, _("导入表格"), lines[-1])
+        return REPORTS[form](findings, _("Import tables"), lines[-1])
 
 
 def _given_identity(
@@ -344,7 +414,10 @@ def _given_identity(
     typed = typed_slug(slug or period_slug, config.catalogue.latest(), name)
     if typed is None:
         raise click.UsageError(
-            _("「{slug}」不能用作文件名，只用小写字母、数字和短横，或写补贴的名称").format(slug=slug)
+            _(
+                "“{slug}” is not a valid file name; "
+                "use lower-case letters, digits and hyphens, or the name of a subsidy"
+            ).format(slug=slug)
         )
     return GivenIdentity(name, given_village, given_period, typed, sheet)
 
@@ -365,7 +438,7 @@ def _given_mapping(mappings: Sequence[str], constants: Sequence[str]) -> ColumnM
     for constant in constants:
         left, separator, right = (part.strip() for part in constant.partition("="))
         if not separator or not left or not right:
-            raise click.UsageError(_("--set 要写成「列名=内容」，「{text}」不是").format(text=constant))
+            raise click.UsageError(_("--set expects COLUMN=VALUE, but got “{text}”").format(text=constant))
         fixed_values[left] = right
     return ColumnMapping(columns, values, fixed_values)
 
@@ -376,7 +449,9 @@ def require_outside(folder: Path, config: CountyConfig) -> None:
     for base in (settings.content, settings.private_content):
         if base is not None and folder.resolve().is_relative_to(base.resolve()):
             raise click.UsageError(
-                _("标出错误的表不能放进 {path}，请换一个文件夹").format(path=config.display_path(base))
+                _("Annotated tables cannot be saved in {path}; choose another folder").format(
+                    path=config.display_path(base)
+                )
             )
 
 
@@ -400,7 +475,7 @@ def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) ->
         if workbook is None or not workbook.grids:
             continue
         copy = marked_copy(content, report.workbook_to_mark(name), file_findings)
-        target = _free_name(folder, path.stem.removeprefix(_("待修改-")), copy)
+        target = _free_name(folder, path.stem.removeprefix(_("to-fix-")), copy)
         folder.mkdir(parents=True, exist_ok=True)
         write_atomic(target, copy)
         yield target
@@ -408,9 +483,9 @@ def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) ->
 
 def _free_name(folder: Path, file_stem: str, content: bytes) -> Path:
     """Return an unused path, or that of an identical copy: a clerk may be editing an earlier copy."""
-    target = folder / _("待修改-{name}.xlsx").format(name=file_stem)
+    target = folder / _("to-fix-{name}.xlsx").format(name=file_stem)
     number = 1
     while target.exists() and target.read_bytes() != content:
         number += 1
-        target = folder / _("待修改-{name}.xlsx").format(name=f"{file_stem}-{number}")
+        target = folder / _("to-fix-{name}.xlsx").format(name=f"{file_stem}-{number}")
     return target

@@ -34,7 +34,7 @@ def files_in(paths: Sequence[Path]) -> tuple[Path, ...]:
         elif path.is_file():
             files.append(path)
         else:
-            raise click.UsageError(_("找不到 {path}").format(path=path))
+            raise click.UsageError(_("{path} not found").format(path=path))
     return tuple(files)
 
 
@@ -66,7 +66,7 @@ def unread_in(paths: Sequence[Path], files: Sequence[Path]) -> list[str]:
 
 def _with_reason(name: str, reason: str) -> str:
     name = mask_digits(printable(name))
-    return _("{name}（{reason}）").format(name=name, reason=reason) if reason else name
+    return _("{name} ({reason})").format(name=name, reason=reason) if reason else name
 
 
 def _importable_files(folder: Path) -> list[Path]:
@@ -74,20 +74,24 @@ def _importable_files(folder: Path) -> list[Path]:
     found = [path for path, reason in entries if not reason]
     for path, reason in entries:
         if reason:
-            warn(_("没有读 {name}").format(name=_with_reason(str(path), reason)))
+            warn(_("Not read: {name}").format(name=_with_reason(str(path), reason)))
     imported = [path for path in found if path.suffix.lower() in _IMPORTED_SUFFIXES]
     if not imported:
         raise click.UsageError(
-            _("{path} 是文件夹，里面没有表格；照片和 PDF 请写出文件名").format(path=folder)
+            _("{path} contains no spreadsheets; name photos and PDFs individually").format(path=folder)
         )
     others = [
         mask_digits(printable(path.name)) for path in found if path.suffix.lower() not in _IMPORTED_SUFFIXES
     ]
     if others:
         text = ngettext(
-            "{path} 里有 {count} 个文件不是表格，没有读（{names}）；要读的，请写出文件名", len(others)
+            "{count} file in {path} is not a spreadsheet and was skipped ({names}); "
+            "name a file explicitly to import it",
+            "{count} files in {path} are not spreadsheets and were skipped ({names}); "
+            "name a file explicitly to import it",
+            len(others),
         )
-        names = _("、").join(others[:_MAX_NAMES_LISTED]) + ("…" if len(others) > _MAX_NAMES_LISTED else "")
+        names = _(", ").join(others[:_MAX_NAMES_LISTED]) + ("…" if len(others) > _MAX_NAMES_LISTED else "")
         warn(text.format(path=printable(str(folder)), count=len(others), names=names))
     return imported
 
@@ -103,18 +107,18 @@ def _walk(folder: Path) -> Iterator[tuple[Path, str]]:
 
 def _reason_to_skip(path: Path) -> str:
     if path.name.startswith("."):
-        return _("名字以点开头，是隐藏的")
+        return _("hidden: its name begins with a dot")
     if VOID in path.name:
-        return _("名字里写着作废，要收请另外导入它")
+        return _("its name marks it as void; to include it, import it separately")
     if path.is_dir():
         # A link may lead in a circle, or to far more than was meant.
-        return _("是指向文件夹的链接，要收请另外导入它") if path.is_symlink() else ""
-    return "" if path.is_file() else _("是断了的链接，或不是普通的文件")
+        return _("it is a link to a folder; to include it, import it separately") if path.is_symlink() else ""
+    return "" if path.is_file() else _("a broken link, or not an ordinary file")
 
 
 def _refuse(error: OSError) -> None:
     """Raise UsageError: a silently skipped folder would look like a year without ledgers."""
-    raise click.UsageError(_("打不开文件夹 {path}").format(path=printable(str(error.filename))))
+    raise click.UsageError(_("Cannot open the folder {path}").format(path=printable(str(error.filename))))
 
 
 def distinct_names(files: Sequence[Path]) -> dict[Path, str]:

@@ -54,7 +54,7 @@ class FormWords(NamedTuple):
 
 
 def _title(item: DisclosureItem) -> str:
-    return _("# {title}：{question}").format(title=item.title, question=item.question)
+    return _("# {title}: {question}").format(title=item.title, question=item.question)
 
 
 def _english_title(item: DisclosureItem) -> str:
@@ -74,7 +74,7 @@ ENGLISH_FORM = FormWords(_english_title, english_columns, english_names, english
 @click.argument("village")
 @click.argument("item")
 @click.argument("period")
-@click.option("--full", is_flag=True, help=N_("写出全部的列和项，不只是常用的"))
+@click.option("--full", is_flag=True, help=N_("Include every column and field, not only the common ones"))
 @root_option
 def new(village: str, item: str, period: str, root: Path, full: bool = False) -> None:
     """Write a table's header, or a document's outline, at the record's path."""
@@ -87,13 +87,14 @@ def new(village: str, item: str, period: str, root: Path, full: bool = False) ->
     base = config.settings.private_content if version.is_private else config.settings.content
     if base is None:
         raise click.UsageError(
-            _("「{item}」列有个人，请管理员先给这台电脑接上名单的仓库（private_content）").format(
-                item=version.title
-            )
+            _(
+                "“{item}” lists people; first ask the administrator to connect this computer "
+                "to the private repository (private_content)"
+            ).format(item=version.title)
         )
     path = stored_file(base / found_village.folder / version.name, period, *version.formats)
     if path.exists():
-        raise click.UsageError(_("{path} 已经存在").format(path=path))
+        raise click.UsageError(_("{path} already exists").format(path=path))
     words = ENGLISH_FORM if os.environ.get(ASKED) == ENGLISH else CHINESE_FORM
     if full:
         form = blank_form(version, words)
@@ -102,9 +103,14 @@ def new(village: str, item: str, period: str, root: Path, full: bool = False) ->
     if version.is_ledger:
         form += _closing_row(form, version.schema, parsed_period)
     write_atomic(path, form.encode())
-    say(_("已新建 {path}，填好后运行 cunwu check").format(path=path))
+    say(_("Created {path}; fill it in, then run cunwu check").format(path=path))
     if version.is_ledger:
-        say(_("最后一行的结余请照存折和现金填写（没有结余一列的，填在收入一列），漏记、记错才查得出来"))
+        say(
+            _(
+                "Enter the actual closing balance (passbook and cash) in the last row, so that missing "
+                "or mistyped entries can be detected. If there is no balance column, use the income column"
+            )
+        )
 
 
 def _closing_row(header: str, schema: TableSchema, period: Period) -> str:

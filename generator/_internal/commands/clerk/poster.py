@@ -26,22 +26,37 @@ def clear_expired_posters(root: Path) -> None:
     from generator._internal.config.settings import load_settings
 
     for path in clear_posters(root, day_of_lists(load_settings(root))):
-        warn(_("公示期已满，删去了印有名单的张贴页：{path}").format(path=path))
+        warn(
+            _("The display period has ended, so this poster with names was deleted: {path}").format(path=path)
+        )
 
 
 @click.command()
 @click.argument("village")
 @click.argument("period")
-@click.option("--item", "items", multiple=True, help=N_("只印这些项目（名称或代号），可以写几次"))
 @click.option(
-    "--paper", type=click.Choice(("a4", "a3"), case_sensitive=False), default="a4", help=N_("纸张，默认 A4")
+    "--item",
+    "items",
+    multiple=True,
+    help=N_("Print only these items (title or code); may be given more than once"),
 )
-@click.option("--rows", type=click.IntRange(1), default=None, help=N_("一张表最多印多少条，超过的只印合计"))
+@click.option(
+    "--paper",
+    type=click.Choice(("a4", "a3"), case_sensitive=False),
+    default="a4",
+    help=N_("Paper size; defaults to A4"),
+)
+@click.option(
+    "--rows",
+    type=click.IntRange(1),
+    default=None,
+    help=N_("The maximum number of entries to print for a table; longer tables show only totals"),
+)
 @click.option(
     "--out",
     type=click.Path(file_okay=False, path_type=Path),
     default=None,
-    help=N_("写到这个文件夹，默认 build/posters"),
+    help=N_("Write to this folder; defaults to build/posters"),
 )
 @root_option
 @as_of_option
@@ -66,16 +81,21 @@ def poster(
     clear_expired_posters(root)
     posters = open_posters(root, village, effective_date(as_of, settings.as_of), effective_date(None, None))
     if posters.leaks:
-        warn(_("含有不该公开的个人信息，没有印；请先改好："))
+        warn(
+            _(
+                "Not printed, because it contains personal information that must not be disclosed. "
+                "Fix the following first:"
+            )
+        )
         for finding in posters.leaks:
             warn("  " + line_with_file(finding))
         raise SystemExit(1)
     item_names = {name for item in posters.village_data.shown_items() for name in (item.name, item.title)}
     for name in items:
         if name not in item_names:
-            raise click.UsageError(_("这个村没有公开项目「{item}」").format(item=name))
+            raise click.UsageError(_("This village has no disclosure item “{item}”").format(item=name))
     if not settings.site_url:
-        warn(_("site_config/county.yaml 没有填 site_url（网站地址），张贴页上没有二维码"))
+        warn(_("site_url is not set in site_config/county.yaml, so the notice sheets have no QR code"))
     out = out or root / "build" / "posters"
     count = 0
     for printout in posters.print(period, items, paper=paper.lower(), most_rows=rows or MOST_ROWS):
@@ -86,24 +106,43 @@ def poster(
             note_poster(root, path, has_names=not (printout.is_closed or printout.is_held_back))
         count += 1
         say(
-            ngettext("{title}：{pages} 页 {path}", printout.pages).format(
-                title=printout.title, pages=printout.pages, path=path
-            )
+            ngettext(
+                "{title}: {path} ({pages} page)", "{title}: {path} ({pages} pages)", printout.pages
+            ).format(title=printout.title, pages=printout.pages, path=path)
         )
         if printout.is_held_back:
-            say(_("  这张表待更正，只印了说明，没有印表"))
+            say(_("  This table is awaiting correction; only a note was printed, not the table"))
         if printout.is_lacking:
-            say(_("  名单正在公示，但这台机器上缺少它，只印了户数和合计"))
+            say(
+                _(
+                    "  The list is on display, but it is not on this machine, "
+                    "so only households and totals were printed"
+                )
+            )
         elif printout.is_closed:
-            say(_("  名单不在公示期，只印户数和合计；还没有开始公示的，加 --as-of 张贴那天可以先印"))
+            say(
+                _(
+                    "  The list is outside its display period, so only the household count "
+                    "and totals are printed. To print a list in advance, set --as-of to the posting date"
+                )
+            )
         if printout.is_cut:
-            say(_("  条数太多，只印了合计；要全部印出，请加 --rows 更大的数"))
+            say(
+                _(
+                    "  Too many entries, so only totals were printed; "
+                    "to print them all, add --rows with a larger number"
+                )
+            )
         if printout.missing:
-            say(_("  这台机器的字体里没有这些字，印出来是空框：{letters}").format(letters=printout.missing))
+            say(
+                _(
+                    "  This computer's fonts lack these characters, which print as empty boxes: {letters}"
+                ).format(letters=printout.missing)
+            )
     if not count:
         raise click.UsageError(
-            _("{village}在「{period}」没有公开过什么。期间写成 2026-09、2026Q3、2026").format(
+            _("{village} disclosed nothing in “{period}”. Write periods like 2026-09, 2026Q3 or 2026").format(
                 village=posters.village_data.village.name, period=period
             )
         )
-    say(_("共 {count} 份，在 {folder}").format(count=count, folder=out))
+    say(_("{count} in total, in {folder}").format(count=count, folder=out))

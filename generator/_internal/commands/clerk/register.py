@@ -33,15 +33,29 @@ from generator._internal.system.atomic_write import write_atomic
 @click.argument("item")
 @click.argument("period")
 @root_option
-@click.option("--prepared-by", default="", help=N_("谁编制的，写职务，例如 报账员"))
-@click.option("--reviewed-by", default="", help=N_("谁审核的，例如 村务监督委员会"))
-@click.option("--reviewed-on", type=DateParam(), help=N_("哪一天审核的"))
-@click.option("--posted-from", type=DateParam(), help=N_("从哪一天起张贴"))
-@click.option("--posted-to", type=DateParam(), help=N_("贴到哪一天；名单的姓名显示到这一天"))
-@click.option("--place", default="", help=N_("贴在哪里"))
-@click.option("--note", default="", help=N_("说明，会公开"))
-@click.option("--correction", default="", help=N_("另记一行「更正」，这里写原因"))
-@click.option("--nothing", is_flag=True, help=N_("登记「本期无」"))
+@click.option(
+    "--prepared-by",
+    default="",
+    help=N_("The role of the person who prepared the record, such as “报账员” (clerk)"),
+)
+@click.option(
+    "--reviewed-by",
+    default="",
+    help=N_("Who reviewed the record, such as “村务监督委员会” (the village supervisory committee)"),
+)
+@click.option("--reviewed-on", type=DateParam(), help=N_("The date of the review"))
+@click.option("--posted-from", type=DateParam(), help=N_("The first date on which the notice is posted"))
+@click.option(
+    "--posted-to",
+    type=DateParam(),
+    help=N_(
+        "The last date on which the notice is posted; the names in a private list are shown until this date"
+    ),
+)
+@click.option("--place", default="", help=N_("Posted at"))
+@click.option("--note", default="", help=N_("A note, which will be made public"))
+@click.option("--correction", default="", help=N_("Register a correction with this reason"))
+@click.option("--nothing", is_flag=True, help=N_("Declare that there is nothing to report for this period"))
 def register(
     village: str,
     item: str,
@@ -59,15 +73,15 @@ def register(
 ) -> None:
     """Write what the options state, and nothing else, into the record's newest line or a new one."""
     if correction and (nothing or note):
-        raise click.UsageError(_("--correction 不能和 --nothing、--note 一起用"))
+        raise click.UsageError(_("--correction cannot be used with --nothing or --note"))
     kind = RegisterKind.CORRECTED if correction else RegisterKind.NOTHING_TO_REPORT if nothing else ""
     statement = Statement(
         kind, prepared_by, reviewed_by, reviewed_on, posted_from, posted_to, place, correction or note
     )
     if not statement.cells:
-        raise click.UsageError(_("请写要登记什么，例如 --reviewed-by 村务监督委员会"))
+        raise click.UsageError(_('Specify what to register, such as --reviewed-by "村务监督委员会"'))
     if any(hit.is_error or hit.mask for text in statement.cells.values() for hit in detect(text)):
-        raise click.UsageError(_("登记簿会公开，请不要写个人信息"))
+        raise click.UsageError(_("The register is public; do not include personal data"))
     require_owner(root)
     config = load_config(root)
     found = resolve_village(walk_county(config), village)
@@ -86,10 +100,10 @@ def register(
     except StatementError as error:
         raise click.UsageError(str(error)) from None
     if after == before:
-        say(_("和已经登记的一样，不用再登记"))
+        say(_("This is already registered"))
         return
     write_atomic(path, after)
-    say(_("已写进 {path}，请提交").format(path=file))
+    say(_("Written to {path}; please commit it").format(path=file))
 
 
 def _record_meant(package: Package, item: str, stem: str, kind: str) -> str:
@@ -98,12 +112,20 @@ def _record_meant(package: Package, item: str, stem: str, kind: str) -> str:
     is_nil = any(line.stem == stem for line in nil_lines(package, item))
     if kind == RegisterKind.NOTHING_TO_REPORT:
         if stems:
-            raise click.UsageError(_("这一期已经有记录，不能登记「本期无」"))
+            raise click.UsageError(
+                _("This period has a record, so it cannot be registered as “Nothing this period”")
+            )
         return stem
     if not stems and (kind or not is_nil):
-        raise click.UsageError(_("这一期还没有记录，请先交表；本期没有的，加 --nothing"))
+        raise click.UsageError(
+            _("This period has no record yet; submit one, or add --nothing if there is nothing to report")
+        )
     if stems and is_nil and not kind:
-        raise click.UsageError(_("这一期登记过「本期无」，请加 --correction 写明原因"))
+        raise click.UsageError(
+            _("This period is registered as “Nothing this period”; please give the reason with --correction")
+        )
     if len(stems) > 1 and stem not in stems:
-        raise click.UsageError(_("这一期有几份，请写明是哪一份：{names}").format(names=_("、").join(stems)))
+        raise click.UsageError(
+            _("This period has several records; choose one: {names}").format(names=_(", ").join(stems))
+        )
     return stems[0] if len(stems) == 1 else stem

@@ -27,8 +27,16 @@ from generator._internal.system.disk_errors import problem_text
 @click.command(name="sync")
 @click.argument("address", default="")
 @root_option
-@click.option("--before-push", is_flag=True, help=N_("只传送名单和票据；推送的钩子自己会运行"))
-@click.option("--receipts", is_flag=True, help=N_("只从 CUNWU_PRIVATE 取票据；发布的脚本自己会运行"))
+@click.option(
+    "--before-push",
+    is_flag=True,
+    help=N_("Transfer only lists and receipts; the pre-push hook runs this automatically"),
+)
+@click.option(
+    "--receipts",
+    is_flag=True,
+    help=N_("Only fetch receipts from CUNWU_PRIVATE; the publishing script runs this automatically"),
+)
 def sync_county(address: str, root: Path, before_push: bool, receipts: bool) -> None:
     """Exchange commits with the remote, or with the one at ADDRESS from now on; exit 1 if anything stays."""
     if receipts:
@@ -49,7 +57,12 @@ def _passes_scan(root: Path, commits: OutgoingCommits) -> bool:
         )
     except SetupError as error:
         warn(problem_text(error) or "")
-        warn(_("个人信息检查没有做完，所以没有放行。请看上面的提示，改好后重试。"))
+        warn(
+            _(
+                "The check for personal information did not finish, so nothing was let through. "
+                "See the messages above, fix this and try again."
+            )
+        )
         return False
     if leaks or tally.unseen:
         with redirect_stdout(sys.stderr):
@@ -58,9 +71,10 @@ def _passes_scan(root: Path, commits: OutgoingCommits) -> bool:
         return True
     warn(
         _(
-            "推送没有完成：上面这些地方有不该公开的个人信息或无法检查的文件，"
-            "后来的提交已删去的也算，历史里仍看得到。"
-            "请用 git rebase -i 改写有问题的提交，或 git reset --soft 后重新提交，再推送。"
+            "Push not completed: the places above contain personal information that must not be disclosed, "
+            "or files that cannot be checked. "
+            "What later commits deleted counts too, since it can still be seen in the history. Rewrite the "
+            "commits concerned with git rebase -i, or commit anew after git reset --soft, then push."
         )
     )
     return False

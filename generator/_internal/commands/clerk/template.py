@@ -28,13 +28,13 @@ _UNSAFE = re.compile(r'[<>:"/\\|?*\x00-\x1f]')
 @click.command()
 @click.argument("items", nargs=-1, required=True, metavar="ITEM…")
 @root_option
-@click.option("--village", default="", help=N_("填好村名（村名、网址名或 12 位代码）"))
-@click.option("--period", default="", help=N_("填好期间（2026-03、2026Q1、2026）"))
+@click.option("--village", default="", help=N_("Fill in the village (its name, slug or 12-digit code)"))
+@click.option("--period", default="", help=N_("Fill in the period (2026-03, 2026Q1, 2026)"))
 @click.option(
     "--out",
     type=click.Path(file_okay=False, path_type=Path),
     default=county_here,
-    help=N_("写到哪个文件夹，默认是当前文件夹所在的县"),
+    help=N_("The folder to write to; defaults to the county that contains the current folder"),
 )
 def template(items: tuple[str, ...], root: Path, village: str, period: str, out: Path) -> None:
     """Write a workbook for each of ``items``; nothing that a clerk may have filled in is overwritten."""
@@ -51,16 +51,18 @@ def template(items: tuple[str, ...], root: Path, village: str, period: str, out:
         path = out / (_UNSAFE.sub("", f"{village_name}{when}{item.title}") + ".xlsx")
         content = template_bytes(item, village=village_name, period=when)
         if path.exists() and path.read_bytes() != content:
-            raise click.UsageError(_("{path} 已经存在").format(path=path))
+            raise click.UsageError(_("{path} already exists").format(path=path))
         workbooks.append((path, content))
     out.mkdir(parents=True, exist_ok=True)
     for path, content in workbooks:
         write_atomic(path, content)
-        say(_("已写 {path}，填好后运行 cunwu import").format(path=path))
+        say(_("Wrote {path}; fill it in, then run cunwu import").format(path=path))
 
 
 def _require_table(item: DisclosureItem) -> None:
     if item.is_document:
         raise click.UsageError(
-            _("「{item}」是一篇文书，不是一张表；请运行 cunwu new 取空白文书").format(item=item.title)
+            _("“{item}” is a document, not a table; run cunwu new for a blank document").format(
+                item=item.title
+            )
         )

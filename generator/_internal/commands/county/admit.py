@@ -20,8 +20,18 @@ from generator._internal.records.find_files import walk_county
 @click.command()
 @click.argument("code")
 @root_option
-@click.option("--yes", "is_confirmed", is_flag=True, help=N_("已经向本人核对过，不再问"))
-@click.option("--offline", "is_offline", is_flag=True, help=N_("只记在这台不联网的电脑上，不问服务器"))
+@click.option(
+    "--yes",
+    "is_confirmed",
+    is_flag=True,
+    help=N_("Skip the confirmation prompt; use this if you have already checked with the person"),
+)
+@click.option(
+    "--offline",
+    "is_offline",
+    is_flag=True,
+    help=N_("Record the approval only on this offline computer, without contacting the server"),
+)
 def admit(code: str, root: Path, is_confirmed: bool, is_offline: bool) -> None:
     """Show the request CODE, ask, and list its reviewer; exit 1 if nobody was admitted."""
     try:
@@ -29,20 +39,37 @@ def admit(code: str, root: Path, is_confirmed: bool, is_offline: bool) -> None:
         record_roots = RecordRoots(root)
         county = walk_county(record_roots.open())
         titles = {place.folder: place.name for place in county.townships}
-        titles |= {place.folder: place.name for place in county.villages} | {EVERYWHERE: _("全县")}
-        places = _("、").join(titles.get(place, place) for place in request.person.places)
-        text = _("{role}申请审核{places}，核对号 {number}")
+        titles |= {place.folder: place.name for place in county.villages} | {EVERYWHERE: _("Whole county")}
+        places = _(", ").join(titles.get(place, place) for place in request.person.places)
+        text = _("{role} has applied to be a reviewer for {places}; the check number is {number}")
         say(text.format(role=request.person.role, places=places, number=request.check_number))
-        if not is_confirmed and not click.confirm(for_user(_("向本人问过核对号，而且这个人不是交表的人？"))):
-            raise GitRefusedError(_("没有批准"))
+        if not is_confirmed and not click.confirm(
+            for_user(
+                _(
+                    "Has this person confirmed the check number, "
+                    "and are they someone who does not submit tables?"
+                )
+            )
+        ):
+            raise GitRefusedError(_("Not admitted"))
         moment = china_now()
         admitted_at = admit_as_administrator(record_roots, request, moment, is_offline=is_offline)
     except GitRefusedError as refusal:
         warn(str(refusal))
         raise SystemExit(1) from None
     if admitted_at is AdmittedAt.SERVER:
-        say(_("已批准，服务器收下了。请申请的人在填报台的「已公开」里按一次「送出」，就能审核了"))
+        say(
+            _(
+                "Approved, and the server has accepted the change. The applicant can start reviewing after "
+                "pressing “送出” (send) under “已公开” (published) at the desk"
+            )
+        )
         return
-    say(_("已批准，只记在这台电脑上"))
+    say(_("Approved; the approval is recorded only on this computer"))
     if is_offline:
-        say(_("请用同一个申请码，在服务器和收包的电脑上也批准：有 keepers 的县，那里不收别人带来的"))
+        say(
+            _(
+                "Also run cunwu admit with this code on the server and on the computer that receives "
+                "bundles. If the county lists keepers, those machines do not accept approvals made elsewhere"
+            )
+        )

@@ -36,34 +36,56 @@ if TYPE_CHECKING:
 @root_option
 @as_of_option
 @workers_option
-@click.option("--scheduler", default="", help=N_("由 Dask 集群来做：调度器的地址，如 tcp://10.0.0.1:8786"))
-@click.option("--content-from", default="", help=N_("工作机从这个 git 仓库取记录，不用共享目录里的"))
+@click.option(
+    "--scheduler",
+    default="",
+    help=N_("Build on the Dask cluster whose scheduler is at this address, such as tcp://10.0.0.1:8786"),
+)
+@click.option(
+    "--content-from",
+    default="",
+    help=N_("Have the workers fetch records from this git repository instead of a shared directory"),
+)
 @click.option(
     "--bucket",
     "address",
     default="",
     metavar="s3://NAME/PREFIX",
-    help=N_("每台工作机把做好的村先传到这个存储桶里等着；cunwu publish --bucket 时才换上"),
+    help=N_("Have each worker stage its built villages in this bucket, ready for cunwu publish --bucket"),
 )
-@click.option("--endpoint", default="", metavar="URL", help=N_("存储服务的地址；亚马逊的不用写"))
+@click.option(
+    "--endpoint",
+    default="",
+    metavar="URL",
+    help=N_("The storage service's endpoint URL; not needed for Amazon S3"),
+)
 @click.option(
     "--patience",
     type=click.IntRange(1),
     default=600,
     show_default=True,
-    help=N_("集群多少秒没有动静，就重新启动那里的工作进程"),
+    help=N_("Restart the cluster's workers after this many seconds without progress"),
 )
 @click.option(
     "--wait",
     type=click.FloatRange(0),
     default=LOCK_TIMEOUT,
     show_default=True,
-    help=N_("另一个生成正在写这个文件夹时，最多等多少秒"),
+    help=N_("The maximum number of seconds to wait for another build that is writing to this folder"),
 )
 @click.option(
-    "--whole", "is_whole", is_flag=True, help=N_("每份记录、每个网页都重新核对（网页被改动或删去时用）")
+    "--whole",
+    "is_whole",
+    is_flag=True,
+    help=N_("Recheck every record and page (use this if built pages were changed or removed)"),
 )
-@click.option("--preview", metavar="A...B", help=N_("只生成这些提交改到的村；记录有错误，退出码也是 0"))
+@click.option(
+    "--preview",
+    metavar="A...B",
+    help=N_(
+        "Build only the villages that these commits change; exit with code 0 even if records have errors"
+    ),
+)
 def build(
     root: Path,
     as_of: date | None,
@@ -79,10 +101,10 @@ def build(
 ) -> None:
     """Build what changed and say what was done."""
     if content_from and not scheduler:
-        raise click.UsageError(_("--content-from 要和 --scheduler 一起用"))
+        raise click.UsageError(_("--content-from requires --scheduler"))
     if address and not scheduler:
         raise click.UsageError(
-            _("--bucket 要和 --scheduler 一起用；一台机器生成的，用 cunwu publish --bucket")
+            _("--bucket requires --scheduler; for a single-machine build, use cunwu publish --bucket")
         )
     from generator._internal.builder.workers.executors import ProcessPool, SomeVillages
 
@@ -106,7 +128,7 @@ def build(
         root, executor, as_of=as_of, wait=wait, is_whole=is_whole, has_audit_site=not preview
     )
     if is_watched() and (front := BuildPaths.below(root).site / "index.html").is_file():
-        say(_("请看：{address}").format(address=front))
+        say(_("See {address}").format(address=front))
     if report.failures or (report.errors and not preview):
         raise SystemExit(1)
 
@@ -185,33 +207,44 @@ def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
 
 def print_report(report: BuildReport, seconds: float, root: Path | None = None) -> None:
     """Say what a build did, and what it left undone; errors quote the records below ``root``."""
-    sites = ngettext("生成 {built} 个网站（{pages} 页），{unchanged} 个没有变化", report.built).format(
-        built=report.built, pages=report.pages, unchanged=report.unchanged
-    )
+    sites = ngettext(
+        "Built {built} site ({pages} pages), {unchanged} unchanged",
+        "Built {built} sites ({pages} pages), {unchanged} unchanged",
+        report.built,
+    ).format(built=report.built, pages=report.pages, unchanged=report.unchanged)
     files = ngettext(
-        "写入 {changed} 个文件，删去 {removed} 个，用时 {seconds:.1f} 秒", report.changed
+        "wrote {changed} file and deleted {removed} in {seconds:.1f} s",
+        "wrote {changed} files and deleted {removed} in {seconds:.1f} s",
+        report.changed,
     ).format(changed=report.changed, removed=report.removed, seconds=seconds)
     say(
-        sites + _("；") + files,
+        sites + _("; ") + files,
         "green",
     )
     if report.staged:
         say(
             ngettext(
-                "{staged} 个对象已经传到存储桶里等着，用 cunwu publish --bucket 换上", report.staged
+                "{staged} object is staged in the bucket; run cunwu publish --bucket to publish",
+                "{staged} objects are staged in the bucket; run cunwu publish --bucket to publish",
+                report.staged,
             ).format(staged=report.staged)
         )
     for failure in report.failures:
-        warn(_("{name}（{slug}）没有生成，原来的网页保持不动：").format(name=failure.name, slug=failure.slug))
+        warn(
+            _("{name} ({slug}) was not built; its earlier pages stay as they were:").format(
+                name=failure.name, slug=failure.slug
+            )
+        )
         warn(failure.reason.rstrip())
     for withheld in report.withheld:
         warn(
-            _("{name}（{slug}）含有不该公开的个人信息，网页没有更新：").format(
-                name=withheld.name, slug=withheld.slug
-            )
+            _(
+                "{name} ({slug}) contains personal information that must not be disclosed; "
+                "its pages were not updated:"
+            ).format(name=withheld.name, slug=withheld.slug)
         )
     if not report.errors and not report.warnings:
-        detail(_("记录里没有发现问题"))
+        detail(_("No errors or warnings in the records"))
         return
     from generator._internal.builder.config_cache import load_county
     from generator._internal.reports.finding_text import by_file, line_with_file
@@ -225,5 +258,5 @@ def print_report(report: BuildReport, seconds: float, root: Path | None = None) 
                 warn(line)
     summary = finding_counts(len(report.errors), report.warnings)
     if report.warnings:
-        summary += _("；详情请运行 cunwu check")
+        summary += _("; run cunwu check for details")
     say(summary)

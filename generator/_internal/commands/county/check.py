@@ -60,22 +60,63 @@ _HOST_REPORTS = {"markdown": "comment.md", "gitlab": "gitlab.json", "junit": "ju
     "form",
     type=click.Choice(["text", "json", "github", *REPORTS]),
     default="text",
-    help=N_("输出格式"),
+    help=N_("Output format"),
 )
 @output_option
-@click.option("--all", "shows_all", is_flag=True, help=N_("同类的提示也逐条列出"))
-@click.option("--fix", "fixes", is_flag=True, help=N_("先把表改写成规范写法：去掉标题、合计和落款，数据不变"))
-@click.option("--frictionless", "validates", is_flag=True, help=N_("再用 Frictionless 验证每张表，比较慢"))
-@workers_option
-@click.option("--staged", is_flag=True, help=N_("只查暂存区里将要提交的记录；提交时钩子自己会运行"))
-@click.option("--range", "span", metavar="A..B", help=N_("只查这些提交是不是有权做的：范围、签名、历史"))
-@click.option("--as", "user", default="", metavar="USER", help=N_("谁要提交：people.yaml 里的名称或账号"))
 @click.option(
-    "--proposed", "is_proposed", is_flag=True, help=N_("是合并请求：也查它带来的错误，不要求第二个人的签名")
+    "--all", "shows_all", is_flag=True, help=N_("List all findings, including repeats of the same kind")
 )
-@click.option("--pushed", "is_pushed", is_flag=True, help=N_("已经进了主分支：只查这些提交带来的错误"))
-@click.option("--reports", type=click.Path(path_type=Path), help=N_("把给代码托管平台的报告写进这个文件夹"))
-@click.option("--desk", "is_desk", is_flag=True, help=N_("是服务器自己的填报台推送的；服务器的钩子自己会写"))
+@click.option(
+    "--fix",
+    "fixes",
+    is_flag=True,
+    help=N_(
+        "First rewrite tables in canonical form, removing titles, totals and signatures but keeping the data"
+    ),
+)
+@click.option(
+    "--frictionless",
+    "validates",
+    is_flag=True,
+    help=N_("Also validate every table with Frictionless (slower)"),
+)
+@workers_option
+@click.option("--staged", is_flag=True, help=N_("Check only the staged records; the commit hook runs this"))
+@click.option(
+    "--range",
+    "span",
+    metavar="A..B",
+    help=N_("Check only that these commits were authorised (scope, signatures and history)"),
+)
+@click.option(
+    "--as", "user", default="", metavar="USER", help=N_("The submitter's name or account in people.yaml")
+)
+@click.option(
+    "--proposed",
+    "is_proposed",
+    is_flag=True,
+    help=N_(
+        "For a merge request: "
+        "also report the errors that it introduces, and do not require a second signature"
+    ),
+)
+@click.option(
+    "--pushed",
+    "is_pushed",
+    is_flag=True,
+    help=N_("For commits already on the main branch: report only the errors that they introduce"),
+)
+@click.option(
+    "--reports",
+    type=click.Path(path_type=Path),
+    help=N_("Write reports for the code hosting platform to this folder"),
+)
+@click.option(
+    "--desk",
+    "is_desk",
+    is_flag=True,
+    help=N_("Mark the push as coming from the server's own desk; the server hook adds this automatically"),
+)
 def check(
     paths: tuple[Path, ...],
     root: Path,
@@ -96,12 +137,12 @@ def check(
 ) -> None:
     """Print the findings below ``paths`` (default: all) and exit 1 when one of them is an error."""
     if staged and (paths or fixes or validates or span is not None):
-        raise click.UsageError(_("--staged 不能和路径、--fix、--frictionless、--range 一起写"))
+        raise click.UsageError(_("--staged cannot be combined with paths, --fix, --frictionless or --range"))
     if staged:
         has_errors = report_staged(root, as_of=as_of, form=form, output=output, shows_all=shows_all)
         raise SystemExit(1 if has_errors else 0)
     if span is not None and fixes:
-        raise click.UsageError(_("--fix 不能和 --range 一起写"))
+        raise click.UsageError(_("--fix cannot be used with --range"))
     if span is not None:
         found = []
         review = None
@@ -113,12 +154,12 @@ def check(
             brought, review = _brought(root, span, as_of, workers, has_comment=has_comment)
             found += brought
             count = sum(finding.is_error for finding in found)
-            summary = _("这次改动：{counts}").format(counts=finding_counts(count, len(found) - count))
+            summary = _("This change: {counts}").format(counts=finding_counts(count, len(found) - count))
         else:
             summary = permission_summary(root, span, found)
         _report_range(found, summary, form, output, reports, review)
     if user or is_proposed or is_desk or is_pushed or reports:
-        raise click.UsageError(_("--as、--proposed、--pushed、--reports、--desk 要和 --range 一起写"))
+        raise click.UsageError(_("--as, --proposed, --pushed, --reports and --desk require --range"))
     findings, summary, config = _check_files(
         root, paths, as_of, workers, fixes=fixes, validates=validates, reads_back=form == "text"
     )
@@ -227,7 +268,11 @@ def report_staged(
     """
     errors, readings, sources = _check_staged(root, as_of, is_scanned=is_scanned)
     count = sum(finding.is_error for finding in errors)
-    summary = ngettext("记录有 {count} 处错误。不影响提交，请改好后再提交一次", count).format(count=count)
+    summary = ngettext(
+        "The records have {count} error. This does not block the commit; fix it and commit again",
+        "The records have {count} errors. This does not block the commit; fix them and commit again",
+        count,
+    ).format(count=count)
     parts: Iterable[str] = ()
     if errors or form != "text":
         parts = report_parts(form, errors, summary if errors else "", shows_all=shows_all, sources=sources)
@@ -254,7 +299,7 @@ def _report_range(
         if review and kind == "markdown":
             from generator._internal.review.request_comment import request_comment
 
-            yield request_comment(review, found, _("村务公开检查"), summary)
+            yield request_comment(review, found, _("Village affairs disclosure check"), summary)
         else:
             yield from report_parts(kind, found, summary, shows_all=True)
 
@@ -271,7 +316,7 @@ def _report_range(
 def _ends(span: str) -> tuple[str, str]:
     old, _dots, new = span.rpartition("..")
     if not old:
-        raise click.UsageError(_("--range 写成 A..B；A 全为 0 表示新分支"))
+        raise click.UsageError(_("Write --range as A..B; for a new branch, A is all zeros"))
     return old, new
 
 
@@ -331,7 +376,11 @@ def _check_staged(
     from generator._internal.reports.staged_check import check_staged, passes_privacy_scan
 
     if len(villages) > _STAGED_VILLAGES:
-        warn(_("只查前 {count} 个村，其余的请运行 cunwu check").format(count=_STAGED_VILLAGES))
+        warn(
+            _("Only the first {count} villages are checked; run cunwu check for the rest").format(
+                count=_STAGED_VILLAGES
+            )
+        )
 
     def read_staged(path: Path) -> bytes:
         return try_git(top, "cat-file", "blob", f":{path.relative_to(top).as_posix()}", in_hook=True).stdout
@@ -363,7 +412,7 @@ def _fix_files(root: Path, below: tuple[str, ...]) -> None:
     for file, content in canonical_files(load_config(root), below):
         path = Path(file.path)
         write_atomic(path, content, mode=path.stat().st_mode & 0o777)
-        warn(_("已改写成规范写法：{path}").format(path=file.display_path))
+        warn(_("Rewritten in the canonical form: {path}").format(path=file.display_path))
 
 
 def report_parts(
@@ -376,14 +425,14 @@ def report_parts(
 ) -> Iterator[str]:
     """Yield the report in the format that is asked for."""
     if form in REPORTS:
-        yield REPORTS[form](findings, _("村务公开检查"), summary)
+        yield REPORTS[form](findings, _("Village affairs disclosure check"), summary)
     elif form == "json":
         yield from _json_parts(findings)
     elif form == "github":
         yield from (f"{annotation(finding)}\n" for finding in findings)
     else:
         limit = None if shows_all else SHOWN_ALIKE
-        rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --all 全部列出")
+        rest = _("{count} more of the same kind not listed [{code}]; list them all with --all")
         for file, found in findings.by_file() if isinstance(findings, FindingStore) else by_file(findings):
             quoted = sources.of(file, found) if sources else None
             lines = finding_lines(map(sources.as_headed, found) if sources else found, rest, limit, quoted)
@@ -407,7 +456,7 @@ def _display_paths(paths: Iterable[Path], root: Path) -> tuple[str, ...]:
     for path in paths:
         absolute = typed_path(path, root)
         if not absolute.exists():
-            raise click.UsageError(_("找不到 {path}").format(path=path))
+            raise click.UsageError(_("{path} not found").format(path=path))
         names.append(
             absolute.relative_to(root).as_posix() if absolute.is_relative_to(root) else absolute.as_posix()
         )
@@ -416,12 +465,16 @@ def _display_paths(paths: Iterable[Path], root: Path) -> tuple[str, ...]:
 
 def summary_line(findings: FindingStore, villages: int, rows: int) -> str:
     """Return the last line of a report: how much was looked at and what was found."""
-    row_count = ngettext("{count} 行", rows).format(count=rows)
-    checked = ngettext("查了 {villages} 个村和单位、{rows}", villages)
+    row_count = ngettext("{count} row", "{count} rows", rows).format(count=rows)
+    checked = ngettext(
+        "Checked {rows} in {villages} place (a village, township or county)",
+        "Checked {rows} in {villages} places (villages, townships or the county)",
+        villages,
+    )
     counts = checked.format(villages=villages, rows=row_count)
     if not findings:
-        return counts + _("，没有发现问题")
-    return counts + _("：") + finding_counts(errors=findings.errors, warnings=len(findings) - findings.errors)
+        return counts + _("; no errors or warnings")
+    return counts + _(": ") + finding_counts(errors=findings.errors, warnings=len(findings) - findings.errors)
 
 
 def annotation(finding: Finding) -> str:
@@ -431,7 +484,7 @@ def annotation(finding: Finding) -> str:
         location += f",line={finding.place.line}"
     column = for_user(translate_term(finding.place.column or ""))
     title = _escaped(f"{column} {finding.code}".strip(), ":,")
-    text = _escaped(for_user(finding.message + _("。") + finding.hint))
+    text = _escaped(for_user(finding.message + _(". ") + finding.hint))
     return f"::{finding.severity} {location},title={title}::{text}"
 
 
@@ -466,10 +519,12 @@ def permission_summary(root: Path, span: str, findings: list[Finding]) -> str:
     repo_root, prefix = _repository_and_prefix(root)
     old = span.rpartition("..")[0]
     if findings:
-        return ngettext("不能收下：{count} 处", len(findings)).format(count=len(findings))
+        return ngettext(
+            "Rejected with {count} finding", "Rejected with {count} findings", len(findings)
+        ).format(count=len(findings))
     if not has_rules(repo_root, old if old.strip("0") else "HEAD", prefix):
-        return _("没有规定谁可以改什么：site_config/people.yaml 里还没有 editors 和 keepers")
-    return _("这些提交都在职责范围内")
+        return _("No permissions are defined: site_config/people.yaml has no editors or keepers yet")
+    return _("All of these commits are within their authors' permissions")
 
 
 def _repository_and_prefix(root: Path) -> tuple[Path, str]:
@@ -478,6 +533,6 @@ def _repository_and_prefix(root: Path) -> tuple[Path, str]:
 
     repo_root = find_top(root)
     if repo_root is None:
-        raise click.UsageError(_("{path} 不在 git 仓库里").format(path=root))
+        raise click.UsageError(_("{path} is not in a git repository").format(path=root))
     is_below = root.is_relative_to(repo_root) and root != repo_root
     return repo_root, f"{root.relative_to(repo_root).as_posix()}/" if is_below else ""

@@ -59,10 +59,14 @@ class MergeRequest:
 
 @click.command()
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
-@click.option("--host", required=True, type=click.Choice(HOSTS), help=N_("代码托管平台"))
-@click.option("--api", required=True, help=N_("平台的接口地址，如 https://api.github.com"))
-@click.option("--repository", required=True, help=N_("仓库：组织/名称，GitLab 也可以写项目编号"))
-@click.option("--number", required=True, type=click.IntRange(1), help=N_("合并请求的编号"))
+@click.option("--host", required=True, type=click.Choice(HOSTS), help=N_("Code hosting platform"))
+@click.option("--api", required=True, help=N_("The platform's API URL, such as https://api.github.com"))
+@click.option(
+    "--repository",
+    required=True,
+    help=N_("The repository, as ORGANISATION/NAME; GitLab also accepts the project ID"),
+)
+@click.option("--number", required=True, type=click.IntRange(1), help=N_("Number of the merge request"))
 def comment(file: Path, host: str, api: str, repository: str, number: int) -> None:
     """Post FILE (from cunwu check --format markdown) on a merge request, using CUNWU_TOKEN.
 
@@ -70,20 +74,20 @@ def comment(file: Path, host: str, api: str, repository: str, number: int) -> No
     """
     token = os.environ.get("CUNWU_TOKEN", "")
     if not file.is_file():
-        warn(_("没有评论：还没有检查结果 {file}").format(file=file))
+        warn(_("No comment was posted: the report {file} does not exist yet").format(file=file))
         return
     text = file.read_text(encoding="utf-8")
     if not text.startswith(MARKER):
-        raise click.UsageError(_("{file} 不是 cunwu check --format markdown 写的").format(file=file))
+        raise click.UsageError(_("{file} was not written by cunwu check --format markdown").format(file=file))
     if not token:
-        warn(_("没有评论：没有设置 CUNWU_TOKEN"))
+        warn(_("No comment was posted: CUNWU_TOKEN is not set"))
         return
     try:
         was_there = put_comment(MergeRequest(host, api, repository, number), text, token)
     except CommentError as error:
-        warn(_("没有评论：{problem}").format(problem=error))
+        warn(_("No comment was posted: {problem}").format(problem=error))
         return
-    say(_("评论已更新") if was_there else _("已写评论"))
+    say(_("Comment updated") if was_there else _("Comment written"))
 
 
 def put_comment(merge_request: MergeRequest, text: str, token: str) -> bool:
@@ -92,7 +96,12 @@ def put_comment(merge_request: MergeRequest, text: str, token: str) -> bool:
     The first line of ``text`` is the marker that identifies the comment. Raises CommentError.
     """
     if len(text) > _LENGTH_LIMIT:
-        text = text[:_LENGTH_LIMIT].rpartition("\n")[0] + "\n\n" + _("还有没列出的，见流水线的日志。") + "\n"
+        text = (
+            text[:_LENGTH_LIMIT].rpartition("\n")[0]
+            + "\n\n"
+            + _("More findings are listed in the pipeline log.")
+            + "\n"
+        )
     request = _api_client(merge_request.host, token)
     number = _earlier_comment(merge_request, text.partition("\n")[0], request)
     if number is None:
@@ -111,7 +120,9 @@ def _earlier_comment(merge_request: MergeRequest, marker: str, request: _Request
             "GET", f"{merge_request.comments}?per_page={_PER_PAGE}&limit={_PER_PAGE}&page={page}", None
         )
         if not isinstance(comments, list):
-            raise CommentError(_("{host} 的回答看不懂").format(host=merge_request.host))
+            raise CommentError(
+                _("The response from {host} could not be parsed").format(host=merge_request.host)
+            )
         for entry in comments:
             if str(entry.get("body", "")).startswith(marker):
                 return int(entry["id"])
@@ -131,13 +142,15 @@ def _api_client(host: str, token: str) -> _Request:
     def request(method: str, address: str, body: Mapping[str, str] | None) -> Any:
         content = None if body is None else json.dumps(body).encode()
         if not address.startswith(("http://", "https://")):
-            raise CommentError(_("接口地址要以 https:// 开头"))
+            raise CommentError(_("The API address must begin with https://"))
         try:
             answer = http_request(address, content, headers, method=method, seconds=_SECONDS, follows=False)
             return json.loads(answer.content or b"null")
         except urllib.error.HTTPError as error:
-            raise CommentError(_("{host} 回答 {code}").format(host=host, code=error.code)) from None
+            raise CommentError(_("{host} returned {code}").format(host=host, code=error.code)) from None
         except (OSError, ValueError):
-            raise CommentError(_("连不上 {host}，或回答看不懂").format(host=host)) from None
+            raise CommentError(
+                _("Cannot connect to {host}, or its response could not be parsed").format(host=host)
+            ) from None
 
     return request

@@ -15,7 +15,7 @@ from generator._internal.audit.flags.red_flag import numbers_of
 from generator._internal.audit.flags.registry import RED_FLAGS
 from generator._internal.commands.terminal import say
 from generator._internal.config.translations import load_language
-from generator._internal.messages import N_, Wording, _, use_language
+from generator._internal.messages import N_, Wording, _, pgettext, translate_message, use_language
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
 from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.messages.findings.legal_findings import STATUTES
@@ -36,7 +36,7 @@ GROUPS: Mapping[str, Mapping[str, Wording]] = {
     "findings-proof": VERIFICATION,
     "findings-authority": PERMISSIONS,
 }
-_SEVERITIES = {"error": N_("错误"), "warning": N_("提醒")}
+_SEVERITIES = {"error": N_("Error"), "warning": N_("Warning")}
 # What the shipped schemas let a county set.
 _THRESHOLDS = ("large_expense", "large_contract", "project_decision", "tender", "cash_limit")
 # Characters that Markdown treats as markup.
@@ -54,7 +54,7 @@ def docs(context: click.Context, target: Path) -> None:
     from generator._internal.site.mkdocs.manual import manual_files
 
     if target.exists() and any(target.iterdir()):
-        raise click.UsageError(_("{folder} 不是空文件夹").format(folder=target))
+        raise click.UsageError(_("{folder} is not an empty folder").format(folder=target))
     root = shipped_folder()
     verbs = context.find_root().command
     assert isinstance(verbs, click.Group)  # a verb is never the whole program
@@ -64,7 +64,9 @@ def docs(context: click.Context, target: Path) -> None:
     write_files(target, files, ())
     pages = sum(file.path.endswith(".html") for file in files)
     say(
-        _("手册 {pages} 页写在 {folder}，用浏览器打开 {folder}/index.html").format(pages=pages, folder=target)
+        _("Wrote the manual ({pages} pages) to {folder}; open {folder}/index.html in a browser").format(
+            pages=pages, folder=target
+        )
     )
 
 
@@ -94,10 +96,11 @@ def generated_parts(verbs: click.Group) -> dict[str, str]:
 
 def red_flags_reference() -> str:
     """Return a Markdown table of all red flags, each with a link to its page."""
-    lines = [f"| {_('规则')} | {_('查哪一类问题')} | {_('代号')} |", "|---|---|---|"]
+    lines = [f"| {_('Rule')} | {_('Kind of misuse')} | {pgettext('of a finding', 'Code')} |", "|---|---|---|"]
     for kind in RED_FLAGS:
         page = _translated_name(kind.name)
-        lines.append(f"| [{_(kind.title)}](red-flags/{page}.md) | {_(kind.kind)} | `{kind.name}` |")
+        title = translate_message(kind.title)
+        lines.append(f"| [{title}](red-flags/{page}.md) | {translate_message(kind.kind)} | `{kind.name}` |")
     return "\n".join(lines)
 
 
@@ -105,22 +108,31 @@ def red_flag_pages() -> dict[str, str]:
     """Return the Markdown of each red flag's page, from its class, by its path below the manual's folder."""
     pages = {}
     for kind in RED_FLAGS:
-        notes = [_("规则里的数是程序的默认值。")] if "{" in kind.rule else []
+        notes = [_("The thresholds shown are the defaults. ")] if "{" in kind.rule else []
         for name in numbers_of(kind):
             if name in _THRESHOLDS:
-                notes.append(_("县里定了 thresholds.{name} 的，用县里的。").format(name=name))
-        notes += [_("只在有不公开的目录的机器上运行。")] if kind.names_persons else []
+                notes.append(
+                    _("If the county has set thresholds.{name}, that value is used instead. ").format(
+                        name=name
+                    )
+                )
+        notes += (
+            [_("This rule runs only on machines that have the private content folder.")]
+            if kind.names_persons
+            else []
+        )
         sections = {
-            _("规则"): (kind().stated_rule, "".join(notes).strip()),
-            **({_("例子"): (_(kind.example),)} if kind.example else {}),
-            _("为什么要问"): (_(kind.why),),
-            _("可能的正常原因"): (_(kind.innocent),),
-            _("去看什么"): (_(kind.look_at),),
+            _("Rule"): (kind().stated_rule, "".join(notes).strip()),
+            **({_("Example"): (translate_message(kind.example),)} if kind.example else {}),
+            pgettext("manual", "Why it matters"): (translate_message(kind.why),),
+            _("Innocent explanations"): (translate_message(kind.innocent),),
+            _("What to look at"): (translate_message(kind.look_at),),
         }
-        parts = [f"# {_(kind.title)}", _escape_markdown(_(kind.question))]
+        parts = [f"# {translate_message(kind.title)}", _escape_markdown(translate_message(kind.question))]
         for heading, texts in sections.items():
             parts += [f"## {heading}", *map(_escape_markdown, filter(None, texts))]
-        parts.append(f"{_(kind.kind)} · `{kind.name}` · [{_('全部规则')}](../{_translated_name('flags')}.md)")
+        misuse = translate_message(kind.kind)
+        parts.append(f"{misuse} · `{kind.name}` · [{_('All rules')}](../{_translated_name('flags')}.md)")
         pages[f"red-flags/{kind.name}"] = "\n\n".join(parts) + "\n"
     return pages
 
@@ -154,7 +166,7 @@ def _command_sections(verbs: click.Group) -> Iterator[str]:
         # The page says once that every command takes --verbose.
         options = [option for option in options_of(command) if "--verbose" not in option.opts]
         if options:
-            yield f"| {_('选项')} | {_('做什么')} |\n|---|---|"
+            yield f"| {_('Options')} | {_('What it does')} |\n|---|---|"
             yield from (_option_row(option) for option in options)
             yield ""
 
@@ -169,14 +181,14 @@ def checks_reference() -> str:
     """Return a Markdown table of all checks, from their classes; required options are bold."""
     from generator._internal.checks.registry import CHECKS
 
-    lines = [f"| {_('规则')} | {_('查什么')} | {_('选项')} | {_('例子')} |", "|---|---|---|---|"]
+    lines = [f"| {_('Rule')} | {_('What it asks')} | {_('Options')} | {_('Example')} |", "|---|---|---|---|"]
     for check in CHECKS:
         options = (
             f"**`{key}`**" if option.is_required else f"`{key}`" for key, option in check.options().items()
         )
         description = check.summary().replace("``", "`")
         if current_language() is None:
-            description = f"{_(check.title)}<br>{description}"
+            description = f"{translate_message(check.title)}<br>{description}"
         lines.append(
             f"| `{check.name}` | {description} | {', '.join(options)} | `{check.name}: {check.example()}` |"
         )
@@ -189,12 +201,13 @@ def findings_references() -> dict[str, str]:
 
 
 def _table(codes: Mapping[str, Wording]) -> Iterator[str]:
-    yield f"| {_('代号')} | {_('例子')} | {_('怎么办')} |\n|---|---|---|"
+    yield f"| {pgettext('of a finding', 'Code')} | {_('Example')} | {_('What to do')} |\n|---|---|---|"
     for code, wording in codes.items():
         location, placeholders = _example_of(wording)
-        severity = _(_SEVERITIES[wording.severity])
+        severity = translate_message(_SEVERITIES[wording.severity])
         message, hint = (
-            _escape_markdown(_(text).format_map(placeholders)) for text in (wording.message, wording.hint)
+            _escape_markdown(translate_message(text).format_map(placeholders))
+            for text in (wording.message, wording.hint)
         )
         prefix = f"{_escape_markdown(location)}<br>" if location else ""
         yield f'| <code id="{code}">{code}</code> {severity} | {prefix}{message} | {hint} |'
@@ -209,7 +222,7 @@ def _example_of(wording: Wording) -> tuple[str, dict[str, str]]:
     location, values = wording.example_case()
     if current_language() is None:
         return location, values
-    fields = Formatter().parse(_(wording.message) + _(wording.hint))
+    fields = Formatter().parse(translate_message(wording.message) + translate_message(wording.hint))
     placeholders = {name: f"<{name}>" for _text, name, _format, _conversion in fields if name}
     return "", placeholders | {name: value for name, value in values.items() if value.isascii()}
 

@@ -22,11 +22,11 @@ def export_docs(village: str, target: Path, root: Path) -> None:
     from generator._internal.site.mkdocs.mkdocs_export import write_docs_tree as export
 
     if target.exists() and any(target.iterdir()):
-        raise click.UsageError(_("{folder} 不是空文件夹").format(folder=target))
+        raise click.UsageError(_("{folder} is not an empty folder").format(folder=target))
     site = load_site(root, village, effective_date(None, None))
     export(site, load_settings(root), target, root=root)
     say(
-        _("已导出 {pages} 页到 {folder}，在那里运行 mkdocs build 即可").format(
+        _("Exported {pages} pages to {folder}; run mkdocs build there").format(
             pages=len(site.pages), folder=target
         )
     )

@@ -24,7 +24,7 @@ from generator._internal.formats.cells.quoting import typed
 from generator._internal.git.hooks.install_diff_driver import driver_commands
 from generator._internal.git.hooks.install_hooks import missing_hooks_warning
 from generator._internal.git.init_repository import require_recent_git
-from generator._internal.messages import N_, _, for_user, ngettext
+from generator._internal.messages import N_, _, for_user, ngettext, translate_message
 from generator._internal.messages.languages import ENGLISH, SOURCE
 from generator._internal.records.find_files import walk_county
 from generator._internal.scaffold.create_repository import (
@@ -55,34 +55,57 @@ _CHINESE = re.compile(r"[\u4e00-\u9fff]")
 
 @click.command()
 @click.argument("folder", metavar="DIR", type=click.Path(file_okay=False, resolve_path=True, path_type=Path))
-@click.option("--code", help=N_("县的区划代码，6 位或 12 位"))
-@click.option("--name", help=N_("县的名称，如 示范县"))
-@click.option("--township", "townships", multiple=True, help=N_("乡镇：名称=代码[=文件夹]，可写多次"))
-@click.option("--start", type=DateParam(), help=N_("从哪一天起的期间要公开，默认本月 1 日"))
+@click.option("--code", help=N_("The county's division code, 6 or 12 digits"))
+@click.option("--name", help=N_("The county's name, such as Shifan County"))
+@click.option(
+    "--township",
+    "townships",
+    multiple=True,
+    help=N_("A township, as NAME=CODE[=FOLDER]; may be given more than once"),
+)
+@click.option(
+    "--start",
+    type=DateParam(),
+    help=N_("The date from which disclosure is required; defaults to the first day of the current month"),
+)
 @click.option(
     "--private",
     type=click.Path(file_okay=False, path_type=Path),
-    help=N_("不公开名单的仓库，默认放在旁边：DIR-private"),
+    help=N_("The repository for private lists; defaults to DIR-private, next to the public one"),
 )
-@click.option("--host", "hosts", type=click.Choice(HOSTS), multiple=True, help=N_("代码托管平台；默认都写"))
+@click.option(
+    "--host",
+    "hosts",
+    type=click.Choice(HOSTS),
+    multiple=True,
+    help=N_("The code hosting platform; by default, files are generated for every platform"),
+)
 @click.option(
     "--engine",
     "requirement",
-    help=N_("本程序的安装包（.whl），或 pip 读的一行；默认是现在装的这一个"),
+    help=N_("This program's wheel (.whl) or a pip requirement; defaults to the installed version"),
     default="",
     envvar="CUNWU_ENGINE",
 )
-@click.option("--sample", is_flag=True, help=N_("建一个演示用的县：数据全部是虚构的"))
-@click.option("--english", "has_english", is_flag=True, help=N_("网站另出英文版，在 /en/ 下面"))
+@click.option("--sample", is_flag=True, help=N_("Create a demo county with fictitious data"))
+@click.option(
+    "--english", "has_english", is_flag=True, help=N_("Add an English edition of the site under /en/")
+)
 @villages_option
 @click.option(
     "--administrator",
     default="",
     metavar="NAME",
-    help=N_("管理员推送时用的名称；写了，就只有这个人能改设置、批准第一位审核人，也只有名单上的人能推送"),
+    help=N_(
+        "The account that the administrator pushes with. If set, "
+        "only this person can change settings and admit the first reviewer, and only listed people can push"
+    ),
 )
 @click.option(
-    "--site-url", default="", metavar="URL", help=N_("网站的地址；不写就用服务器的域名或 Pages 的地址")
+    "--site-url",
+    default="",
+    metavar="URL",
+    help=N_("The site's URL; defaults to the server's domain or the Pages URL"),
 )
 def init(
     folder: Path,
@@ -104,11 +127,18 @@ def init(
     require_recent_git()
     has_options = any((code, name, townships, start, private, village_list, site_url))
     if sample and has_options:
-        raise click.UsageError(_("--sample 是虚构的县，不能和 --code、--name、--township 等一起写"))
+        raise click.UsageError(
+            _(
+                "--sample creates a fictitious county and cannot be combined with --code, --name, "
+                "--township and so on"
+            )
+        )
     if administrator and not is_name(administrator):
-        raise click.UsageError("--administrator " + _("只能用小写字母、数字和短横"))
+        raise click.UsageError(
+            "--administrator " + _("Only lower-case letters, digits and hyphens are allowed")
+        )
     if site_url and not is_address(site_url):
-        raise click.UsageError("--site-url " + _(NO_ADDRESS))
+        raise click.UsageError("--site-url " + translate_message(NO_ADDRESS))
     notes: tuple[str, ...] = ()
     if village_list is None:
         answers = _answers(code, name, townships, start, is_demo=sample)
@@ -122,7 +152,9 @@ def init(
     engine = EngineVersion(installed, pinned, hosts or HOSTS, ENGLISH if is_kept_in_english else SOURCE)
     private_folder = (private or folder.with_name(f"{folder.name}-private")).absolute()
     if answers is not None and private_folder.resolve().is_relative_to(folder):
-        raise click.UsageError(_("不公开的名单不能放在公开的仓库里面，请用 --private 另给一个文件夹"))
+        raise click.UsageError(
+            _("Private lists must not be inside the public repository; give another folder with --private")
+        )
     private_setting = _setting_path(private_folder / "content", folder)
     if answers is not None:
         create_private_repository(private_folder, engine.language)
@@ -138,17 +170,27 @@ def init(
     if answers is None:
         commit = create_sample_repository(folder, files, driver_commands(folder))
     else:
-        message = _("建立{county}的公开仓库").format(county=answers.name)
+        message = _("Create the public repository of {county}").format(county=answers.name)
         commit = create_repository(folder, files, message, driver_commands(folder))
     config = load_config(folder)
     county = walk_county(config)
     log_step(f"git {commit}, cunwu {installed}")
     item_count = len(config.kept_items())
-    township_count = ngettext("{count} 个乡镇", len(county.townships)).format(count=len(county.townships))
-    created = ngettext("已建立 {folder}：{count} 个公开项目，{townships}", item_count)
+    township_count = ngettext("{count} township", "{count} townships", len(county.townships)).format(
+        count=len(county.townships)
+    )
+    created = ngettext(
+        "Created {folder} with {count} item and {townships}",
+        "Created {folder} with {count} items and {townships}",
+        item_count,
+    )
     say(created.format(folder=folder, count=item_count, townships=township_count), "green")
     if answers is not None and answers.villages:
-        text = ngettext("照名单建了 {count} 个村（社区），网址名是村名的拼音", len(answers.villages))
+        text = ngettext(
+            "Created {count} village or community from the list, with slugs based on the pinyin names",
+            "Created {count} villages and communities from the list, with slugs based on the pinyin names",
+            len(answers.villages),
+        )
         say(text.format(count=len(answers.villages)))
     for note in notes:
         say(note)
@@ -169,7 +211,7 @@ def _answers(
     if not has_options:
         return _wizard(_first_day(start))
     if not code or not name:
-        raise click.UsageError(_("--code 和 --name 要一起写"))
+        raise click.UsageError(_("--code and --name must be used together"))
     try:
         return _answers_from_options(code, name, townships, start)
     except AnswerError as error:
@@ -186,7 +228,7 @@ def _listed_answers(
         code = code or listed_code
         name = name or listed_name
         if not code or not name:
-            raise AnswerError(_("名单里看不出是哪一个县，请写上 --code 和 --name"))
+            raise AnswerError(_("The list does not identify the county. Add --code and --name"))
         answers = _answers_from_options(code, name, townships, start)
         plan = plan_villages(rows, answers.code, answers.townships)
     except AnswerError as error:
@@ -210,12 +252,23 @@ def _first_day(start: date | None) -> date:
 
 def _wizard(start: date) -> CountyAnswers:
     """Prompt for the answers, repeating a question after an invalid answer."""
-    say(_("建立县的公开仓库，只问三件事。写错了可以再写，按 Ctrl+C 退出，什么也不会留下。"))
-    code = click.prompt(
-        for_user(_("1. 县的区划代码（6 位或 12 位）")), value_proc=_with_usage_errors(county_code)
+    say(
+        _(
+            "Answer three questions to create the county's public repository. You can re-enter an answer "
+            "if you make a mistake, or press Ctrl+C to quit without creating anything."
+        )
     )
-    name = click.prompt(for_user(_("2. 县的名称")), value_proc=_with_usage_errors(_name))
-    say(_("3. 各乡镇、街道，一行一个，写成「清溪镇=999901000000」；写完直接按回车"))
+    code = click.prompt(
+        for_user(_("1. The county's division code (6 or 12 digits)")),
+        value_proc=_with_usage_errors(county_code),
+    )
+    name = click.prompt(for_user(_("2. The county's name")), value_proc=_with_usage_errors(_name))
+    say(
+        _(
+            "3. The townships and subdistricts, one per line, written as “Qingxi=999901000000”; "
+            "when done, just press Enter"
+        )
+    )
     townships: list[TownshipAnswer] = []
     while text := click.prompt(f"   {len(townships) + 1}", default="", show_default=False).strip():
         try:
@@ -224,7 +277,7 @@ def _wizard(start: date) -> CountyAnswers:
             say("   " + str(error))
             continue
         townships.append(township)
-        say(_("   {name}，代码 {code}，文件夹 {folder}").format(**_township_placeholders(township)))
+        say(_("   {name}, code {code}, folder {folder}").format(**_township_placeholders(township)))
     return CountyAnswers(code, name, tuple(townships), start)
 
 
@@ -245,7 +298,7 @@ def _township_placeholders(township: TownshipAnswer) -> dict[str, str]:
 def _name(text: str) -> str:
     name = text.strip()
     if not name or len(name) > 40 or not name.isprintable():
-        raise AnswerError(_("请写县的名称，最多 40 个字"))
+        raise AnswerError(_("Enter the county's name, at most 40 characters"))
     return name
 
 
@@ -257,19 +310,29 @@ def _setting_path(path: Path, folder: Path) -> str:
 
 def _print_next_steps(folder: Path, private: Path, answers: CountyAnswers | None) -> None:
     if answers is None:
-        say(_("这是演示县，数据全部是虚构的。看网站：cunwu serve --root {folder}").format(folder=folder))
+        say(
+            _(
+                "This is a demo county, and all its data is fictitious. "
+                "To preview the site, run cunwu serve --root {folder}"
+            ).format(folder=folder)
+        )
         return
-    say(_("不公开的名单在另一个仓库：{private}").format(private=private))
-    say(_("接下来："), "green")
+    say(_("The private lists are in another repository: {private}").format(private=private))
+    say(_("Next:"), "green")
     say(f"  cd {typed(str(folder))}")
     township = answers.townships[0] if answers.townships else None
-    village = _("{township}/网址名").format(township=township.folder if township else "*")
+    village = _("{township}/SLUG").format(township=township.folder if township else "*")
     if answers.villages:
         village = f"{answers.villages[0].township}/{answers.villages[0].slug}"
     elif township:
-        say(_("  建村：cunwu new-village {township} 网址名 村名 区划代码").format(township=township.folder))
+        say(
+            _("  Add a village: cunwu new-village {township} SLUG NAME CODE").format(township=township.folder)
+        )
     else:
-        say(_("  建村：cunwu new-village --villages 名单.xlsx"))
-    ledger = _("  写账：content/{village}/finance/{month}.csv，表头是 日期,摘要,收入,支出")
+        say(_("  Add villages: cunwu new-village --villages list.xlsx"))
+    ledger = _(
+        "  Write a ledger: content/{village}/finance/{month}.csv, "
+        "with the header date,description,income,expense"
+    )
     say(ledger.format(village=village, month=f"{answers.start:%Y-%m}"))
-    say(_("  看网站：cunwu serve"))
+    say(_("  Preview the site: cunwu serve"))

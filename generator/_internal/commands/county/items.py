@@ -15,13 +15,15 @@ import click
 from generator._internal.commands.common_options import root_option
 from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.messages import N_, _, ngettext, translate_term
+from generator._internal.messages import N_, _, ngettext, pgettext, translate_term
 from generator._internal.model.item import DisclosureItem
 
 
 @click.command()
 @root_option
-@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
+@click.option(
+    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+)
 def items(root: Path, form: str) -> None:
     """List the catalogue, newest version of each item."""
     config = load_config(root)
@@ -31,18 +33,20 @@ def items(root: Path, form: str) -> None:
         say(json.dumps(entries, ensure_ascii=False, indent=1))
         return
     for entry in entries:
-        rows = _("、").join(map(str, entry["institutions"]))
-        extra = _("，服务第 {rows} 项制度").format(rows=rows) if rows else ""
+        rows = _(", ").join(map(str, entry["institutions"]))
+        extra = _(", covers governance practice no. {rows}").format(rows=rows) if rows else ""
         if entry["name"] == config.catalogue.register.name:
-            extra += _("；登记簿，不计入项数")
-        words = entry["category"] + _("，") + entry["cadence"] + extra
+            extra += _("; the register, not counted as an item")
+        words = entry["category"] + pgettext("clauses", ", ") + entry["cadence"] + extra
         say(
             entry["name"]
             + "  "
-            + _("{place}（{words}）").format(place=translate_term(entry["title"]), words=words)
+            + _("{place} ({words})").format(place=translate_term(entry["title"]), words=words)
         )
     say(
-        ngettext("共 {count} 项", len(config.catalogue.latest())).format(count=len(config.catalogue.latest()))
+        ngettext("{count} item in total", "{count} items in total", len(config.catalogue.latest())).format(
+            count=len(config.catalogue.latest())
+        )
     )
 
 

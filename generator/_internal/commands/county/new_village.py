@@ -28,7 +28,10 @@ villages_option = click.option(
     "--villages",
     "village_list",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help=N_("村的名单（Excel 或 CSV）：乡镇、村名、12 位区划代码"),
+    help=N_(
+        "A list of villages (Excel or CSV), with columns for the township, "
+        "village name and 12-digit division code"
+    ),
 )
 
 
@@ -37,16 +40,24 @@ villages_option = click.option(
 @click.argument("slug", default="")
 @click.argument("name", default="")
 @click.argument("code", default="")
-@click.option("--kind", type=click.Choice(["village", "community"]), default="village", help=N_("村或社区"))
+@click.option(
+    "--kind",
+    type=click.Choice(["village", "community"]),
+    default="village",
+    help=N_("Whether to create a village or a community"),
+)
 @villages_option
 @click.option(
     "--first-month",
     type=click.DateTime(["%Y-%m"]),
     metavar="MONTH",
-    help=N_("从哪个月起公开，如 2026-09；以前的不算逾期"),
+    help=N_("The first month to disclose, such as 2026-09; earlier periods are not treated as overdue"),
 )
 @click.option(
-    "--commit/--no-commit", "commits", default=None, help=N_("写好以后提交不提交；默认只有照名单建的才提交")
+    "--commit/--no-commit",
+    "commits",
+    default=None,
+    help=N_("Whether to commit the new files; by default only villages from a list are committed"),
 )
 @root_option
 def new_village(
@@ -62,7 +73,7 @@ def new_village(
 ) -> None:
     """Write each new village's village.yaml and empty register, or none of them."""
     if bool(township) if village_list else not code:
-        raise click.UsageError(_("请写「乡镇 网址名 村名 代码」，或者只写 --villages 名单"))
+        raise click.UsageError(_("Give either TOWNSHIP SLUG NAME CODE or --villages LIST"))
     require_owner(root)
     config = load_config(root)
     county = walk_county(config)
@@ -77,9 +88,13 @@ def new_village(
     paths = _write(plan, config, county, first_month.date() if first_month else None)
     if village_list is None:
         path = paths[0].parent
-        say(_("已新建 {path}，请补上联系电话，再用 cunwu new 建表").format(path=path))
+        say(
+            _("Created {path}; add a contact phone number, then create tables with cunwu new").format(
+                path=path
+            )
+        )
     else:
-        text = _("新建了 {townships} 个乡镇、{villages} 个村（社区）")
+        text = _("Townships created: {townships}; villages and communities: {villages}")
         say(text.format(townships=len(plan.townships), villages=len(plan.villages)))
     for note in plan.notes:
         say(note)
@@ -88,21 +103,31 @@ def new_village(
         _commit(
             root,
             paths,
-            name or ngettext(" {count} 个村（社区）", len(plan.villages)).format(count=len(plan.villages)),
+            name
+            or ngettext(
+                " {count} village or community", " {count} villages and communities", len(plan.villages)
+            ).format(count=len(plan.villages)),
         )
     elif paths:
-        say(_("还没有提交：请 git add、git commit；在填报台交这个村的第一张表时，也会提交"))
+        say(
+            _(
+                "Not committed yet: run git add and git commit; "
+                "submitting the village's first table at the desk commits it too"
+            )
+        )
 
 
 def _plan_of_one(village: VillageAnswer, county: County, root: Path) -> VillagePlan:
     for other in county.villages:
         if village.slug == other.slug or village.code in (other.code, *other.former_codes):
-            raise click.UsageError(_("网址名或代码已被{village}使用").format(village=other.name))
+            raise click.UsageError(
+                _("This slug or code is already used by {village}").format(village=other.name)
+            )
     if page := own_folders(root).get(village.slug):
-        raise click.UsageError(_("网址名或代码已被{village}使用").format(village=page))
+        raise click.UsageError(_("This slug or code is already used by {village}").format(village=page))
     if not FOLDER.fullmatch(village.slug):
         finding = Finding.of("folder-name", Place(""), name=village.slug)
-        raise click.UsageError(finding.message + _("。") + finding.hint)
+        raise click.UsageError(finding.message + _(". ") + finding.hint)
     return VillagePlan(villages=(village,))
 
 
@@ -113,13 +138,13 @@ def _write(plan: VillagePlan, config: CountyConfig, county: County, first_day: d
     folders = dict.fromkeys((content / name).parent for name in files)
     for folder in folders:
         if folder.exists():
-            raise click.UsageError(_("{path} 已经存在").format(path=folder))
+            raise click.UsageError(_("{path} already exists").format(path=folder))
     try:
         for name, text in files.items():
             write_atomic(content / name, text)
         for finding in walk_county(config).findings:
             if finding not in county.findings:
-                raise click.UsageError(finding.message + _("。") + finding.hint)
+                raise click.UsageError(finding.message + _(". ") + finding.hint)
     except BaseException:
         # A half-written village would block the next attempt.
         for folder in folders:
@@ -130,9 +155,9 @@ def _write(plan: VillagePlan, config: CountyConfig, county: County, first_day: d
 
 def _commit(root: Path, paths: list[Path], what: str) -> None:
     try:
-        commit = commit_new_files(root, paths, _("新建{villages}").format(villages=what))
+        commit = commit_new_files(root, paths, _("Create {villages}").format(villages=what))
     except SetupError as error:
-        text = _("文件写好了，但没有提交。请自己 git add、git commit。{problem}")
+        text = _("The files are written but not committed. Run git add and git commit yourself. {problem}")
         raise SetupError(text.format(problem=error.problem)) from None
     if commit:
-        say(_("已提交（{commit}）").format(commit=commit[:7]))
+        say(_("Committed ({commit})").format(commit=commit[:7]))

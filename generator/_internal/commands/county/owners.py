@@ -22,7 +22,7 @@ from generator._internal.scaffold.engine_lock import read_lock
     "--format",
     "form",
     type=click.Choice(FORMS),
-    help=N_("给哪个平台看；默认是建县时 --host 写的那一个，否则 github"),
+    help=N_("The code hosting platform; defaults to the --host given to cunwu init, or github"),
 )
 @root_option
 @output_option
@@ -41,5 +41,9 @@ def owners(form: str | None, root: Path, output: Path | None) -> None:
     listed = {scope for person in (*people.editors, *people.reviewers) for scope in person.places}
     unknown = sorted(listed - {".", *titles})
     if unknown:
-        warn(_("名单里的这些地方在 content 里没有：{places}").format(places=_("、").join(unknown)))
+        warn(
+            _("These places are listed but do not exist in content: {places}").format(
+                places=_(", ").join(unknown)
+            )
+        )
         raise SystemExit(1)

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 @click.command()
 @root_option
 @as_of_option
-@click.option("--port", type=click.IntRange(0, 65535), default=8000, show_default=True, help=N_("端口"))
+@click.option("--port", type=click.IntRange(0, 65535), default=8000, show_default=True, help=N_("Port"))
 def serve(root: Path, as_of: date | None, port: int) -> None:
     """Build, serve on the loopback address, and build again when a watched file changes."""
     from generator._internal.site.mkdocs.live_reload import serve_and_reload as serve_output
@@ -47,11 +47,11 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
         try:
             preview()
         except SetupError as error:
-            warn(_("设置有误：{problem}").format(problem=error))
+            warn(_("Error in the settings: {problem}").format(problem=error))
 
     sources = preview().sources
     address = f"http://127.0.0.1:{port}/{in_user_edition(paths.site, '')}"
-    say(_("请用浏览器打开 {address} ，按 Ctrl+C 结束").format(address=address))
+    say(_("Open {address} in a browser; press Ctrl+C to stop").format(address=address))
     with serving_audit_site(paths.audit, say) if load_settings(root).is_demo else nullcontext():
         serve_output(paths.site, sources, rebuild, ("127.0.0.1", port))
 
@@ -75,7 +75,7 @@ def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None
     print_report(report, time.monotonic() - started, root)
     settings = load_settings(root)
     if settings.lacks_lists:
-        warn(_("这里没有名单的仓库，不查名单，网页上也不显示"))
+        warn(_("The private repository is not available, so lists of people are neither checked nor shown"))
     sources = (settings.content, settings.private_content, *(root / name for name in SET_UP_PATHS))
     return BuiltCounty(
         paths.site,

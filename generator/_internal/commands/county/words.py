@@ -13,7 +13,11 @@ from generator._internal.messages import N_, _
 
 @click.command()
 @click.argument("language")
-@click.option("--missing", is_flag=True, help=N_("只列出还没有译的，不写文件；有没译的退出码是 1"))
+@click.option(
+    "--missing",
+    is_flag=True,
+    help=N_("List missing translations without writing a file; exit with code 1 if there are any"),
+)
 @root_option
 @output_option
 def words(language: str, missing: bool, root: Path, output: Path | None) -> None:
@@ -26,18 +30,18 @@ def words(language: str, missing: bool, root: Path, output: Path | None) -> None
         for message in state.missing:
             write_report(f"{message}\n", None)
         for message in state.unknown:
-            warn(_("原文里没有这一条，可以删去：{message}").format(message=message))
+            warn(_("This message no longer exists and can be deleted: {message}").format(message=message))
         warn(_summary(language, state.known, len(state.missing)))
         raise SystemExit(1 if state.missing else 0)
     target = output or root / state.path
     if output is None:
         target.parent.mkdir(parents=True, exist_ok=True)
     write_report(po_text(state), target)
-    say(_("已写到 {file}").format(file=target))
+    say(_("Written to {file}").format(file=target))
     say(_summary(language, state.known, len(state.missing)))
 
 
 def _summary(language: str, translated: int, missing: int) -> str:
-    return _("{language}：共 {count} 条，已译 {known} 条，还缺 {missing} 条").format(
+    return _("{language}: {count} messages, {known} translated, {missing} missing").format(
         language=language, count=translated + missing, known=translated, missing=missing
     )

@@ -44,18 +44,39 @@ def privacy() -> None:
     """Group the commands of the privacy guard."""
 
 
-@privacy.command(help=N_("查一个文件夹、一个文件或整个仓库，只说在哪里、是什么，不重复内容"))
+@privacy.command(
+    help=N_(
+        "Scan a folder, a file or the whole repository, "
+        "and report the location and type of each match without printing its content"
+    )
+)
 @click.argument("path", type=click.Path(exists=True, path_type=Path), default=".")
-@click.option("--history", is_flag=True, help=N_("查仓库的全部历史：每个文件的每个版本、每条提交说明"))
-@click.option("--range", "pushed", metavar="A..B", help=N_("查一次推送新增的全部提交；A 全为 0 表示新分支"))
-@click.option("--staged", is_flag=True, help=N_("查暂存区里将要提交的内容"))
+@click.option(
+    "--history",
+    is_flag=True,
+    help=N_("Check the whole history of the repository: every version of every file, every commit message"),
+)
+@click.option(
+    "--range",
+    "pushed",
+    metavar="A..B",
+    help=N_("Check all commits that a push adds; for a new branch, A is all zeros"),
+)
+@click.option("--staged", is_flag=True, help=N_("Check the staged changes"))
 @click.option(
     "--message",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help=N_("查写在这个文件里的提交说明（供 commit-msg 钩子使用）"),
+    help=N_("Check the commit message in this file (for the commit-msg hook)"),
 )
-@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
-@click.option("--exclude", multiple=True, metavar="NAME", help=N_("不查叫这个名字的文件夹，可写多次"))
+@click.option(
+    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+)
+@click.option(
+    "--exclude",
+    multiple=True,
+    metavar="NAME",
+    help=N_("Skip folders with this name; may be given more than once"),
+)
 # For ``deploy``, whose build leaves oversized files out. The hooks refuse them.
 @click.option("--before-build", is_flag=True, hidden=True)
 # For the pre-commit hook: after a clean scan, do what ``check --staged`` does, in the same process.
@@ -73,7 +94,7 @@ def scan(
 ) -> None:
     """Print the leaks and exit 1 when any of them is an error."""
     if sum((history, pushed is not None, staged, message is not None)) > 1:
-        raise click.UsageError(_("--history、--range、--staged、--message 只能选一个"))
+        raise click.UsageError(_("Give only one of --history, --range, --staged and --message"))
     reported, tally = find_leaks(
         path,
         history=history,

@@ -14,12 +14,22 @@ from generator._internal.messages import N_, _
 
 
 @click.command(
-    name="install-hook", help=N_("装上 git 钩子：有个人信息的提交和推送会被拦下；--server 用在服务器的仓库")
+    name="install-hook",
+    help=N_(
+        "Install git hooks that block commits and pushes containing personal information; "
+        "use --server for a repository on a server"
+    ),
 )
 @click.argument("path", type=click.Path(exists=True, file_okay=False, path_type=Path), default=".")
-@click.option("--server", is_flag=True, help=N_("装在接受推送的仓库里，检查每次推送的全部提交"))
 @click.option(
-    "--force", is_flag=True, help=N_("换掉已有的钩子（原来的改名留着，不再运行）；不加则两个都运行")
+    "--server",
+    is_flag=True,
+    help=N_("Install in a repository that receives pushes and check all commits of every push"),
+)
+@click.option(
+    "--force",
+    is_flag=True,
+    help=N_("Replace existing hooks, which are renamed and disabled; by default, both old and new hooks run"),
 )
 def install_hook(path: Path, server: bool, force: bool) -> None:
     """Install the hooks of the repository around ``path``, and report on any previous hooks."""
@@ -33,9 +43,13 @@ def hook_line(hook: InstalledHook) -> str:
     """Return the message that reports a hook's installation."""
     name = hook.path
     if not hook.is_new:
-        return _("{name} 已经装好，没有变化").format(name=name)
+        return _("{name} is already installed; nothing changed").format(name=name)
     if hook.set_aside:
-        return _("已装好 {name}；原来的钩子改名为 {old}，不再运行").format(name=name, old=hook.set_aside)
+        return _("Installed {name}; the previous hook was renamed to {old} and no longer runs").format(
+            name=name, old=hook.set_aside
+        )
     if hook.chained:
-        return _("已装好 {name}；原来的钩子改名为 {old}，仍会先运行").format(name=name, old=hook.chained)
-    return _("已装好 {name}").format(name=name)
+        return _("Installed {name}; the previous hook was renamed to {old} and still runs first").format(
+            name=name, old=hook.chained
+        )
+    return _("Installed {name}").format(name=name)

@@ -15,7 +15,12 @@ from generator._internal.privacy.redact.mask_files import masked_file
 from generator._internal.system.atomic_write import write_atomic
 
 
-@click.command(help=N_("把文件里和疾病、救助、孩子写在一起的姓名改成「某某」，别的不动"))
+@click.command(
+    help=N_(
+        "Replace names linked to an illness, welfare or a child with “某某” in these files, "
+        "and change nothing else"
+    )
+)
 @click.argument(
     "files", nargs=-1, required=True, type=click.Path(exists=True, dir_okay=False, path_type=Path)
 )
@@ -31,11 +36,15 @@ def mask(files: tuple[Path, ...]) -> None:
         masked = masked_file(path.name, content, is_allowed)
         if masked is None:
             needs_manual_edit = True
-            warn(_("{file}：没法自动改写，请打开文件，把姓名改成「某某」").format(file=file))
+            warn(
+                _(
+                    "{file}: cannot be rewritten automatically; open it and replace the names with “某某”"
+                ).format(file=file)
+            )
         elif masked == content:
-            say(_("{file}：没有发现要遮住的姓名").format(file=file))
+            say(_("{file}: no name to mask was found").format(file=file))
         else:
             write_atomic(path, masked)
-            say(_("{file}：已改写，请用 git diff 看一遍，再 git add").format(file=file))
+            say(_("{file}: rewritten; review it with git diff, then run git add").format(file=file))
     if needs_manual_edit:
         raise SystemExit(1)

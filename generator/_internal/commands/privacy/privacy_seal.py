@@ -19,7 +19,12 @@ from generator._internal.messages import N_, _, ngettext
 _SALT_BYTES = 32
 
 
-@click.command(help=N_("给每份个人名单写下承诺（户数、合计和加盐的校验值），期满删除名单以后仍可核对"))
+@click.command(
+    help=N_(
+        "Write a commitment (household count, totals and a salted hash) for each private list, "
+        "so that the list can still be verified after it expires and is deleted"
+    )
+)
 @root_option
 def seal(root: Path) -> None:
     """Write a commitment for every list of persons that has no current one, and list them."""
@@ -32,23 +37,31 @@ def seal(root: Path) -> None:
     for committed in commit_to_lists(config, walk_county(config), lambda: secrets.token_hex(_SALT_BYTES)):
         written += 1
         say(
-            ngettext("{title}：{rows} 行 → {path}", committed.rows).format(
+            ngettext("{title}: {rows} row → {path}", "{title}: {rows} rows → {path}", committed.rows).format(
                 title=committed.title, rows=committed.rows, path=committed.path
             )
         )
     say(
         ngettext(
-            "写了 {count} 份承诺，请和名单一起提交（承诺放公开的库，名单和盐值留在不公开的目录）", written
+            "Wrote {count} commitment. Commit it together with the lists (commitments "
+            "in the public repository, lists and salts in the private folder)",
+            "Wrote {count} commitments. Commit them together with the lists (commitments "
+            "in the public repository, lists and salts in the private folder)",
+            written,
         ).format(count=written)
         if written
-        else _("名单都已有承诺，没有要写的")
+        else _("All lists have commitments; nothing to write")
     )
 
 
-@click.command(help=N_("公示期满的名单：删去各行和盐值，只留户数、合计和承诺"))
+@click.command(
+    help=N_(
+        "Delete the rows and salts of expired lists, keeping only household counts, totals and commitments"
+    )
+)
 @root_option
 @as_of_option
-@click.option("--dry-run", is_flag=True, help=N_("只说会删哪些，不动文件"))
+@click.option("--dry-run", is_flag=True, help=N_("Show what would be deleted without changing any files"))
 def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
     """Drop the rows of every list whose display is over, and say what was removed."""
     from generator._internal.config.county_config import load_config
@@ -67,26 +80,38 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
     for expired in expire_lists(config, walk_county(config), day, keeps_files=dry_run):
         removed += 1
         say(
-            ngettext("{title}：{rows} 行，公示到 {until} → {path}", expired.rows).format(
-                title=expired.title, rows=expired.rows, until=expired.shown_until, path=expired.path
-            )
+            ngettext(
+                "{title}: {rows} row, on display until {until} → {path}",
+                "{title}: {rows} rows, on display until {until} → {path}",
+                expired.rows,
+            ).format(title=expired.title, rows=expired.rows, until=expired.shown_until, path=expired.path)
         )
     if not removed:
-        say(_("没有期满的名单"))
+        say(_("No lists have expired"))
         return
     say(
         (
-            ngettext("会删去 {count} 份名单", removed)
+            ngettext("{count} list to delete", "{count} lists to delete", removed)
             if dry_run
-            else ngettext("删去了 {count} 份名单", removed)
+            else ngettext("Deleted {count} list", "Deleted {count} lists", removed)
         ).format(count=removed)
     )
     private = config.settings.private_content
     if private is not None and find_top(private) is not None:
-        say(_("名单所在的目录有版本历史，旧版本里还有：请用 cunwu privacy purge --file 清除"))
+        say(
+            _(
+                "The folder with the lists has a version history, and older versions still contain them: "
+                "purge them with cunwu privacy purge --file"
+            )
+        )
 
 
-@click.command(help=N_("从生成好的网站里拿掉正在公示的名单，再放进缓存或附件；下一次生成会补上"))
+@click.command(
+    help=N_(
+        "Remove the lists on display from a built site before it is cached or saved as an artifact; "
+        "the next build restores them"
+    )
+)
 @click.argument(
     "site",
     type=click.Path(exists=True, file_okay=False, path_type=Path),
@@ -109,4 +134,10 @@ def withhold(site: Path, root: Path) -> None:
             if manifest.is_file():
                 manifest.touch()
         count += 1
-    say(ngettext("拿掉了 {count} 个列有个人的文件", count).format(count=count))
+    say(
+        ngettext(
+            "Removed {count} file containing lists of people from the build folder",
+            "Removed {count} files containing lists of people from the build folder",
+            count,
+        ).format(count=count)
+    )

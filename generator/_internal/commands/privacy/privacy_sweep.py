@@ -13,7 +13,10 @@ from generator._internal.server.erasure.sweep import sweep_county
 
 
 @click.command(
-    help=N_("清除以后，在发布的机器上删去旧的提交、缓存和留着的网站，并更新别处的副本；发布的脚本自己会运行")
+    help=N_(
+        "After a purge, delete old commits, caches and retained releases on the publishing machine, "
+        "and refresh the site's copies; the publishing script runs this automatically"
+    )
 )
 @click.argument("target", type=click.Path(file_okay=False, resolve_path=True, path_type=Path))
 @root_option

@@ -48,10 +48,19 @@ repository_argument = click.argument(
     "place",
     default="",
     metavar="PLACE",
-    help=N_("以后都备份到这里：另一块磁盘上的文件夹，或 sftp:用户@主机:/文件夹"),
+    help=N_("Back up to this location from now on: a folder on another disk, or sftp:user@host:/folder"),
 )
-@click.option("--if-erased", is_flag=True, help=N_("只在上次备份以后清除过个人信息时才备份（钩子用）"))
-@click.option("--forget", default="", metavar="PLACE", help=N_("以前备份的这个地方已经删去，不再提醒"))
+@click.option(
+    "--if-erased",
+    is_flag=True,
+    help=N_("Back up only if personal data was purged since the last backup (used by hooks)"),
+)
+@click.option(
+    "--forget",
+    default="",
+    metavar="PLACE",
+    help=N_("Stop warning about this former backup location, which has been deleted"),
+)
 def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> None:
     """Back up the server at REPOSITORY; any failure is exit code 3."""
     state = read_state(repository)
@@ -67,15 +76,20 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
             had_backups = read_outcome(repository).place == place and read_outcome(repository).erasures
             is_new = choose_destination(repository, place)
             if is_new and had_backups:
-                lost = _("{place} 里原来的备份不在了，现在另起一份。要是磁盘没有挂上：删去这一份，挂上再备份")
+                lost = _(
+                    "The earlier backups in {place} are missing, so a new set is being started. If this is "
+                    "because the disk is not mounted, delete the new set, mount the disk and back up again"
+                )
                 warn(lost.format(place=without_password(place)))
             _print_destination(repository, place, is_new=is_new)
         if not backup_destination(repository):
-            raise SetupError(_("还没有说备份到哪里。请加 --to 和另一块磁盘上的文件夹"))
+            raise SetupError(_("No backup location is set. Add --to and a folder on another disk"))
         if not tip_of(repository):
             if (state.target / CURRENT).is_symlink():
-                raise SetupError(_("记录的仓库 {folder} 空了，或有损坏").format(folder=repository))
-            say(_("仓库还是空的，没有要备份的"))
+                raise SetupError(
+                    _("The records repository {folder} is empty or damaged").format(folder=repository)
+                )
+            say(_("The repository is still empty: there is nothing to back up"))
             return
         if if_erased and read_outcome(repository).erasures == erasure_tag(state):
             return
@@ -83,28 +97,41 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
     except SetupError as problem:
         if if_erased:
             say(NOT_BACKED_UP)
-        raise HaltError(_("没有备份好：{problem}").format(problem=problem)) from None
+        raise HaltError(_("The backup failed: {problem}").format(problem=problem)) from None
     say(
         _(
-            "已备份到 {place}：公开日志 {done.log_lines} 条，名单 {done.lists} 份"
-            "（期满的 {done.expired} 份不备份），票据 {done.receipts} 张。"
-            "删去了 {done.removed} 份超过 {days} 天或清除以前的备份"
+            "Backed up to {place}. Log entries: {done.log_lines}; "
+            "lists: {done.lists} ({done.expired} expired and left out); receipts: {done.receipts}. "
+            "Old backups deleted (more than {days} days old, or made before a purge): {done.removed}"
         ).format(place=without_password(backup_destination(repository)), done=done, days=KEPT_DAYS)
     )
     if done.has_accounts:
-        say(_("填报台的账号和审核人锁着的密钥也在里面；草稿和原件不备份"))
+        say(
+            _(
+                "It also contains the desk's accounts and the reviewers' passphrase-protected keys; "
+                "drafts and originals are not backed up"
+            )
+        )
     if done.waiting:
-        say(ngettext("另有 {count} 份等待审核的名单", done.waiting).format(count=done.waiting))
+        say(
+            ngettext(
+                "It also includes {count} list submission awaiting review",
+                "It also includes {count} list submissions awaiting review",
+                done.waiting,
+            ).format(count=done.waiting)
+        )
     if done.damaged:
         text = ngettext(
-            "下面 {count} 张票据图像损坏了，没有进这次的备份。cunwu check 说明是哪一行的："
-            "请重新附上，或在 {days} 天内从以前的备份取回",
+            "{count} receipt image is damaged and missing from this backup. Run cunwu check to find the "
+            "affected rows, then attach it again or restore it from an earlier backup within {days} days",
+            "{count} receipt images are damaged and missing from this backup. Run cunwu check to find the "
+            "affected rows, then attach them again or restore them from an earlier backup within {days} days",
             len(done.damaged),
         )
         warn(join_texts("\n  ", (text.format(count=len(done.damaged), days=KEPT_DAYS), *done.damaged)))
     say(read_back_text(done.parts))
     for diagnosis in former_readings(state):
-        warn(diagnosis.message + _("。") + diagnosis.advice)
+        warn(diagnosis.message + _(". ") + diagnosis.advice)
 
 
 def back_up_as_owner(repository: Path, destination: str) -> None:
@@ -124,9 +151,15 @@ def back_up_as_owner(repository: Path, destination: str) -> None:
 
 def _print_destination(repository: Path, destination: str, *, is_new: bool) -> None:
     if is_new:
-        text = _("每夜备份到 {place}。请现在把密钥 {file} 抄到这台机器以外：没有它，备份打不开")
+        text = _(
+            "Backups go to {place} each night. "
+            "Copy the key {file} off this machine now: without it they cannot be opened"
+        )
     else:
-        text = _("每夜备份到 {place}，那里已经有备份。这是新换的服务器的话，请先运行 cunwu restore")
+        text = _(
+            "Backups go to {place} each night. That location already contains backups. "
+            "If this is a new server, run cunwu restore first"
+        )
     say(text.format(place=without_password(destination), file=backup_key(repository)))
 
 
@@ -143,7 +176,7 @@ def prepare_destination(repository: Path, destination: str) -> None:
     if folder is not None and folder.exists():
         is_empty = folder.is_dir() and all(path.name == "lost+found" for path in folder.iterdir())
         if not is_empty and not all((folder / name).is_dir() for name in ("keys", "snapshots")):
-            raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=folder))
+            raise SetupError(_("{folder} contains other files. Choose an empty folder").format(folder=folder))
     if owner is not None and would_leave_root_files(repository):
         keys = backup_key(repository).parent
         # An earlier version made none.

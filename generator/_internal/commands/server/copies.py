@@ -30,17 +30,32 @@ from generator._internal.server.mirrors.mirror_health import mirror_readings
     "bucket",
     default="",
     metavar="s3://NAME",
-    help=N_("把环境变量里这个存储桶的密钥和地域存下，给推送以后和夜里的发布用"),
+    help=N_(
+        "Save this bucket's access keys and region from the environment variables, "
+        "for use when publishing after a push or at night"
+    ),
 )
 @click.option(
-    "--forget", "forgotten", default="", metavar="NAME", help=N_("不再更新这个副本；那里的文件要自己删去")
+    "--forget",
+    "forgotten",
+    default="",
+    metavar="NAME",
+    help=N_("Stop updating this copy; you must delete its files yourself"),
 )
-@click.option("--endpoint", default=None, metavar="URL", help=N_("有同名的存储桶时，指明是哪一家存储服务的"))
+@click.option(
+    "--endpoint",
+    default=None,
+    metavar="URL",
+    help=N_("The storage service, if several buckets have the same name"),
+)
 def copies(target: Path, root: Path, bucket: str, forgotten: str, endpoint: str | None) -> None:
     """List or change the mirrors that every publication below TARGET updates."""
     require_owner(target)
     if known_mirrors(target) and target not in known_targets(root):
-        message = _("{root} 没有发布到这里的记录。密钥和远端只按这个仓库算，请用 --root 指明发布用的仓库")
+        message = _(
+            "{root} has no record of publishing here. Keys and remotes apply to this clone only; "
+            "use --root to specify the clone that you publish from"
+        )
         say(message.format(root=root))
     if bucket:
         _store_keys(root, _mirror_named(target, bucket, endpoint))
@@ -54,34 +69,48 @@ def _mirror_named(target: Path, name: str, endpoint: str | None) -> KnownMirror:
     named = [mirror for mirror in known_mirrors(target) if mirror.name == name]
     matches = [mirror for mirror in named if endpoint in (None, mirror.endpoint)]
     if not matches:
-        raise click.UsageError(_("没有记下这个副本。看有哪些：cunwu copies {target}").format(target=target))
+        raise click.UsageError(
+            _("No such copy is registered. To list the copies: cunwu copies {target}").format(target=target)
+        )
     if len(matches) > 1:
-        endpoints = _("、").join(repr(mirror.endpoint) for mirror in matches)
-        raise click.UsageError(_("有同名的存储桶，请加 --endpoint：{endpoints}").format(endpoints=endpoints))
+        endpoints = _(", ").join(repr(mirror.endpoint) for mirror in matches)
+        raise click.UsageError(
+            _("Several buckets have this name. Add --endpoint: {endpoints}").format(endpoints=endpoints)
+        )
     return matches[0]
 
 
 def _store_keys(root: Path, mirror: KnownMirror) -> None:
     if not mirror.bucket:
-        raise click.UsageError(_("只有存储桶的密钥存在这里；分支和别的机器用 git、ssh 自己的密钥"))
+        raise click.UsageError(
+            _(
+                "Only a bucket's keys are stored here. "
+                "Branches and other machines use the credentials of git and ssh"
+            )
+        )
     keys = environment_keys()
     if keys is None:
-        raise click.UsageError(_("没有密钥：请设好 AWS_ACCESS_KEY_ID 和 AWS_SECRET_ACCESS_KEY"))
+        raise click.UsageError(_("No keys were found. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"))
     # Try the keys first, so that a typo does not replace keys that work.
     open_bucket(mirror, keys)
     store_keys(root, mirror, keys)
-    say(_("已存下 {name} 的密钥，从 {root} 发布时会用它").format(name=mirror.name, root=root))
+    say(_("Stored the keys of {name} for publications from {root}").format(name=mirror.name, root=root))
 
 
 def _forget(root: Path, target: Path, mirror: KnownMirror) -> None:
     with mirrors_lock(target):
         delete_keys(root, mirror)
         forget_mirror(target, mirror)
-    say(_("以后不再更新 {name}。那里还有网站的，请自己删去，否则名单期满也撤不下").format(name=mirror.name))
+    say(
+        _(
+            "{name} will no longer be updated. "
+            "If the site is still there, delete it, or expired lists will stay online"
+        ).format(name=mirror.name)
+    )
 
 
 def _print_mirrors(root: Path, target: Path) -> None:
     if not known_mirrors(target):
-        say(_("没有记下任何副本"))
+        say(_("No copies are registered"))
     for reading in mirror_readings(root, target):
-        say(join_texts("。", filter(None, (reading.message, reading.advice))))
+        say(join_texts(N_(". "), filter(None, (reading.message, reading.advice))))

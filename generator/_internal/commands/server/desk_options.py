@@ -24,11 +24,20 @@ from generator._internal.server.web_server import (
 _FILE = click.Path(dir_okay=False, path_type=Path)
 _OPTIONS = (
     click.option(
-        "--desk", default="", metavar="DOMAIN", help=N_("全县的填报台的域名，要和网站的不同；不写就没有")
+        "--desk",
+        default="",
+        metavar="DOMAIN",
+        help=N_(
+            "Host name of the county's desk, which must differ from the site's; if omitted, no desk is set up"
+        ),
     ),
-    click.option("--desk-port", type=click.IntRange(1, 65535), help=N_("填报台在本机监听的端口，默认 8765")),
-    click.option("--desk-certificate", type=_FILE, help=N_("填报台的 TLS 证书文件")),
-    click.option("--desk-key", type=_FILE, help=N_("填报台的证书的私钥文件")),
+    click.option(
+        "--desk-port",
+        type=click.IntRange(1, 65535),
+        help=N_("Loopback port on which the desk listens; 8765 by default"),
+    ),
+    click.option("--desk-certificate", type=_FILE, help=N_("The desk's TLS certificate file")),
+    click.option("--desk-key", type=_FILE, help=N_("Private key file of the desk's certificate")),
 )
 _Command = TypeVar("_Command", bound=Callable[..., None])
 
@@ -48,7 +57,7 @@ def desk_address(name: str) -> str:
 def certificate_pair(certificate: Path | None, key: Path | None) -> tuple[Path, Path] | None:
     """Return the desk's certificate and its key; raises UsageError where only one is given."""
     if (certificate is None) != (key is None):
-        raise click.UsageError(_("--desk-certificate 和 --desk-key 要一起写"))
+        raise click.UsageError(_("--desk-certificate and --desk-key must be used together"))
     return (certificate.absolute(), key.absolute()) if certificate and key else None
 
 
@@ -58,7 +67,7 @@ def desk_host(address: str, port: int, certificate: tuple[Path, Path] | None, li
 
     url = urlsplit(address)
     if url.scheme != "https":
-        raise click.UsageError(_("填报台的地址要写成 https://域名，后面不带路径"))
+        raise click.UsageError(_("Give the desk's address as https://host, without a path"))
     host, _colon, tls_port = url.netloc.partition(":")
     return DeskHost(host, port, BODY_LIMIT, certificate, listen.rpartition(":")[0], tls_port)
 
@@ -79,7 +88,7 @@ def plan_desk(
     before = installed_desk(repository)
     if not name and before is None:
         if port or certificate or administrator:
-            raise click.UsageError(_("填报台的选项要和 --desk 一起写"))
+            raise click.UsageError(_("The desk's options require --desk"))
         return None
     address = desk_address(name or (before.address if before else ""))
     service = DeskService(

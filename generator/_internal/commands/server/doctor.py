@@ -19,7 +19,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.git.queries import stored_setting
 from generator._internal.git.run_git import git_output
-from generator._internal.messages import N_, _, join_texts
+from generator._internal.messages import N_, NP_, join_texts, translate_message
 from generator._internal.model.publication_log import CHINA
 from generator._internal.programs.server_user import owner_of, run_as
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
@@ -31,7 +31,11 @@ from generator._internal.server.server_health import Health, ServerPaths, examin
 from generator._internal.server.server_state import read_state
 from generator._internal.server.store_health import examine_store
 
-_HEALTH_LABELS = {Health.GOOD: N_("好"), Health.DOUBTFUL: N_("留意"), Health.BAD: N_("要改")}
+_HEALTH_LABELS = {
+    Health.GOOD: N_("Good"),
+    Health.DOUBTFUL: NP_("health check", "Note"),
+    Health.BAD: N_("To fix"),
+}
 
 
 @click.command()
@@ -45,10 +49,19 @@ _HEALTH_LABELS = {Health.GOOD: N_("好"), Health.DOUBTFUL: N_("留意"), Health.
     "certificates",
     type=click.Path(dir_okay=False, resolve_path=True, path_type=Path),
     multiple=True,
-    help=N_("也看这张证书到哪天为止；nginx 配置里写的会自己找到"),
+    help=N_(
+        "Also check when this certificate expires; "
+        "certificates in the nginx configuration are checked automatically"
+    ),
 )
-@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
-@click.option("--named-files", is_flag=True, help=N_("只查网页要的名单和票据在不在；每夜的脚本自己会运行"))
+@click.option(
+    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+)
+@click.option(
+    "--named-files",
+    is_flag=True,
+    help=N_("Only check that the lists and receipts used by pages are present; the nightly script runs this"),
+)
 def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files: bool = False) -> None:
     """Examine the server repository or the county in FOLDER; exit 1 on a fault."""
     owner = owner_of(folder)
@@ -86,8 +99,8 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
         say(json.dumps(report, ensure_ascii=False, indent=1))
     else:
         for reading in readings:
-            line = join_texts("。", (text for text in (reading.message, reading.advice) if text))
-            say(_(_HEALTH_LABELS[reading.state]) + "  " + line)
+            line = join_texts(N_(". "), (text for text in (reading.message, reading.advice) if text))
+            say(translate_message(_HEALTH_LABELS[reading.state]) + "  " + line)
     if not is_good:
         raise SystemExit(1)
 

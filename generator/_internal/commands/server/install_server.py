@@ -26,7 +26,7 @@ from generator._internal.git.hooks.install_hooks import install_list_hooks, inst
 from generator._internal.git.init_repository import require_recent_git
 from generator._internal.git.queries import stored_setting
 from generator._internal.git.run_git import command, git_output
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, NP_, _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.log_signatures import NAMESPACE
 from generator._internal.programs.server_user import find_user, give_folders, make_user, run_as
@@ -59,53 +59,89 @@ _GENERATED_HEADER = "# Written by cunwu install-server, which also renews it.\n"
 @click.command(name="install-server")
 @click.argument("repository", type=_FOLDER)
 @click.argument("target", type=_FOLDER)
-@click.option("--work", type=_FOLDER, help=N_("生成网站用的工作文件夹，默认 仓库-work"))
+@click.option(
+    "--work", type=_FOLDER, help=N_("Working folder for building the site; defaults to REPOSITORY-work")
+)
 @click.option(
     "--user",
     "name",
     default="",
     metavar="NAME",
-    help=N_("接收推送的系统用户，如 git，没有就建立：仓库、密钥、网站都归它，每天也由它发布（用 root 运行）"),
+    help=N_(
+        "The system user that receives pushes, such as git; created if missing. "
+        "This user owns the repositories, keys and site, and publishes daily (requires root)"
+    ),
 )
 @click.option(
     "--name",
     "domain",
     default="",
     metavar="DOMAIN",
-    help=N_("网站的域名：写好 nginx 的配置并载入，二维码也用它"),
+    help=N_("The site's domain, used in QR codes and to generate and load the nginx configuration"),
 )
-@click.option("--listen", default="", help=N_("监听的端口或地址：8080、127.0.0.1:8080"))
+@click.option("--listen", default="", help=N_("Port or address to listen on: 8080, 127.0.0.1:8080"))
 @click.option(
     "--county",
     type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
-    help=N_("还没有推送过时，写 nginx 的配置用的县的仓库"),
+    help=N_("The county repository used to generate the nginx configuration before the first push"),
 )
 @click.option(
     "--alarm",
     default=None,
     metavar="COMMAND",
-    help=N_("哪天夜里没有发布成，就运行这个命令，从标准输入读到原因，如 'mail -s 没有发布 root'"),
+    help=N_(
+        "Command to run when the nightly publication fails; it reads the reason from standard input, e.g. "
+        "'mail -s failed root'"
+    ),
 )
 @click.option(
     "--key",
     type=click.Path(exists=True, dir_okay=False, resolve_path=True, path_type=Path),
-    help=N_("用这把 SSH 密钥给公开日志签名，不用服务器自己生成的；接收推送的用户要能读它"),
+    help=N_(
+        "Sign the publication log with this SSH key instead of the server's own; "
+        "the user who receives pushes must be able to read it"
+    ),
 )
-@click.option("--timestamp", metavar="URL", help=N_("请这家时间戳机构（RFC 3161）给每次发布盖时间戳"))
 @click.option(
-    "--backup", "place", default="", metavar="PLACE", help=N_("每夜备份到这里，同 cunwu backup --to")
+    "--timestamp",
+    metavar="URL",
+    help=N_("Ask this timestamp authority (RFC 3161) to timestamp every publication"),
 )
-@click.option("--no-night", is_flag=True, help=N_("不装每天的定时发布，由您自己安排"))
-@click.option("--no-rules", is_flag=True, help=N_("不按 people.yaml 检查谁可以改什么"))
+@click.option(
+    "--backup",
+    "place",
+    default="",
+    metavar="PLACE",
+    help=N_("Back up to this location every night, like cunwu backup --to"),
+)
+@click.option(
+    "--no-night",
+    is_flag=True,
+    help=N_("Do not schedule a nightly publication; you must schedule one yourself"),
+)
+@click.option("--no-rules", is_flag=True, help=N_("Do not enforce the permissions in people.yaml"))
 @click.option(
     "--own-log/--any-log",
     default=None,
-    help=N_("公开日志只由这台服务器写（新装的默认），还是也收别处发布时写的行；不写就不变"),
+    help=N_(
+        "Whether only this server may write to the publication log (the default for a new server), "
+        "or entries written elsewhere are also accepted; unchanged if omitted"
+    ),
 )
-@click.option("--force", is_flag=True, help=N_("换掉已有的钩子（原来的改名留着，不再运行）；不加则都运行"))
+@click.option(
+    "--force",
+    is_flag=True,
+    help=NP_(
+        "server",
+        "Replace existing hooks, which are renamed and disabled; by default, both old and new hooks run",
+    ),
+)
 @desk_options
 @click.option(
-    "--administrator", default="", metavar="NAME", help=N_("填报台第一位管理员的登录名，默认 admin")
+    "--administrator",
+    default="",
+    metavar="NAME",
+    help=N_("Login name of the desk's first administrator; admin by default"),
 )
 @click.option("--address", hidden=True)
 @click.option("--no-desk-setup", is_flag=True, hidden=True)
@@ -142,7 +178,7 @@ def install_server(
     if own_log is None:
         own_log = _owns_log_by_default(repository)
     if not domain and (listen or county):
-        raise click.UsageError(_("--listen 和 --county 要和 --name 一起写"))
+        raise click.UsageError(_("--listen and --county require --name"))
     county = county or work_folder
     site = site_config(target, domain, listen, county) if domain else ""
     desk_plan = plan_desk(
@@ -164,7 +200,7 @@ def install_server(
         options += ["--no-desk-setup"] * bool(desk_plan)
         _install_for(name, repository, target, work_folder, options)
     elif name and find_user(name).uid != os.geteuid():
-        raise SetupError(_("要为用户 {user} 安装，请用 root 运行").format(user=name))
+        raise SetupError(_("To install for the user {user}, run this as root").format(user=name))
     else:
         settings |= {
             "rules": "false" if no_rules else "true",
@@ -180,7 +216,11 @@ def install_server(
         _schedule_for(name, repository, is_wanted=not no_night, has_systemd=has_systemd)
     elif not name and not no_night:
         line = _nightly_job(repository, name).cron_line(datetime.now().astimezone(), with_user=False)
-        say(_("每天还要发布一次，请写进这个用户的 crontab：{line}").format(line=line))
+        say(
+            _("A nightly publication is still needed; put this in the user's crontab: {line}").format(
+                line=line
+            )
+        )
     if desk_plan and is_for_another:
         install_separate_desk(desk_plan, name, TERMINAL, has_systemd=has_systemd)
     elif desk_plan and not no_desk_setup:
@@ -225,7 +265,7 @@ def _schedule_for(name: str, repository: Path, *, is_wanted: bool, has_systemd: 
     if is_wanted:
         job = _nightly_job(repository, name)
         path = job.install(Path("/etc"), datetime.now().astimezone(), has_systemd=has_systemd)
-        say(_("每天北京时间 4:17 由 {user} 发布一次：{path}").format(user=name, path=path))
+        say(_("{user} publishes each night at 4:17 Beijing time: {path}").format(user=name, path=path))
     # The path is recorded so that ``cunwu doctor`` notices if the job's file disappears.
     run_as(find_user(name), command(repository, "config", "cunwu.schedule", str(path or "")))
 
@@ -240,7 +280,7 @@ def _install_for(name: str, repository: Path, target: Path, work: Path, options:
     require_target(target)
     for folder, marker in ((work, work / ".git"), (key.parent, key)):
         if folder.exists() and any(folder.iterdir()) and not marker.exists():
-            raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=folder))
+            raise SetupError(_("{folder} contains other files. Choose an empty folder").format(folder=folder))
     user = make_user(name, repository.parent)
     owns_parent = work == _default_work_folder(repository)
     give_folders(user, (repository, lists, key.parent, target, work.parent if owns_parent else work))
@@ -266,19 +306,22 @@ def _install(repository: Path, settings: Mapping[str, str], *, force: bool) -> I
     }
     yield from map(hook_line, install_publisher(repository, PUBLISH_SCRIPT, stored, force=force))
     install_list_hooks(lists, repository, force=force)
-    yield _("推送到 {repository} 以后，网站发布在 {target}").format(
+    yield _("After each push to {repository}, the site is published to {target}").format(
         repository=repository, target=settings["target"]
     )
-    yield _("名单和票据随推送送到 {lists}，不公开").format(lists=lists)
+    yield _("Each push also sends lists and receipts to {lists}, which is private").format(lists=lists)
     if settings["ownlog"] != "true":
-        yield _("别处写的公开日志也收，能推送的人就能添假的行。只在这里发布的，请加 --own-log 再运行一次")
+        yield _(
+            "Log entries written elsewhere are also accepted, so anyone who can push can add false ones. "
+            "If you publish only here, run this again with --own-log"
+        )
     signers = git_output(repository, "cat-file", "blob", f"HEAD:{_SIGNERS}") or ""
     if not stored_setting(repository, "key") and public_key not in signers:
-        yield _("要给公开日志签名，把这一行写进 {file}：{line}").format(
+        yield _("To have the publication log signed, add this line to {file}: {line}").format(
             file=_SIGNERS, line=f'server namespaces="{NAMESPACE}" {public_key}'
         )
     if git_output(repository, "rev-parse", "--verify", "--quiet", "HEAD") is None:
-        yield _("接下来，在县的仓库里：cunwu sync {repository}").format(repository=repository)
+        yield _("Next, in the county's repository: cunwu sync {repository}").format(repository=repository)
 
 
 def site_config(target: Path, domain: str, listen: str, county: Path) -> str:
@@ -287,7 +330,9 @@ def site_config(target: Path, domain: str, listen: str, county: Path) -> str:
     Before the first push it uses the shipped items, and has no redirects for village codes.
     """
     if os.geteuid() != 0 or not _NGINX_FILE.parent.is_dir():
-        raise SetupError(_("--name 要用 root 运行，并且先装好 nginx；别的网站服务器用 cunwu server-config"))
+        raise SetupError(
+            _("--name requires root access and nginx; for other web servers use cunwu server-config")
+        )
     has_county = (county / "site_config/county.yaml").is_file()
     config = load_config(county if has_county else shipped_folder())
     options = ServerOptions(
@@ -308,7 +353,13 @@ def install_site(text: str, target: Path, *, has_systemd: bool) -> str:
     if before is not None and not (
         before.startswith(_GENERATED_HEADER) and f'"{target / CURRENT}"' in before
     ):
-        return _("{path} 是另外写的，没有动；要重写，用 cunwu server-config").format(path=_NGINX_FILE)
+        return _(
+            "{path} has different content and was left unchanged; to rewrite it, use cunwu server-config"
+        ).format(path=_NGINX_FILE)
     if serve_by_nginx(_NGINX_FILE, text, has_systemd=has_systemd):
-        return _("nginx 已载入 {path}").format(path=_NGINX_FILE)
-    raise SetupError(_("写好了 {path}，但 nginx 没有运行起来：请启动它，再运行一次").format(path=_NGINX_FILE))
+        return _("nginx has loaded {path}").format(path=_NGINX_FILE)
+    raise SetupError(
+        _("{path} was written, but nginx is not running: start it and run this again").format(
+            path=_NGINX_FILE
+        )
+    )

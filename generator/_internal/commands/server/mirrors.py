@@ -18,22 +18,33 @@ _OPTIONS = (
         "address",
         default="",
         metavar="s3://NAME/PREFIX",
-        help=N_("发布好以后，再放进这个 S3 兼容的存储桶（阿里云 OSS、腾讯云 COS、MinIO）"),
+        help=N_(
+            "After publishing, also upload the site to this S3-compatible bucket (Alibaba OSS, "
+            "Tencent COS, MinIO)"
+        ),
     ),
-    click.option("--endpoint", default="", metavar="URL", help=N_("存储服务的地址；亚马逊的不用写")),
+    click.option(
+        "--endpoint",
+        default="",
+        metavar="URL",
+        help=N_("The storage service's endpoint URL; not needed for Amazon S3"),
+    ),
     click.option(
         "--rsync",
         "machine",
         default="",
         metavar="USER@HOST:/PATH",
-        help=N_("发布好以后，再用 rsync 经 ssh 传到这台机器，传完才切换"),
+        help=N_(
+            "After publishing, also copy the site to this machine with rsync over SSH, "
+            "and switch to it once the copy is complete"
+        ),
     ),
     click.option(
         "--ssh",
         default="ssh",
         envvar="RSYNC_RSH",
         metavar="COMMAND",
-        help=N_("连那台机器的命令，如 'ssh -p 2222 -i 密钥'；默认 ssh"),
+        help=N_("The command used to connect to that machine, such as 'ssh -p 2222 -i KEY'; defaults to ssh"),
     ),
 )
 

@@ -62,35 +62,58 @@ _MOST_PAGES = 4
     "authority",
     default="",
     metavar="URL",
-    help=N_("请这家时间戳机构（RFC 3161）给新的一条盖时间戳；盖不上也照样发布"),
+    help=N_(
+        "Ask this timestamp authority (RFC 3161) to timestamp the new log entry; "
+        "if that fails, publish anyway"
+    ),
 )
 @keep_option
 @click.option(
-    "--whole", is_flag=True, help=N_("不信任以前核对过的文件：全部重新复制、核对（服务器上的文件坏了时用）")
+    "--whole",
+    is_flag=True,
+    help=N_(
+        "Copy and verify every file again, "
+        "ignoring earlier checks (use this if files on the server were damaged)"
+    ),
 )
 @click.option(
     "--if-changed",
     "only_changes",
     is_flag=True,
-    help=N_("和正在公开的一样，或退回以后记录没有变的，不再发布，日志也不添（定时运行用）"),
+    help=N_(
+        "Skip publishing and logging if the site is unchanged, "
+        "or if no record has changed since a rollback (for scheduled runs)"
+    ),
 )
 @click.option(
     "--drop",
     "dropped",
     multiple=True,
     metavar="SLUG",
-    help=N_("这个村公开过的网页生成不出来了，也照样撤下；不写就留着上一次的。可写多次"),
+    help=N_(
+        "Remove this village's published pages if they can no longer be built; "
+        "by default, the last published pages stay online. May be repeated"
+    ),
 )
 @push_option
 @mirror_options
 @click.option(
-    "--branch", default="", metavar="NAME", help=N_("发布好以后，再放到这个只放网站的分支上，如 gh-pages")
+    "--branch",
+    default="",
+    metavar="NAME",
+    help=N_("After publishing, also commit the site to this dedicated branch, such as gh-pages"),
 )
 @click.option(
-    "--remote", default="", metavar="NAME", help=N_("把 --branch 推送到这个远端，如 origin；默认不推送")
+    "--remote",
+    default="",
+    metavar="NAME",
+    help=N_("Push --branch to this remote, such as origin; by default it is not pushed"),
 )
 @click.option(
-    "--forget", "forgets", is_flag=True, help=N_("--branch 只留这一次的网站，不留以前的（要允许强制推送）")
+    "--forget",
+    "forgets",
+    is_flag=True,
+    help=N_("Keep only the current site on --branch and discard its history (force pushes must be allowed)"),
 )
 def publish(
     target: Path,
@@ -164,7 +187,11 @@ def publish_and_report(
         _print_unchanged(result, target)
     elif is_staged:
         # The target began empty, so it tells nothing of what changes on the code host.
-        say(_("网站已经备好（日志第 {number} 条），随后由平台上线").format(number=result.number))
+        say(
+            _("The site is ready (log entry {number}); the pipeline deploys it next").format(
+                number=result.number
+            )
+        )
         print_publication(replace(result, change=replace(result.change, villages=())), options.tsa_url)
     else:
         _print_published(result, time.monotonic() - started, options.tsa_url, target)
@@ -180,7 +207,7 @@ def publish_and_report(
         url = config.settings.site_url
         for page in pages if 0 < len(pages) <= _MOST_PAGES else [""]:
             address = f"{url.rstrip('/')}/{page}" if url else target / "current" / page / "index.html"
-            say(_("请看：{address}").format(address=address))
+            say(_("See {address}").format(address=address))
     return result
 
 
@@ -208,19 +235,22 @@ def _publish_or_hold(
 def _print_unchanged(result: UnchangedSite, target: Path) -> None:
     if result.is_held:
         message = _(
-            "网站停在退回以后的样子（日志第 {number} 条）：记录和设置没有变，没有发布新的。"
-            "改好记录再推送就会发布；要放回最新的网站，运行 cunwu publish {target}"
+            "The site stays as it was after the rollback (log entry {number}): "
+            "records and settings did not change, so nothing new was published. Fix the records and push "
+            "to publish again. To restore the newest site, run cunwu publish {target}"
         )
     else:
-        message = _("没有变化，网站保持原样（日志第 {number} 条），没有记新的一条")
+        message = _("Nothing changed; the site is unchanged (log entry {number}), and no log entry was added")
     say(message.format(number=result.number, target=target))
 
 
 def _print_published(result: PublishResult, seconds: float, authority: str, target: Path) -> None:
     say(
         ngettext(
-            "已发布（日志第 {number} 条）：新增 {added} 个文件，改动 {changed} 个，删去 {removed} 个，"
-            "{same} 个没有变化，用时 {seconds:.1f} 秒",
+            "Published (log entry {number}): {added} file added, {changed} changed, {removed} deleted, "
+            "{same} unchanged, in {seconds:.1f} seconds",
+            "Published (log entry {number}): {added} files added, {changed} changed, {removed} deleted, "
+            "{same} unchanged, in {seconds:.1f} seconds",
             result.change.added,
         ).format(
             number=result.entry.number,
@@ -233,13 +263,13 @@ def _print_published(result: PublishResult, seconds: float, authority: str, targ
         "green",
     )
     print_publication(result, authority)
-    detail(_("网站服务器的根目录请指向 {folder}").format(folder=target / "current"))
+    detail(_("Point the web server's root folder to {folder}").format(folder=target / "current"))
 
 
 def _require_branch_options(config: CountyConfig, target: Path, mirror: KnownMirror) -> None:
     """Raise UsageError where no branch is named, or the branch's history would keep lists of persons."""
     if (mirror.remote or mirror.forgets) and not mirror.branch:
-        raise click.UsageError(_("--remote 和 --forget 要和 --branch 一起写"))
+        raise click.UsageError(_("--remote and --forget require --branch"))
     if not mirror.branch or mirror.forgets:
         return
     noted = find_mirror(target, mirror)
@@ -252,5 +282,8 @@ def _require_branch_options(config: CountyConfig, target: Path, mirror: KnownMir
     paths = (path for path in files_below(config.root / "site") if not path.startswith(DICTIONARY))
     if any(list_pages.search(f"/{path}") for path in paths):
         raise click.UsageError(
-            _("网站里有展示期有限的名单，分支的历史会一直留着它们。加 --forget，只留这一次的网站")
+            _(
+                "The site has lists with a limited display period, and the branch's history would keep them "
+                "permanently. Add --forget to keep only the current site"
+            )
         )

@@ -38,20 +38,26 @@ _MAX_VILLAGES_LISTED = 10
 key_option = click.option(
     "--key",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help=N_("用这把 SSH 密钥给日志的新一条签名"),
+    help=N_("Sign the new log entry with this SSH key"),
 )
 sign_option = click.option(
-    "--sign", "signs", is_flag=True, help=N_("用 git 设置里的密钥（user.signingkey）签名")
+    "--sign",
+    "signs",
+    is_flag=True,
+    help=N_("Sign with the key set in the git configuration (user.signingkey)"),
 )
 keep_option = click.option(
     "--keep",
     type=click.IntRange(1),
     default=KEEP,
     show_default=True,
-    help=N_("留几次公开的网站，好退回去（连现在的在内）"),
+    help=N_("The number of published sites to keep for rollback, including the current one"),
 )
 push_option = click.option(
-    "--push", "pushes", is_flag=True, help=N_("把公开日志的新一条提交到仓库，并推送到远端")
+    "--push",
+    "pushes",
+    is_flag=True,
+    help=N_("Commit the new publication log entry to the repository and push it"),
 )
 
 
@@ -92,40 +98,46 @@ def publish_options(
 
 def say_waiting(_process: str) -> None:
     """Say that another publication holds the lock."""
-    warn(_("另一次发布正在进行，等它结束"))
+    warn(_("another publication is under way; waiting for it"))
 
 
 def print_publication(done: PublishResult, tsa_url: str = "") -> None:
     """Print the changed villages, and the digest, signer and time stamp of the new log line."""
     names = done.change.villages
     if names:
-        listed = _("、").join(names[:_MAX_VILLAGES_LISTED])
+        listed = _(", ").join(names[:_MAX_VILLAGES_LISTED])
         message = (
-            ngettext("有变动的网站 {count} 个：{names}", len(names))
+            ngettext("{count} site changed: {names}", "{count} sites changed: {names}", len(names))
             if len(names) <= _MAX_VILLAGES_LISTED
-            else _("有变动的网站 {count} 个：{names} 等")
+            else _("{count} sites changed: {names} and others")
         )
         say(message.format(count=len(names), names=listed))
     if done.is_early:
-        warn(_("提醒：这台电脑的时钟比日志的上一条还早，请核对时钟；先后以序号为准，日志照样成立"))
+        warn(
+            _(
+                "Note: this computer's clock is behind the last log entry, so check it. "
+                "The log is still valid, because sequence numbers prove its order"
+            )
+        )
     if is_verbose():
-        say(_("日志校验值 {head}").format(head=done.entry.digest))
+        say(_("Log checksum {head}").format(head=done.entry.digest))
     if done.signer:
-        detail(_("已签名：{signer}").format(signer=done.signer))
+        detail(_("Signed: {signer}").format(signer=done.signer))
     if done.timestamp_error:
-        warn(_("没有盖上时间戳：{problem}").format(problem=done.timestamp_error))
+        warn(_("No timestamp: {problem}").format(problem=done.timestamp_error))
     elif tsa_url:
-        detail(_("已盖时间戳"))
+        detail(_("Timestamped"))
 
 
 def push_log(root: Path, number: int) -> None:
     """Commit line ``number`` of the log and push it; exit 1 where the push fails."""
     if commit_log(root, number, say):
-        say(_("公开日志已经登记到仓库"))
+        say(_("The publication log has been committed to the repository"))
         return
     warn(
         _(
-            "网站已经换好，公开日志已提交，但没有推送出去：请在 {folder} 里运行 git pull --rebase 和 git push"
+            "The site was replaced and the publication log committed, but not pushed: "
+            "run git pull --rebase and git push in {folder}"
         ).format(folder=root)
     )
     raise SystemExit(1)
@@ -137,11 +149,11 @@ def print_refusal(refusal: ReleaseProblems) -> None:
     from generator._internal.reports.finding_text import line_with_file
 
     findings: list[Finding] = [*refusal.findings, *map(finding_of, refusal.leaks)]
-    warn(_("没有发布，原来的网站保持不动："))
+    warn(_("Nothing was published, and the live site is unchanged:"))
     for finding in findings[:_MAX_FINDINGS_LISTED]:
         warn("  " + line_with_file(finding))
     if len(findings) > _MAX_FINDINGS_LISTED:
-        warn("  " + _("还有 {count} 处没有列出").format(count=len(findings) - _MAX_FINDINGS_LISTED))
+        warn("  " + _("{count} more not listed").format(count=len(findings) - _MAX_FINDINGS_LISTED))
 
 
 def _signer(root: Path, key: Path | None, signs: bool) -> Signer | None:

@@ -25,20 +25,48 @@ from generator._internal.server.server_state import read_state
 
 @click.command()
 @repository_argument
-@click.option("--from", "place", default="", metavar="PLACE", help=N_("备份在哪里；历史是从克隆推上来的不写"))
 @click.option(
-    "--key", type=click.Path(exists=True, dir_okay=False, path_type=Path), help=N_("备份的密钥文件")
+    "--from",
+    "place",
+    default="",
+    metavar="PLACE",
+    help=N_("The backup location; omit this if the history was pushed from a clone"),
 )
-@click.option("--snapshot", default="", metavar="ID", help=N_("用这一份备份，默认是最新的"))
+@click.option(
+    "--key",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help=N_("The key file for the backup"),
+)
+@click.option("--snapshot", default="", metavar="ID", help=N_("Use this backup; defaults to the newest"))
 @click.option(
     "--log",
     "kept",
     type=click.Path(exists=True, path_type=Path),
-    help=N_("找得到的最新的公开日志：disclosure-log.jsonl，或有它的克隆、网站副本"),
+    help=N_(
+        "The latest available publication log: "
+        "disclosure-log.jsonl, or a clone or copy of the site that contains it"
+    ),
 )
-@click.option("--no-newer-log", is_flag=True, help=N_("问过了，谁也没有更新的公开日志：从仓库里的接着记"))
-@click.option("--lists-synced", is_flag=True, help=N_("交名单的人都运行过 cunwu sync 了：照这里的名单发布"))
-@click.option("--accept-older", is_flag=True, help=N_("备份以后改的设置、登记簿等找不回来了：照这里旧的发布"))
+@click.option(
+    "--no-newer-log",
+    is_flag=True,
+    help=N_("Confirm that no one has a newer log, and continue from the log in the repository"),
+)
+@click.option(
+    "--lists-synced",
+    is_flag=True,
+    help=N_(
+        "Confirm that everyone who submits lists has run cunwu sync, and publish the lists that are available"
+    ),
+)
+@click.option(
+    "--accept-older",
+    is_flag=True,
+    help=N_(
+        "Accept that changes to settings, registers and similar files since the backup are lost, "
+        "and publish the older versions"
+    ),
+)
 def restore(
     repository: Path,
     place: str,
@@ -51,11 +79,13 @@ def restore(
 ) -> None:
     """Restore the server at REPOSITORY and publish; exit 3 until it can, and 1 where something is lost."""
     if bool(place) != bool(key):
-        raise click.UsageError(_("--from 和 --key 要一起写"))
+        raise click.UsageError(_("--from and --key must be used together"))
     state = read_state(repository)
     if current_release(state.target) is not None:
         raise SetupError(
-            _("{folder} 正在公开网站，没有改动它。恢复要在新装的服务器上做").format(folder=state.target)
+            _("{folder} is serving a site and was not changed. Restore onto a newly installed server").format(
+                folder=state.target
+            )
         )
     # Read while still root: these files are the operator's.
     restic = Restic(full_destination(place), key.read_text("utf-8", "replace").strip()) if key else None

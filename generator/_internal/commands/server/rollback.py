@@ -37,7 +37,7 @@ from generator._internal.system.disk_errors import publish_disk_errors
     "wanted",
     type=click.IntRange(1),
     metavar="NUMBER",
-    help=N_("退回到日志的第几条；默认退回到最近一次和现在不同的网站"),
+    help=N_("The log entry to roll back to; defaults to the last site that differs from the current one"),
 )
 @root_option
 @key_option
@@ -72,8 +72,10 @@ def rollback(
     change = result.publication.change
     say(
         ngettext(
-            "已退回到第 {back} 次公开的网站（日志第 {number} 条）：新增 {added} 个文件，改动 {changed} 个，"
-            "删去 {removed} 个，{same} 个没有变化，用时 {seconds:.2f} 秒",
+            "Rolled back to the site of publication {back} (log entry {number}): "
+            "{added} file added, {changed} changed, {removed} removed, {same} unchanged, in {seconds:.2f} s",
+            "Rolled back to the site of publication {back} (log entry {number}): "
+            "{added} files added, {changed} changed, {removed} removed, {same} unchanged, in {seconds:.2f} s",
             change.added,
         ).format(
             back=result.number,
@@ -88,22 +90,27 @@ def rollback(
     if result.withdrawal.lists:
         say(
             ngettext(
-                "公示期已满的名单 {count} 份没有照原样放回去，换成了期满以后的样子：{villages}",
+                "{count} expired list was restored without names, "
+                "because the display period has ended: {villages}",
+                "{count} expired lists were restored without names, "
+                "because the display period has ended: {villages}",
                 result.withdrawal.lists,
-            ).format(count=result.withdrawal.lists, villages=_("、").join(result.withdrawal.villages))
+            ).format(count=result.withdrawal.lists, villages=_(", ").join(result.withdrawal.villages))
         )
     print_publication(result.publication)
     say(
         _(
-            "仓库里的记录没有变。退回针对的村（或设置）有改动以前，别的村推送、每天的定时发布都不动它；"
-            "要改回记录，请用 git revert；要放回最新的网站，运行 cunwu publish {target}"
+            "The records in the repository have not changed. "
+            "The rollback stays in effect until the affected village (or the settings) changes, "
+            "regardless of other villages' pushes and nightly publications. To undo records, use git revert. "
+            "To serve the newest site, run cunwu publish {target}"
         ).format(target=target)
     )
     try:
         if pushes:
             push_log(root, result.publication.entry.number)
         else:
-            say(_("{log} 请提交到仓库（加 --push 就自动提交、推送）").format(log=LOG))
+            say(_("Commit {log} to the repository (with --push that is done for you)").format(log=LOG))
     finally:
         # The site has changed even if the log could not be pushed.
         update_and_report(root, target, mirrors)

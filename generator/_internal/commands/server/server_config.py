@@ -41,17 +41,42 @@ _FILE = click.Path(dir_okay=False, path_type=Path)
     "--site",
     type=_FOLDER,
     default=Path("/srv/cunwu"),
-    help=N_("cunwu publish 发布到的文件夹，默认 /srv/cunwu"),
+    help=N_("Folder that cunwu publish publishes to; defaults to /srv/cunwu"),
 )
-@click.option("--audit", type=_FOLDER, help=N_("审计页的文件夹（site-audit），用 audit.域名，要密码"))
-@click.option("--passwords", type=_FILE, help=N_("审计页的密码文件，默认放在服务器程序的设置文件夹里"))
-@click.option("--name", default="", help=N_("网站的域名，默认取自 site_url"))
-@click.option("--listen", default="", help=N_("监听的端口或地址：8080、127.0.0.1:8080"))
-@click.option("--certificate", type=_FILE, help=N_("TLS 证书文件；Caddy 没有这一项时自己申请"))
-@click.option("--key", type=_FILE, help=N_("证书的私钥文件"))
-@click.option("--brotli", is_flag=True, help=N_("nginx 装有 brotli_static 模块"))
-@click.option("--part", is_flag=True, help=N_("nginx：只写放进 conf.d 的部分，机器上还有别的网站时用"))
-@click.option("--server-version", default="", help=N_("nginx 或 Caddy 的版本，如 1.26.3；默认问本机装着的"))
+@click.option(
+    "--audit",
+    type=_FOLDER,
+    help=N_("Folder of the audit pages (site-audit), served at audit.DOMAIN behind a password"),
+)
+@click.option(
+    "--passwords",
+    type=_FILE,
+    help=N_(
+        "The password file for the audit pages; by default, it is in the web server's configuration folder"
+    ),
+)
+@click.option("--name", default="", help=N_("The site's domain; taken from site_url by default"))
+@click.option("--listen", default="", help=N_("Port or address to listen on: 8080, 127.0.0.1:8080"))
+@click.option(
+    "--certificate",
+    type=_FILE,
+    help=N_("TLS certificate file; if omitted, Caddy obtains a certificate automatically"),
+)
+@click.option("--key", type=_FILE, help=N_("Private key file of the certificate"))
+@click.option("--brotli", is_flag=True, help=N_("Use this if nginx has the brotli_static module"))
+@click.option(
+    "--part",
+    is_flag=True,
+    help=N_(
+        "For nginx, generate only the part that belongs in conf.d; "
+        "use this if the machine also serves other sites"
+    ),
+)
+@click.option(
+    "--server-version",
+    default="",
+    help=N_("The version of nginx or Caddy, such as 1.26.3; defaults to the installed version"),
+)
 @desk_options
 @root_option
 @output_option
@@ -76,13 +101,15 @@ def server_config(
 ) -> None:
     """Write a complete configuration for SERVER; nothing on this machine is changed by it."""
     if (certificate is None) != (key is None):
-        raise click.UsageError(_("--certificate 和 --key 要一起写"))
+        raise click.UsageError(_("Give --certificate and --key together"))
     if server_version and not version_in(server_version):
-        raise click.UsageError(_("--server-version 要写成 1.26.3 这样"))
+        raise click.UsageError(_("--server-version expects a version number such as 1.26.3"))
     config = load_config(root)
     address = urlsplit(config.settings.site_url)
     if address.path not in ("", "/"):
-        raise click.UsageError(_("site_url 里有路径：网站要有自己的域名，不能放在别的网站下面"))
+        raise click.UsageError(
+            _("site_url has a path: the site needs its own domain and cannot be hosted under another site")
+        )
     pair = (certificate.absolute(), key.absolute()) if certificate and key else None
     desk_pair = certificate_pair(desk_certificate, desk_key)
     host = None
@@ -90,7 +117,7 @@ def server_config(
         host = desk_host(desk_address(desk), desk_port or DESK_PORT, desk_pair or pair, listen)
         require_apart(host.name, [address.hostname or ""])
     elif desk_port or desk_pair:
-        raise click.UsageError(_("填报台的选项要和 --desk 一起写"))
+        raise click.UsageError(_("The desk's options require --desk"))
     options = ServerOptions(
         site=served_folder(site),
         name=name or address.hostname or "",
@@ -107,4 +134,9 @@ def server_config(
     )
     write_report(caddy_config(options) if server == "caddy" else nginx_config(options, not part), output)
     if audit is not None and certificate is None and server == "nginx":
-        warn(_("没有证书：审计页的密码会明文传输，只可在内网使用"))
+        warn(
+            _(
+                "No certificate was given, so the password for the audit pages is sent in clear text; "
+                "use this only on an internal network"
+            )
+        )

@@ -58,13 +58,15 @@ def load_in_force(disclosure: Section, item: DisclosureItem) -> InForce | None:
     if "in_force" not in disclosure:
         return None
     if item.is_private:
-        disclosure.fail(_("列个人的项目（private: true）不写这一条"), "in_force")
+        disclosure.fail(
+            _("This key is not allowed for an item that lists people (private: true)"), "in_force"
+        )
     section = disclosure.section("in_force")
     schema = _schema(item, rows := _part(section, item))
     days = {key: section.text(key, "") for key in ("from", "to")}
     for key, name in days.items():
         if name and _column(section, key, schema, name).type != "date":
-            section.fail(_("没有「{key}」这一列日期").format(key=name), key)
+            section.fail(_('There is no date column "{key}"').format(key=name), key)
         if name:
             _printable(section, key, item, schema.field_named(name))
     ended = _words(section.section("ended"), item, schema)
@@ -83,7 +85,10 @@ def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
             found for text in asked for found in _placeholders(section, "asked", text)
         ):
             if placeholder not in _LEDGER_PLACEHOLDERS or operation:
-                section.fail(_("只能写：{allowed}").format(allowed="{when}、{category}、{entity}"), "asked")
+                section.fail(
+                    _("Only these are allowed: {allowed}").format(allowed="{when}、{category}、{entity}"),
+                    "asked",
+                )
         section.close()
         return AnswerRule(name, "", asked)
     first = _sentence(section, item, _choice(section, item))
@@ -108,9 +113,12 @@ def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
         ended=tuple(_further(section, item, rows.part, is_same_table=True, key="ended")),
     )
     if bool(rule.heading) != bool(rule.figure):
-        section.fail(_("heading 和 figure 要一起写"), "heading" if rule.heading else "figure")
+        section.fail(_("heading and figure must be used together"), "heading" if rule.heading else "figure")
     if _placeholders(section, "closed", rule.closed) or (rule.closed and not item.is_private):
-        section.fail(_("只有列个人的项目（private: true）才写，不能有大括号"), "closed")
+        section.fail(
+            _("This is allowed only for a list of people (private: true), and must not contain braces"),
+            "closed",
+        )
     section.close()
     return rule
 
@@ -118,7 +126,7 @@ def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
 def _sentence(section: Section, item: DisclosureItem, rows: RowChoice) -> Sentence:
     none = section.text("none", "")
     if any(name not in (SPAN, TITLE, YEAR) or form for name, form in _placeholders(section, "none", none)):
-        section.fail(_("只能写：{allowed}").format(allowed="{span}、{title}、{year}"), "none")
+        section.fail(_("Only these are allowed: {allowed}").format(allowed="{span}、{title}、{year}"), "none")
     return Sentence(rows, _checked(section, "say", item, rows, section.text("say")), none)
 
 
@@ -129,7 +137,13 @@ def _further(
     for entry in section.sections(key):
         rows = _choice(entry, item, part)
         if is_same_table and rows.part != part:
-            entry.fail(_("按一列分开答的，只能用同一张表"), "part")
+            entry.fail(
+                _(
+                    "An answer that is broken down by a column can use only the table "
+                    "that contains that column"
+                ),
+                "part",
+            )
         sentences.append(_sentence(entry, item, rows))
         entry.close()
     return sentences
@@ -139,7 +153,10 @@ def _lines(section: Section, item: DisclosureItem, inherited: RowChoice, each: s
     has_own_rows = any(key in section for key in _CHOICE_KEYS)
     rows = _choice(section, item, inherited.part) if has_own_rows else inherited
     if each and rows.part != inherited.part:
-        section.fail(_("按一列分开答的，只能用同一张表"), "part")
+        section.fail(
+            _("An answer that is broken down by a column can use only the table that contains that column"),
+            "part",
+        )
     by = section.text("by")
     _printable(section, "by", item, _column(section, "by", _schema(item, rows), by))
     note = _checked(section, "note", item, rows, section.text("note", ""))
@@ -161,7 +178,7 @@ def _lines(section: Section, item: DisclosureItem, inherited: RowChoice, each: s
 def _part(section: Section, item: DisclosureItem, part: str = "") -> RowChoice:
     rows = RowChoice(section.text("part", part))
     if rows.part and rows.part not in item.parts:
-        section.fail(_("没有「{key}」这一列").format(key=rows.part), "part")
+        section.fail(_("There is no column “{key}”").format(key=rows.part), "part")
     return rows
 
 
@@ -173,7 +190,9 @@ def _words(written: Section, item: DisclosureItem, schema: TableSchema) -> dict[
         _printable(written, name, item, column)
         for word in words or ("",):
             if not _can_hold(column, word):
-                written.fail(_("「{column}」这一列没有「{word}」").format(column=name, word=word), name)
+                written.fail(
+                    _("The column “{column}” does not have “{word}”").format(column=name, word=word), name
+                )
     return where
 
 
@@ -183,18 +202,24 @@ def _choice(section: Section, item: DisclosureItem, part: str = "") -> RowChoice
     having = section.text("having", "")
     this_year = section.text("this_year", "")
     if having and not _column(section, "having", schema, having).is_numeric:
-        section.fail(_("没有「{key}」这一列数字").format(key=having), "having")
+        section.fail(_("There is no numeric column “{key}”").format(key=having), "having")
     if this_year and _column(section, "this_year", schema, this_year).type not in ("date", "string"):
-        section.fail(_("没有「{key}」这一列日期").format(key=this_year), "this_year")
+        section.fail(_('There is no date column "{key}"').format(key=this_year), "this_year")
     is_over_year = section.choice("over", ("period", "year"), "period") == "year"
     is_periodic = item.period_kind not in (None, "year") or (item.cadence == "event" and not item.is_document)
     if is_over_year and (not is_periodic or item.is_private):
-        section.fail(_("只有按月、按季、按半年或随事公开的表才能按年相加，名单不能"), "over")
+        section.fail(
+            _(
+                "Only monthly, quarterly, half-yearly and per-event tables can be totalled by year; "
+                "lists of people cannot"
+            ),
+            "over",
+        )
     number = section.choice("rows", ("any", "one", "several", EACH_ROW), "any").removeprefix("any")
     if number and "none" in section:
-        section.fail(_("rows 和 none 不能一起写"), "rows")
+        section.fail(_("rows and none cannot be given together"), "rows")
     if (top := section.text("top", "")) and _column(section, "top", schema, top).type == "string":
-        section.fail(_("没有「{key}」这一列数字").format(key=top), "top")
+        section.fail(_("There is no numeric column “{key}”").format(key=top), "top")
     return RowChoice(rows.part, where, having, this_year, is_over_year, number, top)
 
 
@@ -219,7 +244,7 @@ def _figure(section: Section, item: DisclosureItem, rows: RowChoice) -> str:
     name, operation = _placeholders(section, "figure", text)[0]
     numeric = [field.name for field in _schema(item, rows).fields if field.is_numeric]
     if operation == "change" or name not in (COUNT, *numeric):
-        section.fail(_("没有「{key}」这一列数字").format(key=written), "figure")
+        section.fail(_("There is no numeric column “{key}”").format(key=written), "figure")
     return text
 
 
@@ -233,14 +258,17 @@ def _checked(section: Section, key: str, item: DisclosureItem, rows: RowChoice, 
             column = _column(section, key, schema, name)
             _printable(section, key, item, column)
             if column.is_numeric and not column.unit and schema.name_of("measure") is None:
-                section.fail(_("「{key}」这一列没有写单位（unit），说不成一句话").format(key=name), key)
+                section.fail(
+                    _("The column “{key}” has no unit, so it cannot be used in a sentence").format(key=name),
+                    key,
+                )
             allowed = _operations_on(item, rows, column)
         if operation and not allowed:
-            problem = _("「{key}」不能算 {operation}；请去掉「:{operation}」")
+            problem = _("“{key}” accepts no operation; remove “:{operation}”")
             section.fail(problem.format(key=name, operation=operation), key)
         if operation and operation not in allowed:
-            problem = _("「{key}」不能算 {operation}；这里可以写：{allowed}")
-            section.fail(problem.format(key=name, operation=operation, allowed=_("、").join(allowed)), key)
+            problem = _("{operation} cannot be computed for “{key}”; allowed here: {allowed}")
+            section.fail(problem.format(key=name, operation=operation, allowed=_(", ").join(allowed)), key)
     return text
 
 
@@ -271,14 +299,19 @@ def _printable(section: Section, key: str, item: DisclosureItem, column: Field) 
     is_closed = "enum" in column.constraints and not column.words
     is_free = column.type == "string" and not is_closed and column.role != "group"
     if column.privacy not in ("", "public") or column.role == "person" or (item.is_private and is_free):
-        section.fail(_("「{key}」这一列可能写着个人的事，不能用在回答里").format(key=column.name), key)
+        section.fail(
+            _("The column “{key}” may identify a person, and cannot be used in an answer").format(
+                key=column.name
+            ),
+            key,
+        )
 
 
 def _placeholders(section: Section, key: str, text: str) -> list[tuple[str, str]]:
     try:
         return [(name, operation) for _words, name, operation in pieces_of(text) if name is not None]
     except ValueError:
-        section.fail(_("大括号要成对，里面写列名"), key)
+        section.fail(_("Braces must come in pairs, with the name of a column inside"), key)
 
 
 def _schema(item: DisclosureItem, rows: RowChoice) -> TableSchema:
@@ -289,4 +322,4 @@ def _column(section: Section, key: str, schema: TableSchema, name: str) -> Field
     try:
         return schema.field_named(name)
     except KeyError:
-        section.fail(_("没有「{key}」这一列").format(key=name), key)
+        section.fail(_("There is no column “{key}”").format(key=name), key)

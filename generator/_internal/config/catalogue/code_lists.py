@@ -101,7 +101,7 @@ def _with_disclosures(section: Section, catalogue: Catalogue) -> CodeLists:
         _require_known(disclosure, entry, catalogue)
         key = (disclosure.group, disclosure.number, "" if disclosure.number else disclosure.title)
         if key in disclosures:
-            entry.fail(_("「{name}」写了两次").format(name=disclosure.title), "title")
+            entry.fail(_("“{name}” appears twice").format(name=disclosure.title), "title")
         disclosures[key] = disclosure
     section.close()
     return CodeLists(
@@ -119,11 +119,14 @@ def _require_known(disclosure: RequiredDisclosure, entry: Section, catalogue: Ca
     item_names = {*catalogue.versions, catalogue.register.name}
     missing = [item for item in disclosure.items if item not in item_names]
     if missing or not disclosure.items:
-        entry.fail(_("没有公开项目「{item}」").format(item=_("、").join(missing)), "items")
+        entry.fail(_("There is no disclosure item “{item}”").format(item=_(", ").join(missing)), "items")
     booked = {word for item in disclosure.items for word in _categories(item, catalogue)}
     for category in disclosure.categories:
         if category not in booked:
-            entry.fail(_("这些公开项目里没有类别「{category}」").format(category=category), "categories")
+            entry.fail(
+                _("None of these disclosure items has the category “{category}”").format(category=category),
+                "categories",
+            )
 
 
 def _categories(item: str, catalogue: Catalogue) -> tuple[str, ...]:
@@ -164,7 +167,7 @@ def _accounts(section: Section, groups: Mapping[str, str], names: set[str]) -> d
         )
         entry.close()
         if account.code in accounts:
-            entry.fail(_("「{name}」写了两次").format(name=account.code), "code")
+            entry.fail(_("“{name}” appears twice").format(name=account.code), "code")
         _claim(names, entry, account.name, *account.formerly)
         accounts[account.code] = account
     return accounts
@@ -192,7 +195,7 @@ def _claim(names: set[str], entry: Section, *claimed: str) -> None:
     """Add names to ``names``; raises SetupError if one, current or former, is already taken."""
     for name in claimed:
         if _key(name) in names:
-            entry.fail(_("「{name}」写了两次").format(name=name), "name")
+            entry.fail(_("“{name}” appears twice").format(name=name), "name")
         names.add(_key(name))
 
 
@@ -200,5 +203,5 @@ def _names_at(entry: Section, key: str, accounts: Mapping[str, Account]) -> tupl
     codes = entry.texts(key)
     unknown = [code for code in codes if code not in accounts]
     if unknown or not codes:
-        entry.fail(_("没有科目「{code}」").format(code=_("、").join(unknown)), key)
+        entry.fail(_("There is no account “{code}”").format(code=_(", ").join(unknown)), key)
     return tuple(accounts[code].name for code in codes)

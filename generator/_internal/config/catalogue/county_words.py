@@ -34,7 +34,10 @@ class CountyWords(NamedTuple):
             for name in self.subsidies:
                 # A list is filed under any listed name that its title contains.
                 if not (without_words(name, general) and is_slug(slug_of(name, schemes))):
-                    problem = _("「{name}」不能作补贴的名称：请写明是哪一种，最多 30 个字")
+                    problem = _(
+                        "“{name}” is not a valid subsidy name; "
+                        "name the specific subsidy, in at most 30 characters"
+                    )
                     raise SetupError(problem.format(name=name), file=FILE, key="subsidies")
                 schemes.setdefault(slug_of(name, schemes), name)
         if suggested and item.is_ledger:
@@ -44,7 +47,9 @@ class CountyWords(NamedTuple):
                 suggested[side] = after = after | {category: (*after.get(category, ()), word)}
                 # The category without words takes all the rest, and must remain the only one.
                 if any(bool(after[kind]) != bool(before.get(kind)) for kind in after):
-                    problem = _("「{word}」不能归到「{category}」").format(word=word, category=category)
+                    problem = _("“{word}” cannot be filed under “{category}”").format(
+                        word=word, category=category
+                    )
                     raise SetupError(problem, file=FILE, key=f"{side}_words")
         schema = replace(item.schema, unshown=(*item.schema.unshown, *self.unshown))
         return with_row_rules(replace(item, schemes=schemes, suggested=suggested, schema=schema))
@@ -59,7 +64,7 @@ def county_words(section: Section) -> CountyWords:
     for side in ("income", "expense"):
         for entry in section.sections(f"{side}_words"):
             if (side, word := entry.text("word")) in keywords:
-                entry.fail(_("「{name}」写了两次").format(name=word), "word")
+                entry.fail(_("“{name}” appears twice").format(name=word), "word")
             keywords[side, word] = entry.text("category")
             entry.close()
     listed = tuple((*key, category) for key, category in keywords.items())

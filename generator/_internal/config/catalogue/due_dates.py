@@ -143,7 +143,7 @@ def _read(root: Path, name: str) -> Profile:
     rules = dict(_rules(due))
     for cadence in rules:
         if cadence not in CADENCES:
-            due.fail(_("只能写：{allowed}").format(allowed=_("、").join(CADENCES)), cadence)
+            due.fail(_("Only these are allowed: {allowed}").format(allowed=_(", ").join(CADENCES)), cadence)
     items = dict(_rules(section.section("items")))
     section.close()
     return Profile(title, rules, items, 0, section.file)
@@ -169,7 +169,7 @@ def load_workdays(root: Path) -> Workdays:
     years: dict[str, Section] = dict(section.entries())
     for year, entry in years.items():
         if len(year) != 4 or not year.isdigit():
-            section.fail(_("年份应写成四位数字"), year)
+            section.fail(_("The year should be four digits"), year)
         entry.text("notice")
         off |= _days(entry, "off", year, at_weekend=False)
         work |= _days(entry, "work", year, at_weekend=True)
@@ -183,8 +183,14 @@ def _days(entry: Section, key: str, year: str, *, at_weekend: bool) -> set[date]
         try:
             day = date.fromisoformat(text)
         except ValueError:
-            entry.fail(_("日期应写成 2026-01-31"), key)
+            entry.fail(_("Write dates like 2026-01-31"), key)
         if str(day.year) != year or (day.weekday() >= _SATURDAY) is not at_weekend:
-            entry.fail(_("{day} 不属于这一年，或放假日写成了周末、上班日写成了平日").format(day=text), key)
+            entry.fail(
+                _(
+                    "{day} is not in this year, or a day off is on a weekend, "
+                    "or a make-up working day is on a weekday"
+                ).format(day=text),
+                key,
+            )
         days.add(day)
     return days

@@ -18,7 +18,9 @@ def load_entitlement(
     if "entitlement" not in disclosure:
         return None
     if disclosure.flag("private"):
-        disclosure.fail(_("列个人的项目（private: true）不写这一条"), "entitlement")
+        disclosure.fail(
+            _("This key is not allowed for an item that lists people (private: true)"), "entitlement"
+        )
     section = disclosure.section("entitlement")
     rule = EntitlementRule(
         rate=_number(section, "rate", schema),
@@ -34,7 +36,7 @@ def load_entitlement(
         groups=_groups(section.section("groups"), parts) if "groups" in section else None,
     )
     if rule.per_share == bool(rule.per):
-        section.fail(_("写 per 或 per_share 里的一个"))
+        section.fail(_("Set either per or per_share"))
     for column in rule.show:
         _require(section, "show", column, schema)
     section.close()
@@ -44,7 +46,7 @@ def load_entitlement(
 def _groups(section: Section, parts: Mapping[str, TableSchema]) -> GroupRates:
     part = section.text("part")
     if part not in parts:
-        section.fail(_("没有「{key}」这一列").format(key=part), "part")
+        section.fail(_("There is no column “{key}”").format(key=part), "part")
     schema = parts[part]
     name = section.text("name")
     _require(section, "name", name, schema)
@@ -62,11 +64,11 @@ def _column(section: Section, key: str, schema: TableSchema) -> str:
 
 def _require(section: Section, key: str, column: str, schema: TableSchema) -> None:
     if all(field.name != column for field in schema.fields):
-        section.fail(_("没有「{key}」这一列").format(key=column), key)
+        section.fail(_("There is no column “{key}”").format(key=column), key)
 
 
 def _number(section: Section, key: str, schema: TableSchema) -> str:
     column = section.text(key)
     if not any(field.name == column and field.type in _NUMBERS for field in schema.fields):
-        section.fail(_("没有「{key}」这一列数字").format(key=column), key)
+        section.fail(_("There is no numeric column “{key}”").format(key=column), key)
     return column

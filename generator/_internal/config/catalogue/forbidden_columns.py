@@ -78,7 +78,10 @@ def refuse_personal_columns(item: DisclosureItem) -> None:
     for field in item.all_fields:
         for heading in (field.name, *field.aliases):
             if personal_heading(heading, of_persons=item.is_private):
-                problem = _("不能有「{column}」这一列：公开的表里不放这类个人信息").format(column=heading)
+                problem = _(
+                    "The column “{column}” is not allowed: "
+                    "public tables do not hold this kind of personal information"
+                ).format(column=heading)
                 raise SetupError(problem, file=item.source, key=f"fields.{field.name}")
 
 

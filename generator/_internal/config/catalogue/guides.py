@@ -21,7 +21,7 @@ def _guide(name: str, section: Section) -> Guide:
     asked = section.texts("asked")
     articles = section.section("articles")
     if not asked:
-        section.fail(_("至少写一个"), "asked")
+        section.fail(_("Give at least one value"), "asked")
     rows = None
     if "rows" in section:
         entry = section.section("rows")
@@ -50,5 +50,5 @@ def require_guides(
         public = () if other.is_private else [field.name for field in other.schema.fields]
         for column in guide.rows.show:
             if column not in public:
-                problem = _("没有「{key}」这一列").format(key=column)
+                problem = _("There is no column “{key}”").format(key=column)
                 raise SetupError(problem, file=item.source, key=f"{key}.rows.show")

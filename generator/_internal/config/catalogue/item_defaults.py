@@ -44,8 +44,8 @@ def require_privacy_choice(disclosure: Section, schemas: Iterable[TableSchema]) 
     columns = [field.name for schema in schemas for field in schema.fields if may_name_persons(field)]
     if columns and not disclosure.text("private", ""):
         problem = _(
-            "「{column}」这一列可能写着人名。是个人的名单，请在 disclosure 下面写 private: true；"
-            "整张表可以一直公开的，写 private: false"
+            "The column “{column}” may contain names of people. Under disclosure, set private: "
+            "true for a list of individuals, or private: false if the whole table may stay public permanently"
         )
         disclosure.fail(problem.format(column=columns[0]), "private")
 

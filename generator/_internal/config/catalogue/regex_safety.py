@@ -24,10 +24,10 @@ def pattern_problem(pattern: str) -> str:
     try:
         re.compile(pattern)
     except re.error:
-        return _("不是正则表达式")
+        return _("Not a regular expression")
     if is_quick(pattern):
         return ""
-    return _("这个正则表达式遇到有的内容会算很久，请写简单些：重复的部分里不要再有重复")
+    return _("this regular expression is very slow on some input; simplify it by removing nested repetition")
 
 
 def is_quick(pattern: str) -> bool:

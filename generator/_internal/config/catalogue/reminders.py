@@ -31,23 +31,23 @@ def _reminder(
 ) -> Reminder:
     part = section.text("part", "")
     if part and part not in parts:
-        section.fail(_("没有「{key}」这一列").format(key=part), "part")
+        section.fail(_("There is no column “{key}”").format(key=part), "part")
     types = {field.name: field.type for field in (parts[part] if part else schema).fields}
     kinds = [kind for kind in KINDS if kind in section]
     if len(kinds) != 1:
-        section.fail(_("写 on、from、until 里的一个"))
+        section.fail(_("Set one of on, from and until"))
     kind = kinds[0]
     column = section.text(kind)
     if column == DISPLAY and kind == "until":
         column = ""
     elif types.get(column) != "date":
-        section.fail(_("没有「{key}」这一列日期").format(key=column), kind)
+        section.fail(_('There is no date column "{key}"').format(key=column), kind)
     text = section.text("say")
     # No cell of a list of persons may appear on a page that search engines index.
     placeholders = {TITLE} if is_private else {TITLE, *types}
     for name in _names_in(section, text):
         if name not in placeholders:
-            section.fail(_("没有「{key}」这一列").format(key=name), "say")
+            section.fail(_("There is no column “{key}”").format(key=name), "say")
     section.close()
     return Reminder(kind, text, column, part)
 
@@ -56,4 +56,4 @@ def _names_in(section: Section, text: str) -> list[str]:
     try:
         return [name for _text, name, _form, _conversion in Formatter().parse(text) if name is not None]
     except ValueError:
-        section.fail(_("大括号要成对，里面写列名"), "say")
+        section.fail(_("Braces must come in pairs, with the name of a column inside"), "say")

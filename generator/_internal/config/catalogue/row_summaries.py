@@ -20,11 +20,16 @@ def load_row_summary(section: Section, fields: Sequence[Field]) -> RowSummary | 
         is_list = key not in ("title", "state") and isinstance(section.plain(key), list)
         for name in section.texts(key) if is_list else filter(None, [section.text(key, "")]):
             if name not in by_name:
-                section.fail(_("没有「{key}」这一列").format(key=name), key)
+                section.fail(_("There is no column “{key}”").format(key=name), key)
             if key in _NUMBERS and not by_name[name].is_numeric:
-                section.fail(_("没有「{key}」这一列数字").format(key=name), key)
+                section.fail(_("There is no numeric column “{key}”").format(key=name), key)
             if name in parts or by_name[name].role == ROLE:
-                section.fail(_("这里不能写「{key}」：每一列只写一次，票据不写").format(key=name), key)
+                section.fail(
+                    _("“{key}” cannot be used here: name each column once, and never the receipts").format(
+                        key=name
+                    ),
+                    key,
+                )
             parts[name] = key
     words = {key: section.texts(key) for key in ("unfinished", "done") if key in section}
     for key in words:

@@ -138,7 +138,7 @@ def load_catalogue(root: Path, categories: Mapping[str, str], words: CountyWords
         by_name.setdefault(item.name, []).append(item)
     register = by_name.pop(REGISTER, None)
     if register is None:
-        raise SetupError(_("缺少这个文件"), file="schemas/publications.yaml")
+        raise SetupError(_("This file is missing"), file="schemas/publications.yaml")
     for item in register:
         _require_register(item)
     versions = {name: _in_order(items) for name, items in sorted(by_name.items())}
@@ -158,9 +158,11 @@ def _require_register(item: DisclosureItem) -> None:
     for name, (kind, is_required) in REGISTER_COLUMNS.items():
         field = fields.get(name)
         if field is None or field.type != kind or (is_required and not field.is_required):
-            problem = _("登记簿要有「{key}」这一列，type 是 {kind}").format(key=name, kind=kind)
+            problem = _("The register must have the column “{key}” of type {kind}").format(
+                key=name, kind=kind
+            )
             if is_required:
-                problem += _("，并写明 required: true")
+                problem += _(", with required: true")
             raise SetupError(problem, file=item.source, key=f"fields.{name}")
 
 
@@ -169,7 +171,9 @@ def _in_order(items: list[DisclosureItem]) -> tuple[DisclosureItem, ...]:
     for earlier, later in pairwise(ordered):
         if earlier.valid_to is None or later.valid_from is None or earlier.valid_to >= later.valid_from:
             raise SetupError(
-                _("与 {other} 的有效期重叠，请写明 valid_from 和 valid_to").format(other=earlier.source),
+                _("Overlaps in validity with {other}; give valid_from and valid_to").format(
+                    other=earlier.source
+                ),
                 file=later.source,
                 key="disclosure.valid_from",
             )
@@ -188,16 +192,19 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
     section = section_of(file_name, text)
     name = section.text("name", file_stem)
     if name in RESERVED_NAMES:
-        section.fail(_("这个名称系统自己要用，请换一个"), "name")
+        section.fail(_("This name is reserved; choose another"), "name")
     if name != file_stem or not set(name) <= set(_NAME):
-        section.fail(_("应与文件名相同，只用小写字母、数字和下划线"), "name")
+        section.fail(
+            _("Should be the same as the file name, with only lower-case letters, digits and underscores"),
+            "name",
+        )
     disclosure = section.section("disclosure")
     parts = {key: _table_schema(part, {}, title=key) for key, part in section.section("parts").entries()}
     privacy = _privacy(disclosure.section("privacy"))
     schema = _table_schema(section, privacy, title="")
     for key in privacy:
         if key not in (field.name for field in schema.fields):
-            disclosure.section("privacy").fail(_("没有「{key}」这一列").format(key=key), key)
+            disclosure.section("privacy").fail(_("There is no column “{key}”").format(key=key), key)
     read_table_keys(section)
     is_plain = is_plain_schema(disclosure)
     is_private = disclosure.flag("private")
@@ -207,10 +214,10 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         schema = with_person_columns(schema)
     applies_to = disclosure.choices("applies_to", KINDS) if "applies_to" in disclosure else DEFAULT_PUBLISHERS
     if not applies_to:
-        disclosure.fail(_("缺少「{key}」").format(key="applies_to"), "applies_to")
+        disclosure.fail(_("“{key}” is missing").format(key="applies_to"), "applies_to")
     names = disclosure.section("names")
     if "names" in disclosure and not is_private:
-        disclosure.fail(_("只有列个人的项目（private: true）才写"), "names")
+        disclosure.fail(_("Only for items that list people (private: true)"), "names")
     person = schema.name_of("person")
     is_masked_later = names.choice("after", NAMES_AFTER, NAMES_AFTER[0]) == "mask"
     if person and is_masked_later and schema.field_named(person).privacy in ("", "public"):
@@ -221,7 +228,11 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
     if is_document and is_private:
         # Masking, list commitments and expiry work on table rows only, not on documents.
         disclosure.fail(
-            _("列个人的项目只能是表格，不能是文书，也不能有 parts：姓名遮不住，期满也收不回"), "private"
+            _(
+                "an item that lists people must be a single table, not a document or a record with parts; "
+                "otherwise names could not be masked, or removed when the display period ends"
+            ),
+            "private",
         )
     schemes = _schemes(disclosure.section("schemes"))
     title = section.text("title", name)
@@ -265,7 +276,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         is_plain=is_plain,
     )
     if item.valid_from and item.valid_to and item.valid_from > item.valid_to:
-        disclosure.fail(_("早于 valid_from"), "valid_to")
+        disclosure.fail(_("Earlier than valid_from"), "valid_to")
     is_money = any(field.role == "income" and field.unit.endswith("元") for field in schema.fields)
     if schema.row and is_money and "running_balance" in item.check_names:
         # The rows of a ledger of money are drawn as a bill.
@@ -300,7 +311,7 @@ def _categories(section: Section, schema: TableSchema) -> list[str]:
     allowed = schema.field_named(column).constraints.get("enum", ()) if column else ()
     for category in section.names():
         if category not in allowed:
-            section.fail(_("「{word}」不是可选的类别").format(word=category), category)
+            section.fail(_("“{word}” is not one of the categories").format(word=category), category)
     return list(section.names())
 
 
@@ -340,13 +351,13 @@ def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -
     fields = tuple(_field(entry, privacy) for entry in section.sections("fields"))
     names = [field.name for field in fields]
     if not fields:
-        section.fail(_("缺少「{key}」").format(key="fields"), "fields")
+        section.fail(_("“{key}” is missing").format(key="fields"), "fields")
     if len(set(names)) < len(names):
-        section.fail(_("有重名的列"), "fields")
+        section.fail(_("Two columns have the same name"), "fields")
     primary_key = read_primary_key(section)
     for key in primary_key:
         if key not in names:
-            section.fail(_("没有「{key}」这一列").format(key=key), "primaryKey")
+            section.fail(_("There is no column “{key}”").format(key=key), "primaryKey")
     require_optional(section, fields, primary_key)
     form = section.section("short")
     unshown = section.texts("unshown")
@@ -378,10 +389,10 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
     notation = read_notation(section, kind)
     constraints = _constraints(section.section("constraints"), kind)
     if notation and not constraints.keys().isdisjoint(_BOUNDS):
-        section.fail(_("format 不能和 minimum、maximum 一起写"), "format")
+        section.fail(_("A column with a format cannot have a minimum or maximum"), "format")
     words = tuple(_enum(section, kind, "words")) if "words" in section else ()
     if words and "enum" in constraints:
-        section.fail(_("words 和 enum 只能写一个"), "words")
+        section.fail(_("Set either words or enum, not both"), "words")
     field = Field(
         name=name,
         type="string" if notation or kind in TEXT_TYPES else kind,
@@ -404,7 +415,7 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
         spellings=_spellings(section.section("spellings"), constraints.get("enum", ())),
     )
     if field.step is not None and field.step <= 0:
-        section.fail(_("应当大于零"), "step")
+        section.fail(_("Should be greater than zero"), "step")
     section.close()
     return field
 
@@ -419,7 +430,7 @@ def _constraints(section: Section, kind: str) -> dict[str, Any]:
         kind = "integer"
     for key in (*_LENGTHS, *_BOUNDS, "pattern"):
         if key in section and key not in FIELD_TYPES.get(kind, ()):
-            section.fail(_("type 是 {kind} 的列不能写这一条").format(kind=kind), key)
+            section.fail(_("This key is not allowed for a column of type {kind}").format(kind=kind), key)
     constraints: dict[str, Any] = {key: section.flag(key) for key in _FLAGS if key in section}
     constraints |= {key: section.integer(key) for key in _LENGTHS if key in section}
     for key in _BOUNDS:
@@ -438,9 +449,9 @@ def _constraints(section: Section, kind: str) -> dict[str, Any]:
 def _enum(section: Section, kind: str, key: str) -> list[str]:
     allowed = list(section.texts(key))
     if not allowed:
-        section.fail(_("至少写一个"), key)
+        section.fail(_("Give at least one value"), key)
     if kind != "string":
-        section.fail(_("只有 type 是 string 的列才能写这一条"), key)
+        section.fail(_("This key is allowed only for columns of type string"), key)
     return allowed
 
 
@@ -451,7 +462,7 @@ def _bound(section: Section, key: str, kind: str) -> Decimal | int | date:
     if kind != "integer" or not isinstance(bound, Decimal):
         return bound
     if bound != bound.to_integral_value():
-        section.fail(_("应当是整数"), key)
+        section.fail(_("Should be a whole number"), key)
     return int(bound)
 
 
@@ -483,7 +494,7 @@ def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -
         return None
     if is_private:
         # A thing's page is permanent, while the names on a list of persons expire.
-        disclosure.fail(_("列个人的项目（private: true）不写这一条"), "things")
+        disclosure.fail(_("This key is not allowed for an item that lists people (private: true)"), "things")
     section = disclosure.section("things")
     steps = section.section("steps")
     rule = ThingRule(
@@ -499,15 +510,15 @@ def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -
     for key, columns in (("key", (rule.key,)), ("now", rule.now)):
         for column in columns:
             if column not in types:
-                section.fail(_("没有「{key}」这一列").format(key=column), key)
+                section.fail(_("There is no column “{key}”").format(key=column), key)
     for column in rule.steps:
         if types.get(column) not in ("date", "string"):
-            steps.fail(_("没有「{key}」这一列日期").format(key=column), column)
+            steps.fail(_('There is no date column "{key}"').format(key=column), column)
     if bool(rule.done) != bool(rule.of):
-        section.fail(_("done 和 of 要一起写"), "done")
+        section.fail(_("done and of must be used together"), "done")
     for key, column in (("done", rule.done), ("of", rule.of), ("final", rule.final)):
         if column and types.get(column) not in ("number", "integer"):
-            section.fail(_("没有「{key}」这一列数字").format(key=column), key)
+            section.fail(_("There is no numeric column “{key}”").format(key=column), key)
     steps.close()
     section.close()
     return rule
@@ -517,17 +528,20 @@ def require_optional(section: Section, fields: Sequence[Field], primary_key: Col
     """Raise SetupError for an optional column that must be filled in, or an invalid receipts column."""
     for field in fields:
         if field.is_optional and (field.is_required or field.constraints.get("unique")):
-            problem = _("「{key}」这一列可以没有（optional），就不能写 required 或 unique")
+            problem = _("The column “{key}” may be left out (optional), so it cannot be required or unique")
             section.fail(problem.format(key=field.name), "fields")
         if field.is_optional and field.name in primary_key:
-            problem = _("「{key}」这一列可以没有（optional），不能作主键")
+            problem = _("The column “{key}” may be left out (optional), so it cannot be a primary key")
             section.fail(problem.format(key=field.name), "primaryKey")
     receipt_fields = [field for field in fields if field.role == ROLE]
     if len(receipt_fields) > 1:
-        section.fail(_("一张表只能有一列票据（role: receipts）"), "fields")
+        section.fail(_("A table can have only one column of receipts (role: receipts)"), "fields")
     for field in receipt_fields:
         if field.type != "string" or not field.is_optional or field.constraints:
-            problem = _("票据（role: receipts）这一列要写 type: string 和 optional: true，不写 constraints")
+            problem = _(
+                "The column of receipts (role: receipts) must have type: string and optional: "
+                "true, and no constraints"
+            )
             section.fail(problem, "fields")
 
 
@@ -535,6 +549,12 @@ def refuse_optional(item: DisclosureItem, section: Section) -> None:
     """Raise SetupError for receipts in a document, or beside names of persons."""
     fields = item.all_fields
     if item.is_document and any(field.role == ROLE for field in fields):
-        section.fail(_("文书不能有票据（role: receipts）"), "fields")
+        section.fail(_("A document cannot have receipts (role: receipts)"), "fields")
     if item.is_private and any(field.role == ROLE for field in fields):
-        section.fail(_("列个人的项目（private: true）不能有票据：图上的名字遮不住"), "fields")
+        section.fail(
+            _(
+                "Items that list people (private: true) cannot have receipts: "
+                "names on images cannot be hidden"
+            ),
+            "fields",
+        )

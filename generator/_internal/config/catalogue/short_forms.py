@@ -36,7 +36,7 @@ def with_short_spellings(fields: tuple[Field, ...], section: Section) -> tuple[F
     by_name = {field.name: field for field in fields}
     for name, words in section.section("spellings").entries():
         if name not in by_name:
-            section.fail(_("没有「{key}」这一列").format(key=name), "spellings")
+            section.fail(_("There is no column “{key}”").format(key=name), "spellings")
         pairs = ((word, words.text(word)) for word in words.names())
         by_name[name] = replace(by_name[name], spellings=(*by_name[name].spellings, *pairs))
     return tuple(by_name.values())
@@ -49,7 +49,7 @@ def require_short_names(item: DisclosureItem, section: Section) -> None:
         for name in names:
             if name and name not in known:
                 owner = section.section("parts").section(part) if part else section
-                owner.fail(_("没有「{key}」这一列").format(key=name), "short")
+                owner.fail(_("There is no column “{key}”").format(key=name), "short")
 
     for part, schema in {"": item.schema, **item.parts}.items():
         form = schema.short

@@ -19,9 +19,18 @@ def read_table_keys(section: Section) -> None:
     # This key is for stock Frictionless. cunwu always matches columns by name.
     section.choice("fieldsMatch", _FIELDS_MATCH, _FIELDS_MATCH[0])
     if any(section.texts("missingValues")):
-        section.fail(_("只有空格子才算没有填。请删去这一项，没有的数空着不写"), "missingValues")
+        section.fail(
+            _("Only an empty cell counts as missing. Remove this key, and leave missing values empty"),
+            "missingValues",
+        )
     if section.sections("foreignKeys"):
-        section.fail(_("不支持这一项。要和别的表对照，请用 disclosure.laws.reference"), "foreignKeys")
+        section.fail(
+            _(
+                "This key is not supported. "
+                "To check values against another table, use disclosure.laws.reference"
+            ),
+            "foreignKeys",
+        )
 
 
 def read_primary_key(section: Section) -> tuple[str, ...]:
@@ -49,6 +58,6 @@ def read_notation(section: Section, kind: str) -> dict[str, object]:
     for key in ("trueValues", "falseValues"):
         if words := section.texts(key):
             if kind != "boolean":
-                section.fail(_("type 是 {kind} 的列不能写这一条").format(kind=kind), key)
+                section.fail(_("This key is not allowed for a column of type {kind}").format(kind=kind), key)
             notation[key] = list(words)
     return notation

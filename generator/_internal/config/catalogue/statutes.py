@@ -10,7 +10,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from generator._internal.config.config_reader import read_config_text, section_of
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 
@@ -66,7 +66,7 @@ class Article:
     def citation(self) -> str:
         """Return the article as a page cites it."""
         if self.is_practice:
-            return _("{act}：{article}").format(
+            return _("{act}: {article}").format(
                 act=translate_term(self.short), article=translate_term(self.title)
             )
         return self.named
@@ -74,7 +74,7 @@ class Article:
     @property
     def named(self) -> str:
         """Return act and article by their names."""
-        return _("《{act}》{article}").format(
+        return _("{act}, {article}").format(
             act=translate_term(self.short), article=translate_term(self.title)
         )
 
@@ -114,7 +114,7 @@ class Statutes:
         for key in keys:
             if key not in self.articles:
                 raise SetupError(
-                    _("依据「{key}」在 schemas/law/ 里找不到").format(key=key), file=source, key=location
+                    _("Basis “{key}” not found in schemas/law/").format(key=key), file=source, key=location
                 )
 
 
@@ -125,7 +125,7 @@ def load_statutes(root: Path, province: str = "") -> Statutes:
     for path in sorted((root / "schemas" / "law").glob("*.yaml")):
         for article in _articles(*read_config_text(path, root)):
             if article.key in articles:
-                problem = _("「{key}」在 {act}里已经写过").format(
+                problem = _("“{key}” is already defined in {act}").format(
                     key=article.key, act=articles[article.key].act
                 )
                 raise SetupError(problem, file=path.relative_to(root).as_posix(), key="id")
@@ -149,12 +149,12 @@ def _articles(file_name: str, text: str) -> list[Article]:
     province = act.text("province", "")
     is_practice = act.flag("practice")
     if valid_from is None:
-        act.fail(_("必须填写"), "valid_from")
+        act.fail(pgettext("by law", "Required"), "valid_from")
     articles = []
     for number, entry in act.section("articles").entries():
         share = entry.text("share", "")
         if share and not _SHARE.fullmatch(share):
-            entry.fail(_("应写成 2/3"), "share")
+            entry.fail(_("Should be written like 2/3"), "share")
         articles.append(
             Article(
                 key=f"{identity}-{number}",

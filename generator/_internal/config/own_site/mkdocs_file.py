@@ -27,7 +27,7 @@ from generator._internal.config.own_site.own_files import (
 )
 from generator._internal.config.own_site.primary_colour import colour_of, is_too_pale, readable
 from generator._internal.config.site_address import NO_ADDRESS, find_address, is_address
-from generator._internal.messages import N_, _
+from generator._internal.messages import _, stored_word, translate_message
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.model.site import NavEntry
@@ -40,7 +40,7 @@ STYLE = "assets/cunwu.css"
 EXTENSIONS = ("tables", "fenced_code", "sane_lists", "toc", "admonition", "footnotes")
 _HOOK = "generator/engine/mkdocs_hook.py"
 # MkDocs requires a site_name, so a new county gets one of these.
-_SHIPPED_NAMES = (N_("村务公开"), "Village affairs")
+_SHIPPED_NAMES = (stored_word("村务公开", "Village affairs disclosure"), "Village affairs")
 _BOOLEANS = {"true": True, "false": False}
 # What every page needs, whether mkdocs.yml names it or not.
 _THEME_DEFAULTS = {"name": "material", "language": "zh-CN", "favicon": "assets/cunwu.svg"}
@@ -88,9 +88,9 @@ class MkDocsFile:
         self._folders = [one for one in folders if one.resolve().is_relative_to(root.resolve())]
         for key in (key for key in keys if not _HONOURED.fullmatch(key)):
             if key not in _WITH_PLUGIN:
-                self._warn(key, _("本程序不采用这一项，可以删去"))
+                self._warn(key, _("cunwu ignores this setting; you can remove it"))
             elif not has_plugin:
-                self._warn(key, _("要写上 plugins: [cunwu] 才采用"))
+                self._warn(key, _("takes effect only with plugins: [cunwu]"))
         if has_plugin:
             self.values["theme"] = theme = _THEME_DEFAULTS | theme
             for key, ours in _ASSETS.items():
@@ -122,7 +122,7 @@ class MkDocsFile:
     def written(self) -> dict[str, object]:
         """Return the keys as they are written; raises SetupError without the file, which pages need."""
         if self._written is None:
-            raise SetupError(_("缺少这个文件"), file=FILE)
+            raise SetupError(_("This file is missing"), file=FILE)
         return self._written
 
     def for_mkdocs(self) -> dict[str, Any]:
@@ -146,13 +146,17 @@ class MkDocsFile:
         return title, text if heading else f"# {title}\n\n{text}"
 
     def _warn(self, key: str, problem: str) -> None:
-        self.warnings.append(_("提醒：{file}，{key}：{problem}").format(file=FILE, key=key, problem=problem))
+        self.warnings.append(
+            _("Warning: {file}, {key}: {problem}").format(file=FILE, key=key, problem=problem)
+        )
 
     def _check_address(self, address: str) -> None:
         if not is_address(address):
-            self._warn("site_url", _(NO_ADDRESS))
+            self._warn("site_url", translate_message(NO_ADDRESS))
         elif address.rstrip("/") != find_address(self._root)[0].rstrip("/"):
-            self._warn("site_url", _("site_config/county.yaml 写了另一个地址，以那里的为准"))
+            self._warn(
+                "site_url", _("site_config/county.yaml gives a different address, which takes precedence")
+            )
 
     def _check_name(self) -> None:
         name = self.values.get("site_name", _SHIPPED_NAMES[0])
@@ -165,7 +169,8 @@ class MkDocsFile:
             return
         if name != title:
             self._warn(
-                "site_name", _("这一项不起作用。要改网站的名称，请改 site_config/county.yaml 里的 title")
+                "site_name",
+                _("This setting has no effect. To rename the site, change title in site_config/county.yaml"),
             )
 
     def _check_repository(self) -> None:
@@ -173,7 +178,11 @@ class MkDocsFile:
         if "repo_url" in self.values and not is_address(str(self.values["repo_url"])):
             del self.values["repo_url"]
             self._warn(
-                "repo_url", _("本程序不采用这个地址。请写仓库网页的地址，以 https:// 开头，不带账号和密码")
+                "repo_url",
+                _(
+                    "This address is ignored. Use the repository's web address, "
+                    "starting with https:// and without a user name or password"
+                ),
             )
 
     def _check_requests(self, templates: Path) -> None:
@@ -183,7 +192,10 @@ class MkDocsFile:
             text = path.read_text("utf-8", "replace") if file_in([templates], name) else ""
             for element in outside_requests(text, site_url):
                 line = text.count("\n", 0, element.start()) + 1
-                problem = _("{file} 第 {line} 行要从别的网站取文件，网页里不会有它。请把那个文件放在模板旁边")
+                problem = _(
+                    "Line {line} of {file} loads a file from another site, so that element is left out. "
+                    "Put a copy of the file next to the template"
+                )
                 self._warn("theme.custom_dir", problem.format(file=name, line=line))
 
     def _other_files(self) -> Iterator[tuple[str, Path]]:
@@ -202,20 +214,27 @@ class MkDocsFile:
         if folder.partition("/")[0] in SET_UP_PATHS:
             return folder
         if any((self._root / folder).glob("[!.]*")):
-            self._warn("docs_dir", _("只能是 docs，或 site_config 里的文件夹"))
+            self._warn("docs_dir", _("must be docs, or a folder in site_config"))
         return "docs"
 
     def _add(self, name: str, key: str = "") -> bool:
         """Note that the file ``name`` is published; where it is missing or oversized, warn of ``key``."""
         path = file_in(self._folders, name)
         if path is not None and (oversized := oversized_finding(name, path.stat().st_size)):
-            self._warn(key or name, _("{file} 没有登出：{why}").format(file=name, why=oversized.message))
+            self._warn(
+                key or name, _("{file} is not published: {why}").format(file=name, why=oversized.message)
+            )
         elif path is not None and page_url(name):
             self.files[name] = path
         elif path is not None:
-            self._warn(key, _("{file} 没有登出：首页由程序生成，请给它换个名字").format(file=name))
+            self._warn(
+                key,
+                _(
+                    "{file} is not published: the home page is generated automatically, so rename this file"
+                ).format(file=name),
+            )
         elif key and page_url(name):
-            self._warn(key, _("找不到 {file}").format(file=f"{self._docs}/{name}"))
+            self._warn(key, _("{file} was not found").format(file=f"{self._docs}/{name}"))
         return name in self.files
 
     def _add_linked(self, names: list[str]) -> list[str]:
@@ -236,10 +255,14 @@ class MkDocsFile:
         sheets = (path for path in self.files.values() if path.suffix == ".css")
         colour = colour_of(written, "".join(path.read_text("utf-8", "replace") for path in sheets))
         if colour is None:
-            problem = _('请写颜色的英文名，如 indigo，或带引号的色值，如 "#a61b1b"')
+            problem = _(
+                'write the name of a colour, such as indigo, or its value in quotes, such as "#a61b1b"'
+            )
             self._warn("theme.palette.primary", problem)
         elif is_too_pale(colour):
-            problem = _("{colour} 太浅，上面的白字看不清，仍用原来的绿色；请换深一些的")
+            problem = _(
+                "{colour} is too pale for white text, so the pages stay green; choose a darker colour"
+            )
             self._warn("theme.palette.primary", problem.format(colour=written))
         else:
             self.colour = readable(colour)
@@ -256,7 +279,7 @@ class MkDocsFile:
                     self._titles[name] = title
                     yield NavEntry(self.read_page(name)[0], page_url(name))
                 elif not name.endswith(".md"):
-                    self._warn("nav", _("{file} 不是 Markdown 文件（.md）").format(file=name))
+                    self._warn("nav", _("{file} is not a Markdown file (.md)").format(file=name))
 
 
 def _require_shapes(section: Section) -> None:

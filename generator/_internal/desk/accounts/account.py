@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from enum import StrEnum
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, translate_message
 from generator._internal.messages.translate import WordedError
 from generator._internal.model.frozen import frozen
 
@@ -21,15 +21,15 @@ class AccountRole(StrEnum):
     @property
     def label(self) -> str:
         """Return the role as pages, the register and commits name it."""
-        return _(_LABELS[self])
+        return translate_message(_LABELS[self])
 
 
 _LABELS = {
-    AccountRole.CLERK: N_("报账员"),
-    AccountRole.SUPERVISOR: N_("村务监督委员会"),
-    AccountRole.TOWNSHIP: N_("乡镇代理会计"),
-    AccountRole.AUDITOR: N_("审计人员"),
-    AccountRole.ADMINISTRATOR: N_("县管理员"),
+    AccountRole.CLERK: N_("Accounts clerk"),
+    AccountRole.SUPERVISOR: N_("Village affairs supervision committee"),
+    AccountRole.TOWNSHIP: N_("Township agency accountant"),
+    AccountRole.AUDITOR: N_("Auditor"),
+    AccountRole.ADMINISTRATOR: N_("County administrator"),
 }
 
 

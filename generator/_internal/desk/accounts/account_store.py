@@ -91,7 +91,9 @@ class AccountStore:
     ) -> Invitation:
         """Create an account without a password, and return the invitation that sets one."""
         if not _SHORTEST_NAME <= len(plain_name(name)) <= LONGEST_NAME or not name.isprintable():
-            text = _("登录名要 {shortest} 到 {longest} 个字，汉字、字母、数字都行。")
+            text = _(
+                "A login name has {shortest} to {longest} characters: Chinese characters, letters or digits."
+            )
             raise AccountError(text.format(shortest=_SHORTEST_NAME, longest=LONGEST_NAME))
         values = (name.strip(), plain_name(name), role, json.dumps(list(places)), AccountState.INVITED)
         insert = (
@@ -101,7 +103,9 @@ class AccountStore:
             try:
                 account = account_of(connection.execute(insert, values).fetchone())
             except sqlite3.IntegrityError:
-                raise AccountError(_("这个登录名已经有了，停用的也算。请换一个。")) from None
+                raise AccountError(
+                    _("This login name is taken, if only by a disabled account. Choose another.")
+                ) from None
             note_event(connection, EventKind.INVITED, account.number, moment, actor)
             return _new_invitation(connection, account, moment)
 
@@ -124,11 +128,24 @@ class AccountStore:
         with self._database.transaction() as connection:
             row = connection.execute(query, (token_digest(token),)).fetchone()
         if row is None:
-            raise AccountError(_("没有这份邀请：链接不全，或者已经作废。请向县管理员再要一份。"))
+            raise AccountError(
+                _(
+                    "There is no such invitation: the link is incomplete or void. "
+                    "Ask the county's administrator for another."
+                )
+            )
         if row["is_used"]:
-            raise AccountError(_("这份邀请已经用过了。是您用的，请直接登录；不是您，请马上告诉县管理员。"))
+            raise AccountError(
+                _(
+                    "This invitation has been used. If you used it, just sign in; "
+                    "if not, tell the county's administrator at once."
+                )
+            )
         if row["expires"] <= seconds_of(moment):
-            text = _("这份邀请过期了，有效期是 {days} 天。请向县管理员再要一份。")
+            text = _(
+                "This invitation has expired: it is valid for {days} days only. "
+                "Ask the county's administrator for another."
+            )
             raise AccountError(text.format(days=INVITATION_DAYS))
         return Invitation(token, account_of(row), _moment(row["expires"], moment.tzinfo), row["code_secret"])
 
@@ -141,7 +158,12 @@ class AccountStore:
         with self._database.transaction() as connection:
             use = "UPDATE invitations SET is_used = 1 WHERE digest = ? AND NOT is_used"
             if not connection.execute(use, (token_digest(invitation.token),)).rowcount:
-                raise AccountError(_("这份邀请刚刚用过或作废了。请试着登录；不行，请告诉县管理员。"))
+                raise AccountError(
+                    _(
+                        "This invitation was just used or made void. Try to sign in; "
+                        "if you cannot, tell the county's administrator."
+                    )
+                )
             row = connection.execute(
                 "UPDATE accounts SET state = ?, password_hash = ?, signer = ?, last_code_step = ? "
                 "WHERE number = ? RETURNING *",
@@ -177,7 +199,9 @@ class AccountStore:
         with self._database.transaction() as connection:
             update = "UPDATE accounts SET password_hash = ?, signer = ? WHERE number = ? AND state = ?"
             if not connection.execute(update, values).rowcount:
-                raise AccountError(_("这个账号刚刚被重设或停用了，请问县管理员。"))
+                raise AccountError(
+                    _("This account was just reset or disabled. Ask the county's administrator.")
+                )
             connection.execute("DELETE FROM sessions WHERE account = ?", (account.number,))
             note_event(connection, EventKind.PASSWORD_CHANGED, account.number, moment)
 

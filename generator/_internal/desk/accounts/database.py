@@ -49,10 +49,16 @@ class AccountDatabase:
                     connection.executescript(f"BEGIN; {schema} COMMIT;")
         except sqlite3.DatabaseError:
             raise SetupError(
-                _("账号文件 {path} 打不开或损坏了，请从备份恢复").format(path=self._path)
+                _("The accounts file {path} cannot be opened or is damaged; restore it from a backup").format(
+                    path=self._path
+                )
             ) from None
         if version > _VERSION:
-            raise SetupError(_("账号文件 {path} 是更新的版本写的，请升级程序").format(path=self._path))
+            raise SetupError(
+                _("The accounts file {path} was written by a newer version; upgrade the program").format(
+                    path=self._path
+                )
+            )
 
     @contextmanager
     def transaction(self) -> Iterator[sqlite3.Connection]:

@@ -36,14 +36,20 @@ def password_problem(password: str, own_words: Iterable[str] = ()) -> str:
     from zxcvbn import zxcvbn  # its word lists take 15 MB, and most requests set no password
 
     if not SHORTEST <= len(password) <= LONGEST or not password.isprintable():
-        text = _("密码要 {shortest} 到 {longest} 个字符，不能有换行")
+        text = _("The passphrase must have {shortest} to {longest} characters and no line breaks")
         return text.format(shortest=SHORTEST, longest=LONGEST)
     plain = unicodedata.normalize("NFKC", password)
     if plain.isdecimal():
-        return _("密码不能全是数字。请连上几个别人想不到的词，例如三样东西的拼音。")
+        return _(
+            "A passphrase cannot be all digits. "
+            "Join a few words that nobody would think of, such as the names of three things."
+        )
     unknown = _KNOWN_NUMBER.sub("1", plain)[:_SCORED_LENGTH]
     if zxcvbn(unknown, user_inputs=[*own_words, *_COMMON_WORDS])["guesses"] < _FEWEST_GUESSES:
-        return _("这个密码太好猜了。别用电话、生日、村名和常见的密码；请连上几个别人想不到的词。")
+        return _(
+            "This passphrase is too easy to guess. Use no phone number, birthday, "
+            "village name or common passphrase; join a few words that nobody would think of."
+        )
     return ""
 
 

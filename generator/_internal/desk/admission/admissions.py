@@ -54,7 +54,10 @@ class Admissions:
         def commit_on(tip: str) -> str:
             commit = lists.admission(tip, request, consent, author, key)
             if repository.signer_of(commit, lists.signers(tip)) != person.name:
-                text = _("签名对不上：这台电脑上的密钥不是名单里{role}的那一把，没有批准")
+                text = _(
+                    "The signature does not match: the key on this PC is not the one listed for {role}. "
+                    "Nobody was admitted"
+                )
                 raise GitRefusedError(text.format(role=person.role))
             return commit
 

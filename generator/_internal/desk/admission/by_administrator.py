@@ -48,7 +48,12 @@ def admit_as_administrator(
         return AdmittedAt.CLONE
     for _try in range(_TRIES):
         if not fetch(root, remote, (f"+refs/heads/*:refs/remotes/{remote}/*",), is_trusted=True):
-            raise GitRefusedError(_("连不上远端，或没有权限，没有批准。不联网的电脑，请加 --offline"))
+            raise GitRefusedError(
+                _(
+                    "The remote cannot be reached, or access is denied, so nobody was admitted. "
+                    "On a PC without a line, add --offline"
+                )
+            )
         theirs = repository.find(tracked)
         if theirs is None:
             return admit_as_administrator(record_roots, request, moment, is_offline=True)
@@ -58,10 +63,11 @@ def admit_as_administrator(
             continue
         if not result.has_arrived or result.refused:
             advice = _(
-                "远端没有收下，没有批准。people.yaml 里写了 editors 或 keepers 的，只有 keepers 能批准"
+                "The remote did not accept it, so nobody was admitted. "
+                "Where people.yaml lists editors or keepers, only keepers can admit"
             )
             raise GitRefusedError("\n".join((*result.output_lines, advice)))
         # A clone with work of its own gets the commit when it next sends.
         try_git(root, "merge", "--quiet", "--ff-only", commit)
         return AdmittedAt.SERVER
-    raise GitRefusedError(_("远端一直有新内容进来，没有批准，请过一会儿再运行一次"))
+    raise GitRefusedError(_("The remote kept changing, so nobody was admitted. Run it again in a while"))

@@ -56,7 +56,9 @@ def _ask(gate: Sequence[str], *request: str, content: bytes = b"") -> bytes:
     answer = run_program([*gate, *request], content=content)
     if answer.returncode:
         problem = answer.stderr.decode("utf-8", "replace").strip()[-200:] or str(answer.returncode)
-        raise SetupError(_("账号没能交给服务器备份：{problem}").format(problem=problem))
+        raise SetupError(
+            _("The accounts could not be handed to the server for backup: {problem}").format(problem=problem)
+        )
     return answer.stdout
 
 

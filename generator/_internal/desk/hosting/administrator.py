@@ -19,7 +19,7 @@ def invite_administrator(address: str, home_folder: Path, name: str, now: dateti
     accounts = county_desk.accounts
     existing = county_desk.accounts.named(name)
     if existing is not None and existing.role is not AccountRole.ADMINISTRATOR:
-        raise SetupError(_("「{name}」不是管理员，请换一个登录名").format(name=name))
+        raise SetupError(_("“{name}” is not an administrator; use another login name").format(name=name))
     try:
         invitation = (
             accounts.reset(existing, now)
@@ -28,7 +28,9 @@ def invite_administrator(address: str, home_folder: Path, name: str, now: dateti
         )
     except AccountError as refused:
         raise SetupError(str(refused)) from None
-    text = _("请管理员「{name}」在 {days} 天内打开这份邀请，只能用一次：{link}")
+    text = _(
+        "The administrator “{name}” must open this invitation within {days} days; it can be used once: {link}"
+    )
     return text.format(
         name=invitation.account.name, days=INVITATION_DAYS, link=county_desk.link_of(invitation)
     )

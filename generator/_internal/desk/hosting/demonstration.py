@@ -77,15 +77,17 @@ def open_demonstration(
 ) -> Iterator[Demonstration]:
     """Serve the site of the demonstration in ``folder``, which is made the first time; raises SetupError."""
     if sys.platform == "win32":
-        raise SetupError(_("演示要装一台服务器，Windows 上不能运行"))
+        raise SetupError(_("The demonstration installs a server, and does not run on Windows"))
     marker = folder / _MARKER
     paths = DeskPaths(folder / "server/county.git")
     target = folder / "www"
     if not marker.is_file() and folder.exists() and any(folder.iterdir()):
-        raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=folder))
+        raise SetupError(_("{folder} contains other files. Choose an empty folder").format(folder=folder))
     port = free_port(port, ["127.0.0.1"])
     if not marker.is_file() or marker.read_bytes() != _COMPLETE:
-        console.say(_("正在建立演示县，并发布它的网站；只有第一次要等……"))
+        console.say(
+            _("Making the sample county and publishing its site; only the first start takes a while…")
+        )
         if marker.is_file():
             shutil.rmtree(folder)
         write_repository_files(folder, {_MARKER: b""})
@@ -98,7 +100,9 @@ def open_demonstration(
             _move(folder / "county", paths, target, port, console)
             yield from _serve(paths, target, port, clock, console)
     except LockTimeoutError:
-        raise SetupError(_("{folder} 里的演示已经在运行").format(folder=folder)) from None
+        raise SetupError(
+            _("The demonstration in {folder} is already running").format(folder=folder)
+        ) from None
 
 
 def _serve(
@@ -113,8 +117,13 @@ def _serve(
         serving_audit_site(BuildPaths.below(work).audit, console.say),
     ):
         _make_accounts(root, paths.home, address, clock)
-        console.say(_("公开的网站在 {address}").format(address=settings.site_url))
-        console.say(_("演示账号在登录页上，点一下就进去；密码都是 {password}").format(password=PASSWORD))
+        console.say(_("The public site is at {address}").format(address=settings.site_url))
+        console.say(
+            _(
+                "The demonstration accounts are on the sign-in page, one click each; "
+                "their password is {password}"
+            ).format(password=PASSWORD)
+        )
         yield Demonstration(root, paths.home, port, address, target)
 
 
@@ -144,11 +153,11 @@ def _move(county: Path, paths: DeskPaths, target: Path, port: int, console: Cons
     if git_output(paths.repository, "config", "cunwu.deskport") == str(port):
         return
     _require_demonstration(county)
-    console.say(_("端口换了，正在重新发布演示县的网站……"))
+    console.say(_("The port has changed; publishing the demonstration's site again…"))
     settings = county / _SETTINGS
     settings.write_bytes(with_values(settings.read_bytes(), {"site_url": _site_url(port)}))
     if git_output(county, "status", "--porcelain", _SETTINGS):
-        commit_new_files(county, [settings], _("更换演示网站的端口"))
+        commit_new_files(county, [settings], _("Change the port of the demonstration's site"))
     _run("sync", paths.repository, "--root", county)
     if has_clones(clone := paths.clone_in(paths.home)):
         _run("sync", "--root", clone)
@@ -159,7 +168,9 @@ def _move(county: Path, paths: DeskPaths, target: Path, port: int, console: Cons
 def _require_demonstration(root: Path) -> Settings:
     settings = load_settings(root)
     if not settings.is_demo:
-        raise SetupError(_("{folder} 里不是演示县，不能不凭密码打开").format(folder=root))
+        raise SetupError(
+            _("{folder} is not the sample county, and cannot be opened without passwords").format(folder=root)
+        )
     return settings
 
 
@@ -174,7 +185,7 @@ def _make_county(folder: Path, site_url: str) -> None:
     # The made-up receipts travel as real ones do.
     shutil.copytree(shipped_folder() / "site_config/demo_receipts", folder / "county/receipts")
     write_repository_files(folder / "county-private", lists)
-    init_repository(folder / "county-private", tuple(lists), _("建立不公开名单的仓库"))
+    init_repository(folder / "county-private", tuple(lists), _("Create the repository of the private lists"))
     create_sample_repository(folder / "county", files, driver_commands(folder / "county"))
 
 
@@ -182,7 +193,7 @@ def _run(*words: str | int | Path) -> None:
     done = run_program([sys.executable, "-P", "-m", "generator.cli", *map(str, words)])
     if done.returncode:
         problem = (done.stdout + done.stderr).decode("utf-8", "replace")
-        raise SetupError(_("演示没有建好：{problem}").format(problem=problem))
+        raise SetupError(_("The demonstration could not be made: {problem}").format(problem=problem))
 
 
 def _make_accounts(root: Path, home_folder: Path, address: str, clock: Callable[[], datetime]) -> None:

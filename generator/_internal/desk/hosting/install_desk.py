@@ -51,7 +51,7 @@ def require_own_folders(paths: DeskPaths, *, is_new: bool) -> None:
     for folder, marker in ((paths.home, _ACCOUNTS), (paths.socket.parent, paths.socket.name)):
         is_foreign = os.access(folder, os.R_OK) and any(folder.iterdir()) and not (folder / marker).exists()
         if folder.is_symlink() or (is_foreign and is_new):
-            raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=folder))
+            raise SetupError(_("{folder} contains other files. Choose an empty folder").format(folder=folder))
 
 
 def install_own_desk(plan: DeskPlan, now: datetime, console: Console) -> None:
@@ -59,16 +59,28 @@ def install_own_desk(plan: DeskPlan, now: datetime, console: Console) -> None:
     service, paths = plan.service, plan.service.paths
     paths.home.mkdir(mode=0o700, exist_ok=True)
     if paths.home.stat().st_uid != os.geteuid():
-        console.say(_("填报台归另一个用户，没有动；要更新它，请用 root 加 --user 再运行一次"))
+        console.say(
+            _(
+                "The desk belongs to another user and was left alone; "
+                "to renew it, run again as root with --user"
+            )
+        )
         return
     for key, value in service.settings().items():
         run_git(paths.repository, "config", f"cunwu.{key}", value)
-    console.say(_("注意：填报台和服务器是同一个用户，它读得到日志的密钥。正式使用，请用 root 加 --user 安装"))
-    console.say(_("运行填报台：{command}").format(command=shlex.join(service.command())))
+    console.say(
+        _(
+            "Note: the desk and the server are one user, so the desk can read the log's key. "
+            "For real use, install as root with --user"
+        )
+    )
+    console.say(_("Run the desk: {command}").format(command=shlex.join(service.command())))
     if plan.host is not None:
         path = paths.home / "nginx.conf"
         write_atomic(path, nginx_desk_config(plan.host, installed_version("nginx")).encode())
-        console.say(_("填报台的 nginx 配置写在 {path}，请放进 nginx 的 conf.d").format(path=path))
+        console.say(
+            _("The desk's nginx configuration is in {path}; put it into nginx's conf.d").format(path=path)
+        )
     if _needs_administrator(plan, "", console):
         from generator._internal.desk.hosting.administrator import invite_administrator
 
@@ -92,16 +104,16 @@ def install_separate_desk(plan: DeskPlan, server_user: str, console: Console, *,
     for key, value in service.settings().items():
         if code := run_as(owner, git_command(paths.repository, "config", f"cunwu.{key}", value)):
             raise SystemExit(code)
-    console.say(_("填报台由用户 {user} 运行，它读不到日志的密钥").format(user=user.name))
+    console.say(_("The desk runs as the user {user}, who cannot read the log's key").format(user=user.name))
     if _needs_administrator(plan, user.name, console) and (
         code := run_as(user, service.invitation_command(plan.administrator))
     ):
         raise SystemExit(code)
     if has_systemd:
         install_services(Path("/etc"), service.units(owner.name, user.name))
-        console.say(_("填报台的服务已经装好，开机自己启动：{name}").format(name=service.name))
+        console.say(_("The desk's service is installed and starts at boot: {name}").format(name=service.name))
     else:
-        console.say(_("这台机器上没有 systemd。请让下面两条命令一直运行："))
+        console.say(_("This machine has no systemd. Keep these two commands running:"))
         for name, command in ((owner.name, paths.listener_command()), (user.name, service.command())):
             console.say(f"  {_command_line(command, name)}")
     if plan.host is not None:
@@ -114,11 +126,17 @@ def _require_rights(user: ServerUser, service: DeskService) -> None:
     repository = service.paths.repository
     for key in (server_key(repository), read_state(repository).key):
         if run_as(user, ["test", "-r", str(key)]) == 0:
-            text = _("填报台的用户 {user} 读得到密钥 {path}，没有装填报台。请 chmod 600，再运行一次")
+            text = _(
+                "The desk's user {user} can read the key {path}, so the desk was not installed. "
+                "chmod 600 it and run again"
+            )
             raise SetupError(text.format(user=user.name, path=key))
     for folder in (service.paths.home, service.target):
         if run_as(user, ["test", "-x", str(folder)]):
-            text = _("填报台的用户 {user} 进不了 {folder}。请给它和上面的文件夹 chmod o+x，再运行一次")
+            text = _(
+                "The desk's user {user} cannot enter {folder}. "
+                "chmod o+x it and the folders above it, and run again"
+            )
             raise SetupError(text.format(user=user.name, folder=folder))
 
 
@@ -128,11 +146,14 @@ def _needs_administrator(plan: DeskPlan, user: str, console: Console) -> bool:
     if (paths.home / _ACCOUNTS).exists():
         command = _command_line(plan.service.invitation_command(plan.administrator), user)
         console.say(
-            _("已有的账号没有动。管理员进不去了，这样再做一份邀请：{command}").format(command=command)
+            _(
+                "Existing accounts were left alone. "
+                "If the administrator cannot get in, make a new invitation with: {command}"
+            ).format(command=command)
         )
         return False
     if paths.accounts_copy.exists():
-        console.say(_("服务器上留有以前的账号，填报台打开时接过去"))
+        console.say(_("The server holds earlier accounts, which the desk takes over when it opens"))
         return False
     return True
 
@@ -145,21 +166,27 @@ def _command_line(command: Sequence[str], user: str) -> str:
 
 def _install_host(host: DeskHost, console: Console, *, has_systemd: bool) -> None:
     if not _NGINX_FILE.parent.is_dir():
-        raise SetupError(_("没有装 nginx；别的网站服务器用 cunwu server-config --desk"))
+        raise SetupError(_("nginx is not installed; for another web server use cunwu server-config --desk"))
     text = nginx_desk_config(host, installed_version("nginx"))
     if not serve_by_nginx(_NGINX_FILE, text, has_systemd=has_systemd):
         raise SetupError(
-            _("写好了 {path}，但 nginx 没有运行起来：请启动它，再运行一次").format(path=_NGINX_FILE)
+            _("{path} was written, but nginx is not running: start it and run this again").format(
+                path=_NGINX_FILE
+            )
         )
-    console.say(_("nginx 已载入 {path}").format(path=_NGINX_FILE))
+    console.say(_("nginx has loaded {path}").format(path=_NGINX_FILE))
 
 
 def _say_last_lines(plan: DeskPlan, console: Console) -> None:
     address = plan.service.address
     if plan.host is None and address.startswith("https:"):
         text = _(
-            "这次没有写填报台的 nginx 配置。还没有的，加 --desk-certificate 和 --desk-key 再运行一次，"
-            "或用 cunwu server-config --desk"
+            "No nginx configuration was written for the desk this time. If there is none yet, "
+            "run again with --desk-certificate and --desk-key, or use cunwu server-config --desk"
         )
         console.say(text)
-    console.say(_("服务器有了本县的记录，运行着的填报台就在 {address} 打开").format(address=f"{address}/"))
+    console.say(
+        _("Once the server has the county's records, the running desk opens at {address}").format(
+            address=f"{address}/"
+        )
+    )

@@ -13,7 +13,7 @@ from pathlib import Path
 from generator._internal.desk.accounts.database import FILE
 from generator._internal.desk.hosting.accounts_copy import exchange_accounts
 from generator._internal.desk.hosting.desk_clones import connect_clones, has_clones
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.desk_gate import IS_READY, NOT_YET, STAND_BY
 from generator._internal.programs.run_program import run_program, run_while_alive
@@ -22,7 +22,10 @@ from generator._internal.server.web_server import notice_page
 from generator._internal.system.console import Console
 from generator._internal.system.loopback_server import serving
 
-_WAITING = N_("服务器还没有收到本县的记录，或者正在恢复。收到以后，填报台自己会打开；请过几分钟再刷新。")
+_WAITING = N_(
+    "The server has not received the county's records yet, or is being restored. "
+    "The desk then opens by itself; reload in a few minutes."
+)
 _POLL_SECONDS = 2
 _COMPARE_SECONDS = 60
 _RESTART_SECONDS = 60
@@ -45,7 +48,7 @@ def link_to_server(paths: DeskPaths, home_folder: Path, port: int, console: Cons
 
 class _WaitingPage(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
-        page = notice_page(_("填报台还没有打开"), _(_WAITING)).encode()
+        page = notice_page(_("The desk is not open yet"), translate_message(_WAITING)).encode()
         self.send_response_only(HTTPStatus.SERVICE_UNAVAILABLE)
         self.send_header("Content-Type", "text/html; charset=utf-8")
         self.send_header("Content-Length", str(len(page)))
@@ -62,9 +65,9 @@ class _WaitingPage(BaseHTTPRequestHandler):
 def _why_not_ready(paths: DeskPaths) -> str:
     answer = run_program([*paths.gate_command(), IS_READY])
     if answer.returncode in (0, NOT_YET):
-        return _(_WAITING) if answer.returncode else ""
+        return translate_message(_WAITING) if answer.returncode else ""
     problem = answer.stderr.decode("utf-8", "replace").strip()
-    return _("连不上服务器的仓库，继续等：{problem}").format(problem=problem)
+    return _("Cannot reach the server's repository; still waiting: {problem}").format(problem=problem)
 
 
 def _wait_for_records(paths: DeskPaths, port: int, console: Console) -> None:
@@ -104,7 +107,12 @@ def _exchange(paths: DeskPaths, home_folder: Path, said: str, console: Console) 
     """Exchange the accounts, and return the problem; one that was ``said`` before is not printed again."""
     try:
         if exchange_accounts(paths.gate_command(), home_folder):
-            console.say(_("已经接过备份里的账号；各人要重新登录，没有用过的邀请要重发"))
+            console.say(
+                _(
+                    "Took over the backed-up accounts; "
+                    "everybody must sign in again, and unused invitations must be sent again"
+                )
+            )
     except (SetupError, OSError, sqlite3.Error) as problem:
         if str(problem) != said:
             console.warn(str(problem))

@@ -44,7 +44,9 @@ class AdmissionRequest:
 
 def read_request(code: str) -> AdmissionRequest:
     """Return the request that ``code`` stands for; raises GitRefusedError for a damaged one."""
-    refusal = GitRefusedError(_("申请码不全，或者抄错了。请让申请的人按「复制」，再发一次。"))
+    refusal = GitRefusedError(
+        _("The request code is incomplete or mistyped. Ask the person to press “复制” and send it again.")
+    )
     word = "".join(code.split())
     try:
         content = urlsafe_b64decode(f"{word.removeprefix(_START)}==")[:-_CHECK_SIZE]

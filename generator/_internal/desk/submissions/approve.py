@@ -102,7 +102,9 @@ class Approval:
             if moved:
                 return tuple(table.clash(last_role(table.record_root, table.name)) for table in moved)
             if stored.submission.state is SubmissionStatus.STALE:
-                raise GitRefusedError(_("已有更新的一份代替了它。请审核新的那一份，或先把新的撤回。"))
+                raise GitRefusedError(
+                    _("A newer one has replaced it. Review the newer one, or withdraw that first.")
+                )
             with self._reviewers.opened(reviewer, passphrase, moment) as key:
                 signature = ApprovalSignature(person, key, moment)
                 plans = self._plans(stored, tables, tips, signature)
@@ -128,23 +130,26 @@ class Approval:
         One that changes other tables too is refused, with what would change, unless it ``is_confirmed``.
         """
         if not reviewer:
-            raise GitRefusedError(_("要有审核人签字。请选审核人，并由本人输入密码。"))
+            raise GitRefusedError(_("A reviewer must sign. Choose one, who then enters their own password."))
         roots = self._record_roots
         tips = self._tips()
         person = self._second_person(request, reviewer)
         effects = effects_of(self._contents_store, replace(request, reviewer=person.role, moment=moment))
         if effects.notices and not is_confirmed:
-            text = _("还没有撤回，因为别的表也受影响。{notices}。核对无误的，请再签一次。")
-            raise GitRefusedError(text.format(notices=_("。").join(effects.notices)))
+            text = _(
+                "Not withdrawn yet, because other tables are affected. {notices}. "
+                "If that is right, sign once more."
+            )
+            raise GitRefusedError(text.format(notices=_(". ").join(effects.notices)))
         trailers = {
             NUMBER: request.name,
             **request_trailers(request),
             REVIEWED: f"{person.role}（{person.name}）",
         }
-        verb = _("重新登记张贴") if request.is_again else _("登记张贴")
+        verb = _("Record the posting again") if request.is_again else _("Register a posting")
         author = person.role
         if request.kind is SubmissionKind.REVERT:
-            verb = _("撤回公开")
+            verb = _("Withdraw publication")
             author = request.role
             trailers |= {NUMBER: request.name or request.about[0], WITHDRAWN: request.reason, HANDLED: author}
         text = format_message(message_subject(verb, effects.sheets), effects.sheets, trailers)
@@ -185,7 +190,9 @@ class Approval:
     def waiting_tables(self, record: SubmissionRecord) -> list[SubmittedVersions]:
         """Return a waiting submission's tables; raises GitRefusedError if it is finished or incomplete."""
         if not record.submission.is_open:
-            raise GitRefusedError(_("这份提交已经办完了，请刷新页面看现在的情况"))
+            raise GitRefusedError(
+                _("This submission has already been dealt with; refresh the page to see how things stand")
+            )
         if record.submission.is_request:
             return []
         read = self._contents_store.read([(record.number, record.commit, record.message)])
@@ -193,7 +200,8 @@ class Approval:
         if not tables:
             raise GitRefusedError(
                 detail=_(
-                    "这份提交不完整：里面的个人名单不在这台电脑上，或位置不对。请在做提交的那台电脑上办理。"
+                    "This submission is incomplete: its lists of names are not on this computer, "
+                    "or not in the right place. Handle it on the computer where it was submitted."
                 )
             )
         return tables
@@ -232,7 +240,10 @@ class Approval:
         parties = self._contents_store.parties(stored.number, stored.commit, tables)
         if any(file.has_moved for file in parties):
             raise GitRefusedError(
-                _("交上来以后，记下的对方、经办人、审批人变了。请退回，让编制的人再交一次。")
+                _(
+                    "The stored payees, handlers and approvers have changed since this was submitted. "
+                    "Return it, to be submitted again."
+                )
             )
         for record_root in (*(table.record_root for table in (*tables, *parties)), main_repository):
             if record_root.folder not in plans:
@@ -299,7 +310,9 @@ class Approval:
             is_mapping = roots.is_mapping(path) and (path.name != WORDS or path.parent in folders)
             if blob is None or not blob.is_plain or not (is_mapping or display_path in allowed):
                 raise GitRefusedError(
-                    detail=_("这份提交改了不该改的文件（{path}），没有收下").format(path=display_path)
+                    detail=_(
+                        "This submission changed a file it should not change ({path}); it was not taken in"
+                    ).format(path=display_path)
                 )
             if path.name == WORDS:
                 old, new, current = repository.read([f"{commit}:{name}" for commit in (base, theirs, tip)])
@@ -318,7 +331,12 @@ class Approval:
             if repository is None:
                 continue
             if repository.is_locked():
-                raise busy_error(_("另一个 git 程序正在写这个仓库，请等它做完再试"))
+                raise busy_error(
+                    _(
+                        "Another git program is writing to this repository; "
+                        "wait until it is done and try again"
+                    )
+                )
             for _try in range(_MAX_ATTEMPTS):
                 dirty_paths = _files_with_changes_at_risk(plan, repository)
                 if not dirty_paths:
@@ -345,7 +363,8 @@ class Approval:
             if repository.signer_of(plan.commit, allowed) != signature.person.name:
                 raise GitRefusedError(
                     detail=_(
-                        "签名对不上：这台电脑上的密钥不是主分支名单（allowed_signers）里{role}的那一把"
+                        "The signature does not match: the key on this computer is not the one of {role} "
+                        "in the main branch's list (allowed_signers)"
                     ).format(role=signature.person.role)
                 )
 
@@ -388,13 +407,17 @@ class Approval:
 
 
 def _busy() -> GitRefusedError:
-    return busy_error(_("没有签署成功，另一个程序正在写这个仓库，请稍后再试"))
+    return busy_error(_("Not signed: another program is writing to this repository; try again in a moment"))
 
 
 def require_second_person(role: str, reviewer: Person) -> None:
     """Raise GitRefusedError if the reviewer has the same role as the author of the change."""
     if plain_role(reviewer.role) == plain_role(role):
-        raise GitRefusedError(_("编制和审核不能都是{role}，请另一个人来审核").format(role=reviewer.role))
+        raise GitRefusedError(
+            _("{role} cannot be both preparer and reviewer; another person must review").format(
+                role=reviewer.role
+            )
+        )
 
 
 def _files_with_changes_at_risk(plan: MergePlan, repository: Repository) -> list[str]:

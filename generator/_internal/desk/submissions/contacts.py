@@ -20,7 +20,7 @@ FILE = "village.yaml"
 # Stands where a submitted table has its item. It has no columns, and no line in the register.
 CONTACTS = DisclosureItem(
     name="contacts",
-    title=N_("联系电话"),
+    title=N_("Phone numbers"),
     description="",
     schema=TableSchema(()),
     parts={},
@@ -63,4 +63,9 @@ def with_contacts(content: bytes, offices: Sequence[Contact]) -> bytes:
 def require_only_contacts(before: bytes | None, after: bytes) -> None:
     """Raise GitRefusedError unless ``after`` is a village's file ``before`` with other offices."""
     if contacts_in(after) is None or not differs_only_in(before, after, ["contacts"]):
-        raise GitRefusedError(_("除了电话，村的基本情况不能在这里改，没有收下。请告诉县里。"))
+        raise GitRefusedError(
+            _(
+                "Nothing about the village but its phone numbers can be changed here, "
+                "so this was not accepted. Please tell the county."
+            )
+        )

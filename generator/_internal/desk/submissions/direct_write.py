@@ -23,7 +23,7 @@ def write_directly(
             is_outside(path, base) for base in record_roots.content_roots()
         )
         if path.is_symlink() or (is_foreign and not record_roots.is_mapping(path)):
-            raise GitRefusedError(_("{path} 不在本县的文件夹里").format(path=path.name))
+            raise GitRefusedError(_("{path} is not in this county's folder").format(path=path.name))
     loose = {path: content for path, content in real.items() if record_roots.of(path).repository is None}
     note_files(record_roots, loose)
     moved = []

@@ -187,7 +187,7 @@ def _delete_leftovers(repository: Repository, before: _Refs, now: _Refs, main_re
 def move_or_refuse(repository: Repository, moves: list[tuple[str, str, str]]) -> None:
     """Move refs as ``Repository.move`` does; raises GitRefusedError where that fails."""
     if not repository.move(moves, "desk"):
-        raise busy_error(_("没有办成，另一个程序正在写这个仓库，请稍后再试"))
+        raise busy_error(_("Not done: another program is writing to this repository; try again in a moment"))
 
 
 def _follow(repository: Repository, before: _Refs, now: _Refs) -> None:

@@ -92,7 +92,7 @@ def _changes(
     if ours == theirs.ours:
         return
     if not theirs.ours:
-        yield _("原来是「本期无」")
+        yield _("it was “nothing to report”")
         return
     if item is CONTACTS:
         yield from _lost_contacts(base, theirs.ours, ours)
@@ -102,7 +102,7 @@ def _changes(
         for content in (base, theirs.ours, ours)
     ]
     if item.is_private or None in versions or not item.schema.primary_key:
-        yield _("内容不同")
+        yield _("different content")
         return
     before, entered, after = ({key_of(item.schema, row): row for row in rows or ()} for rows in versions)
     yield from _overwritten_rows(item, before, entered, after, retyped)
@@ -113,7 +113,7 @@ def _lost_contacts(base: bytes | None, theirs: bytes, ours: bytes) -> Iterator[s
     kept = (*(contacts_in(base) or ()), *(contacts_in(ours) or ()))
     for office in contacts_in(theirs) or ():
         if office not in kept:
-            yield _("{row}没有了").format(row=f"{office.title} {office.phone} ")
+            yield _("{row} is gone").format(row=f"{office.title} {office.phone} ")
 
 
 def _overwritten_rows(
@@ -123,17 +123,17 @@ def _overwritten_rows(
     for key in {**entered, **before}:
         was = before.get(key, {})
         row = entered.get(key)
-        label = _("第 {row} 号").format(row="、".join(key))
+        label = _("No. {row}").format(row="、".join(key))
         if row is None or key not in after:
             if (row is None) != (key not in after) and row != was:
-                yield (_("{row}没有了") if row else _("{row}又加了回来")).format(row=label)
+                yield (_("{row} is gone") if row else _("{row} is back")).format(row=label)
             continue
         changed = {column: cell for column, cell in row.items() if cell != was.get(column, "")}
         for column, cell in without_worked_out(item, row, changed).items():
             is_last_word = (key, column) not in retyped
             retyped.add((key, column))
             if is_last_word and cell != after[key][column]:
-                change = " → ".join(text or _("（空）") for text in (cell, after[key][column]))
+                change = " → ".join(text or _("(empty)") for text in (cell, after[key][column]))
                 yield join_texts(" ", (label, translate_term(column), change))
 
 

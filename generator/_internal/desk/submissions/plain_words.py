@@ -13,7 +13,10 @@ def plain_words(error: Exception) -> str:
     if not isinstance(error, GitRefusedError) or not error.detail:
         return str(error)
     log_problem(error.detail)
-    return error.message or _("没有办成，已经保存的内容都在。请告诉县里的技术人员，原因记在填报台的日志里。")
+    return error.message or _(
+        "That did not work; all that was saved is there. Tell the county's technician; "
+        "the reason is in the desk's log."
+    )
 
 
 def log_problem(problem: object) -> None:

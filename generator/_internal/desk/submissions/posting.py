@@ -46,7 +46,7 @@ class Posting:
             first, last, place = cells
             return cls(date.fromisoformat(first), date.fromisoformat(last) if last else None, place)
         except ValueError:
-            raise LapsedError(_("请写从哪天开始张贴。")) from None
+            raise LapsedError(_("Enter the first day of posting.")) from None
 
     def cells(self) -> dict[str, str]:
         """Return the register's cells for this posting."""
@@ -98,7 +98,7 @@ def posted_registers(
             standing |= {(path, name) for path in set(approved.paths) - superseded_paths(contents, name)}
     standing.intersection_update(zip(request.paths, request.about, strict=True))
     if not standing:
-        raise LapsedError(_("这一份后来改过或撤回了。改过的表要重新登记张贴。"))
+        raise LapsedError(_("This has since been changed or withdrawn. A changed table needs a new posting."))
     registers: dict[Path, bytes] = {}
     posted = set()
     for path, name in sorted(standing):
@@ -112,7 +112,9 @@ def posted_registers(
             posted.add((path, name))
     if not posted:
         raise LapsedError(
-            _("和已经登记的一样，不用再登记") if request.is_again else _("登记簿里已有张贴日期")
+            _("This is already registered")
+            if request.is_again
+            else _("The register has the posting date already")
         )
     return registers, posted
 

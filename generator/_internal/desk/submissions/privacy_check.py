@@ -15,7 +15,7 @@ from generator._internal.desk.submissions.contacts import contacts_in, is_contac
 from generator._internal.desk.submissions.record_roots import RecordRoots, TableLocation
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
 from generator._internal.git.repository import GitRefusedError
-from generator._internal.messages import WORDING, _, join_texts
+from generator._internal.messages import WORDING, _, join_texts, translate_message
 from generator._internal.messages.findings.privacy_findings import describe_location
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import detect, office_lines
@@ -37,11 +37,21 @@ _ROLE_LENGTH = 40
 
 def validate_role(text: str) -> str:
     """Return a role fit for a commit; raises GitRefusedError for anything else, such as a name."""
-    role = validate_cell(text, _("经办角色"), longest=_ROLE_LENGTH)
+    role = validate_cell(text, _("Role of the person handling it"), longest=_ROLE_LENGTH)
     if not any(character.isalpha() for character in role) or set(role) & set("<>（）"):
-        raise GitRefusedError(_("请写明经办的角色，例如「报账员」，不要写尖括号和括号。"))
+        raise GitRefusedError(
+            _(
+                "Give the role of the person handling it, such as “Accounts clerk”, "
+                "without angle brackets or parentheses."
+            )
+        )
     if names_person(role):
-        raise GitRefusedError(_("这里写身份（例如报账员），不写姓名：写下的会公开，也删不掉。"))
+        raise GitRefusedError(
+            _(
+                "Write a role here (such as “accountant”), not a name: "
+                "what you write becomes public and cannot be removed."
+            )
+        )
     return role
 
 
@@ -49,14 +59,14 @@ def reason_of(text: str, *, is_required: bool = False) -> str:
     """Return a reason fit for a commit, or "" if it is empty and not required."""
     if not text.strip() and not is_required:
         return ""
-    return validate_cell(text, _("原因"), longest=LONGEST)
+    return validate_cell(text, _("Reason"), longest=LONGEST)
 
 
 def validate_cell(text: str, what: str, *, longest: int = LONGEST) -> str:
     """Return a one-line text for publications.csv; as ``validate_line``, but also refuses a formula."""
     line = validate_line(text, what, longest=longest)
     if FORMULA.match(line):
-        problem = _("{what}以「{start}」开头，表格软件会把它看成公式。请去掉开头的这个符号")
+        problem = _("{what} begins with “{start}”, which spreadsheets take for a formula. Remove that sign")
         raise GitRefusedError(problem.format(what=what, start=line[0]))
     return line
 
@@ -65,20 +75,28 @@ def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
     """Return the stripped line; raises GitRefusedError if it is empty, long, multi-line or personal."""
     line = text.strip()
     if not line:
-        raise GitRefusedError(_("请填写{what}").format(what=what))
+        raise GitRefusedError(_("Please fill in: {what}").format(what=what))
     if len(line) > longest:
-        raise GitRefusedError(_("{what}太长，最多 {count} 个字").format(what=what, count=longest))
+        raise GitRefusedError(
+            _("{what} is too long: at most {count} characters").format(what=what, count=longest)
+        )
     kinds = {unicodedata.category(character) for character in line}
     if kinds & {"Cc", "Cf", "Cs", "Co", "Zl", "Zp"} or UNSEEN.search(line):
-        raise GitRefusedError(_("{what}里有换行或看不见的字符，请写成一行").format(what=what))
+        raise GitRefusedError(
+            _("{what} contains line breaks or invisible characters; write it on one line").format(what=what)
+        )
     if (masked := masked_text(line)) != line and not detect(masked):
-        message = _("{what}里写了谁生病、受救助或是孩子，会永远留在历史里。可以改写成：{masked}")
+        message = _(
+            "{what} names somebody who is ill, receives relief or is a child, "
+            "and would stay in the history for good. You could write: {masked}"
+        )
         raise GitRefusedError(message.format(what=what, masked=masked))
     if detect(line):
         raise GitRefusedError(
-            _("{what}里有像姓名、电话或证件号的内容，会永远留在历史里。请换个说法，只写角色和事情。").format(
-                what=what
-            )
+            _(
+                "{what} contains what looks like a name, phone number or ID number, "
+                "which would stay in the history for ever. Put it another way: only roles and facts."
+            ).format(what=what)
         )
     return line
 
@@ -88,7 +106,10 @@ def reject_listed_names(text: str, versions: Iterable[tuple[TableLocation, bytes
     for location, content in versions:
         if location.item.is_private and names_listed(text, content or b"", location.item.schema):
             raise GitRefusedError(
-                _("原因里有名单上的姓名。原因会一直公开，请不要写是谁，例如改成「一户姓名写错，一户停发」。")
+                _(
+                    "The reason names a person on the list. It stays public, so do not say who: "
+                    "write, for example, “one name was misspelt, one household is no longer paid”."
+                )
             )
 
 
@@ -112,7 +133,10 @@ def reject_party_names(
         for name in persons_named(cell)
     ):
         raise GitRefusedError(
-            _("原因里有收款人、经办人或审批人的姓名。原因会一直公开，请不要写是谁，例如改成「经办人写错」。")
+            _(
+                "The reason names a payee, handler or approver. It stays public, so do not say who; "
+                "write for example “the handler was wrong”."
+            )
         )
 
 
@@ -143,19 +167,19 @@ def reject_personal_data(
 def _leak_error(leaks: list[Leak]) -> GitRefusedError:
     leak = leaks[0]
     wording = WORDING[f"private-{leak.kind}"]
-    where = [leak.file or _("提交说明")]
+    where = [leak.file or _("commit message")]
     if leak.line:
-        where.append(_("第 {line} 行").format(line=leak.line))
+        where.append(_("row {line}").format(line=leak.line))
     if leak.column:
-        where.append(_("「{column}」").format(column=leak.column))
+        where.append(_("“{column}”").format(column=leak.column))
     where.append(describe_location(leak.sheet, leak.where))
     found = (
-        _("没有提交，里面有不该公开的个人信息。")
+        _("Not submitted: it contains personal information that must not be disclosed. ")
         + join_texts(" ", filter(None, where))
-        + _("：")
-        + _(wording.message)
-        + _("。")
+        + _(": ")
+        + translate_message(wording.message)
+        + _(". ")
     )
-    more = _("（还有 {count} 处）").format(count=len(leaks) - 1) if len(leaks) > 1 else ""
-    detail = found + _(wording.hint) + more if wording.at_desk else ""
-    return GitRefusedError(found + _(wording.at_desk or wording.hint) + more, detail=detail)
+    more = _(" ({count} more)").format(count=len(leaks) - 1) if len(leaks) > 1 else ""
+    detail = found + translate_message(wording.hint) + more if wording.at_desk else ""
+    return GitRefusedError(found + translate_message(wording.at_desk or wording.hint) + more, detail=detail)

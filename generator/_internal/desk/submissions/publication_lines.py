@@ -56,7 +56,9 @@ def with_publication_lines(
         cells = dict(zip(names, csv_cells(table.sheet.register), strict=False))
         if len(cells) != len(names):
             raise GitRefusedError(
-                _("{path} 这一行不完整，没有收下").format(path=record_roots.display_path(path))
+                _("This row of {path} is incomplete; it was not taken in").format(
+                    path=record_roots.display_path(path)
+                )
             )
         item_names = (table.location.item.title, table.location.item.name)
         kind = cells.get("类型", "")
@@ -83,7 +85,10 @@ def with_publication_lines(
         if content is None:
             display_path = record_roots.display_path(path)
             raise GitRefusedError(
-                _("{path} 的表头和规定的不一样，加不上这一行，请管理员先改正").format(path=display_path)
+                _(
+                    "The heading of {path} is not as required, so this row cannot be added; "
+                    "ask the administrator to correct it first"
+                ).format(path=display_path)
             )
         registers[path] = content
     return registers

@@ -122,7 +122,7 @@ class RecordRoots:
         for record_root in sorted(self.all(), key=lambda record_root: -len(record_root.folder.parts)):
             if path.is_relative_to(record_root.folder):
                 return record_root
-        raise GitRefusedError(_("{path} 不在本县的文件夹里").format(path=path.name))
+        raise GitRefusedError(_("{path} is not in this county's folder").format(path=path.name))
 
     def committed(self, path: Path) -> bytes | None:
         """Return the committed content of ``path``, or the content on disk in a root without git."""
@@ -177,7 +177,11 @@ class RecordRoots:
                 path.name
             ):
                 return TableLocation(path, base, parsed.village, parsed.item, parsed.stem)
-        raise GitRefusedError(_("「{path}」不是本县公开内容的位置，没有收下").format(path=display_path))
+        raise GitRefusedError(
+            _("“{path}” is not a place for this county's disclosures; it was not taken in").format(
+                path=display_path
+            )
+        )
 
     def is_mapping(self, path: Path) -> bool:
         """Return whether ``path`` is a mapping file, which stores the confirmed layouts of sheets.
@@ -225,13 +229,15 @@ def _find_roots(config: CountyConfig) -> Iterator[RecordRoot]:
     settings = config.settings
     repo_root = repository_root(config.root)
     if not has_git():
-        raise GitRefusedError(detail=_("没有安装 git，不能提交。请安装 git 后再试。"))
+        raise GitRefusedError(
+            detail=_("git is not installed, so nothing can be submitted. Install git and try again.")
+        )
     if repo_root is None:
         raise GitRefusedError(
             detail=_(
-                "{folder} 不在 git 仓库里，提交没有地方存。请管理员在这个文件夹里运行 "
-                "git init、git add . 和 git commit，再来用。"
-                "生成的文件（build/、site/）和不公开的目录，要先写进 .gitignore。"
+                "{folder} is not in a git repository, so submissions have nowhere to go. "
+                "Ask the administrator to run git init, git add . and git commit in this folder, then come "
+                "back. First list the generated files (build/, site/) and the private folder in .gitignore."
             ).format(folder=config.root.name)
         )
     yield RecordRoot(repo_root, Repository(repo_root))

@@ -104,7 +104,7 @@ def effects_of(contents: SubmissionContents, request: Submission) -> Effects:
         or approved.is_request
         or approved.paths != request.paths
     ):
-        raise LapsedError(_("这份提交已经退回或撤回过了"))
+        raise LapsedError(_("This submission has already been returned or withdrawn"))
     require_nameless(contents, stored, reason_of(request.reason, is_required=True))
     restored = restored_files(contents, stored)
     recomputed, notices = following_files(roots, request, restored) if request.reviewer else ({}, [])
@@ -125,7 +125,7 @@ def store_request(
     roots, sheets = contents.record_roots, effects.sheets
     trailers = request_trailers(request) | {REASON: request.reason}
     text = format_message(
-        message_subject(_("待审核"), sheets), sheets, trailers, [one.name for one in earlier]
+        message_subject(_("Awaiting review"), sheets), sheets, trailers, [one.name for one in earlier]
     )
     reject_personal_data(roots, {}, text, request.moment.date())
     repository = roots.main_repository

@@ -63,7 +63,9 @@ class Revert:
         require_nameless(self._contents_store, stored, reason_text)
         trailers = {REVIEWED: f"{person.role}（{person.name}）", RETURNED: reason_text}
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
-            self._archive(stored, "returned", _("退回"), trailers, CommitAuthor(person.role, moment), key)
+            self._archive(
+                stored, "returned", _("Send back"), trailers, CommitAuthor(person.role, moment), key
+            )
         return find_submission(self._record_roots.main_repository, self._contents_store, number).submission
 
     def undo(
@@ -86,7 +88,7 @@ class Revert:
         stored = self._find_submission(number)
         if stored.submission.is_open:
             require_nameless(self._contents_store, stored, reason_text)
-            self._archive(stored, "withdrawn", _("撤回"), {WITHDRAWN: reason_text}, author, None)
+            self._archive(stored, "withdrawn", _("Withdraw"), {WITHDRAWN: reason_text}, author, None)
         else:
             request = revert_request(stored.submission, role, reason, moment)
             self._approval.sign_request(request, reviewer, passphrase, moment, is_confirmed=is_confirmed)
@@ -94,7 +96,9 @@ class Revert:
 
     def decline(self, number: str, reason: str, author: CommitAuthor) -> None:
         """Return a posting or a revert without a signature, as the desks of earlier releases did."""
-        self._archive(self._find_submission(number), "returned", _("退回"), {RETURNED: reason}, author, None)
+        self._archive(
+            self._find_submission(number), "returned", _("Send back"), {RETURNED: reason}, author, None
+        )
 
     def _find_submission(self, number: str) -> SubmissionRecord:
         self._record_roots.main_repository.branch()
@@ -124,4 +128,6 @@ class Revert:
                 archived = repository.commit(tip, {}, text, author, parents=(tip,), key=key)
             refs = [(done_ref(kind, number), archived, ""), (f"{WAITING}{number}", "", tip)]
             if not repository.move(refs, number):
-                raise busy_error(_("没有办成，另一个程序正在写这个仓库，请稍后再试"))
+                raise busy_error(
+                    _("Not done: another program is writing to this repository; try again in a moment")
+                )

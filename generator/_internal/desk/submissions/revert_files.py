@@ -30,7 +30,12 @@ from generator._internal.records.stored_files import SALT_SUFFIX
 
 
 def _changed_since() -> LapsedError:
-    return LapsedError(_("这一份通过以后又改过，不能整份撤回。有错的，请交一份更正。"))
+    return LapsedError(
+        _(
+            "This was changed after its approval, so it cannot be withdrawn as a whole. "
+            "If something is wrong, submit a correction."
+        )
+    )
 
 
 def restored_files(contents: SubmissionContents, stored: SubmissionRecord) -> dict[Path, bytes | None]:
@@ -71,7 +76,12 @@ def _restored_lists(
         return
     tables = contents.read([(stored.number, stored.commit, stored.message)]).get(stored.number)
     if tables is None:
-        raise GitRefusedError(detail=_("这次公开的个人名单不在这台电脑上，请在审核的那台电脑上撤回"))
+        raise GitRefusedError(
+            detail=_(
+                "The lists of names of this publication are not on this computer; "
+                "withdraw it on the computer where it was reviewed"
+            )
+        )
     # Those of an approval on another machine were never written here.
     parties = [one for one in contents.parties(stored.number, stored.commit, tables) if one.now != one.before]
     for table in (*tables, *parties):
@@ -130,11 +140,14 @@ def _notices(consequences: Consequences) -> Iterator[str]:
     for broken in consequences.broken:
         placeholders = {"title": broken.resource.title, "problem": broken.finding.message}
         if broken.is_same_item:
-            text = _("撤回以后「{title}」就不对了：{problem}。请先撤回那一期，或者提交更正。")
+            text = _(
+                "After withdrawing, “{title}” would be wrong: {problem}. "
+                "Withdraw that period first, or submit a correction."
+            )
             raise GitRefusedError(text.format(**placeholders))
-        yield _("「{title}」会对不上，页面上会注明：{problem}").format(**placeholders)
+        yield _("“{title}” will no longer agree, and its page will say so: {problem}").format(**placeholders)
     for table in consequences.carried:
-        yield _("「{title}」跟着改：{change}").format(title=table.resource.title, change=change_text(table))
+        yield _("“{title}” follows: {change}").format(title=table.resource.title, change=change_text(table))
 
 
 def _register_cells(table: CarriedTable, package: Package, request: Submission, note: str) -> dict[str, str]:
@@ -163,6 +176,9 @@ def _with_cells(record_roots: RecordRoots, path: Path, register: bytes, cells: M
     line = csv_line([cells.get(column.name, "") for column in schema.columns_of(())])
     content = with_line(kept_register(register, catalogue), line, schema)
     if content is None:
-        text = _("{path} 的表头和规定的不一样，加不上这一行，请管理员先改正")
+        text = _(
+            "The heading of {path} is not as required, so this row cannot be added; "
+            "ask the administrator to correct it first"
+        )
         raise GitRefusedError(text.format(path=record_roots.display_path(path)))
     return content

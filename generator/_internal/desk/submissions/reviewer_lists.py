@@ -49,10 +49,10 @@ class ReviewerLists:
         villages = walk_county(self._record_roots.open()).villages
         known = {EVERYWHERE, *(v.folder for v in villages), *(v.township for v in villages if v.township)}
         if not scopes:
-            raise GitRefusedError(_("请选这位审核人负责的村"))
+            raise GitRefusedError(_("Choose the villages this reviewer is responsible for"))
         for scope in scopes:
             if scope not in known:
-                raise GitRefusedError(_("没有「{place}」这个村或乡镇").format(place=scope))
+                raise GitRefusedError(_("There is no village or township “{place}”").format(place=scope))
 
     def admission(
         self,
@@ -70,7 +70,9 @@ class ReviewerLists:
         self.require_places(person.places)
         people, signers = repository.read([f"{base}:{name}" for name in files])
         if person.name in self.names(base) or request.public.encode() in (signers or b""):
-            raise GitRefusedError(_("这份申请已经批准过了。后来停用了的，请重新申请。"))
+            raise GitRefusedError(
+                _("This request was admitted before. If the key has been retired since, please ask again.")
+            )
         after = with_person(people, person)
         try:
             is_listed = person in people_in(after)
@@ -78,10 +80,13 @@ class ReviewerLists:
             is_listed = False
         if not is_listed:
             raise GitRefusedError(
-                detail=_("{file} 的写法特别，不能自动加上，请管理员手工添加").format(file=FILE)
+                detail=_(
+                    "{file} is written in an unusual way and cannot be added to automatically; "
+                    "ask the administrator to add it by hand"
+                ).format(file=FILE)
             )
-        text = f"{_('登记审核人')}：{person.role}\n\n{_('名称')}: {person.name}\n"
-        text += f"{_('批准')}: {consent}\n" if consent else ""
+        text = f"{_('Register a reviewer')}：{person.role}\n\n{_('Name')}: {person.name}\n"
+        text += f"{_('Admit')}: {consent}\n" if consent else ""
         reject_personal_data(self._record_roots, {FILE: after}, text, author.moment.date())
         contents = {files[0]: after, files[1]: with_signer(signers, person.name, request.public)}
         return repository.commit(base, contents, text, author, parents=(base,), key=key)
@@ -93,11 +98,13 @@ class ReviewerLists:
         after = without_person(repository.read([f"{base}:{file}"])[0] or b"", person.name)
         if after is None:
             raise GitRefusedError(
-                detail=_("{file} 的写法特别，不能自动去掉，请管理员手工删去").format(file=FILE)
+                detail=_(
+                    "{file} is written in an unusual way, so the entry cannot be removed automatically. "
+                    "Ask the administrator to delete it by hand"
+                ).format(file=FILE)
             )
-        text = (
-            f"{_('停用审核人的密钥')}：{person.role}\n\n{_('名称')}: {person.name}\n{_('原因')}: {reason}\n"
-        )
+        title = _("Retire a reviewer's key")
+        text = f"{title}：{person.role}\n\n{_('Name')}: {person.name}\n{_('Reason')}: {reason}\n"
         return repository.commit(base, {file: after}, text, author, parents=(base,))
 
     def advance(self, commit_on: Callable[[str], str]) -> None:
@@ -105,13 +112,20 @@ class ReviewerLists:
         repository = self._record_roots.main_repository
         branch = repository.branch()
         if repository.dirty_paths(self._files()):
-            raise GitRefusedError(_("审核人的名单有没提交的改动，什么也没有动。请管理员先提交或还原。"))
+            raise GitRefusedError(
+                _(
+                    "The list of reviewers has uncommitted changes, so nothing was changed. "
+                    "Ask the administrator to commit or undo them first."
+                )
+            )
         for _try in range(_TRIES):
             tip = repository.tip(branch)
             if repository.move([(branch, commit_on(tip), tip)], "enrol"):
                 repository.follow(self._files(), tip)
                 return
-        raise busy_error(_("没有登记上，另一个程序正在写这个仓库，请稍后再按一次"))
+        raise busy_error(
+            _("Not registered: another program is writing to this repository; press again in a moment")
+        )
 
     def _entries(self, commit: str) -> Entries:
         return read_entries(self._record_roots.main_repository, commit, self._files())

@@ -47,7 +47,11 @@ class FailedAttempts:
         """Raise GitRefusedError while the key of ``name`` is blocked."""
         count, last = self._failures.get(name, (0, moment))
         if count >= _MAX_ATTEMPTS and moment - last < _LOCKOUT:
-            raise GitRefusedError(_("密码连错 {count} 次，请过一分钟再试").format(count=_MAX_ATTEMPTS))
+            raise GitRefusedError(
+                _("Wrong passphrase {count} times in a row; please try again in a minute").format(
+                    count=_MAX_ATTEMPTS
+                )
+            )
         if count >= _MAX_ATTEMPTS:
             self._failures.pop(name, None)
 
@@ -57,8 +61,14 @@ class FailedAttempts:
         self._failures[name] = (count, moment)
         left = _MAX_ATTEMPTS - count
         if left <= 0:
-            return GitRefusedError(_("密码连错 {count} 次，请过一分钟再试").format(count=_MAX_ATTEMPTS))
-        return GitRefusedError(_("密码不对，没有签署。还可以试 {count} 次").format(count=left))
+            return GitRefusedError(
+                _("Wrong passphrase {count} times in a row; please try again in a minute").format(
+                    count=_MAX_ATTEMPTS
+                )
+            )
+        return GitRefusedError(
+            _("Wrong passphrase; not signed. You can try {count} more times").format(count=left)
+        )
 
     def right(self, name: str) -> None:
         """Reset the count after a correct passphrase."""
@@ -94,19 +104,22 @@ class Reviewers:
         """Return the reviewer ``name``, who must be listed for all ``folders`` and have a key here."""
         person = next((person for person in self.people() if person.name == name), None)
         if person is None:
-            raise GitRefusedError(_("名单里没有审核人「{name}」，请先登记").format(name=name))
+            raise GitRefusedError(
+                _("There is no reviewer “{name}” on the list; please register first").format(name=name)
+            )
         outside = folders_without_permission(person.places, folders)
         if outside:
             raise GitRefusedError(
-                _("{role}不负责{places}，不能审核这一份").format(
+                _("{role} is not responsible for {places} and cannot review this").format(
                     role=person.role, places="、".join(self._village_names(outside))
                 )
             )
         if not self._key_path(name).is_file():
             raise GitRefusedError(
-                detail=_("这台电脑上没有{role}的签名密钥，请在登记时用的那台电脑上审核").format(
-                    role=person.role
-                )
+                detail=_(
+                    "The signing key of {role} is not on this computer; "
+                    "review on the computer used to register"
+                ).format(role=person.role)
             )
         return person
 
@@ -155,7 +168,7 @@ class Reviewers:
         self.lists.require_places(scopes)
         if not SHORTEST <= len(passphrase) <= LONGEST or not _is_typable(passphrase):
             raise GitRefusedError(
-                _("密码要 {shortest} 到 {longest} 个字符，不能有换行").format(
+                _("The passphrase must have {shortest} to {longest} characters and no line breaks").format(
                     shortest=SHORTEST, longest=LONGEST
                 )
             )
@@ -189,7 +202,7 @@ class Reviewers:
         """Delete a key, and take its reviewer off the list; what it has signed still verifies."""
         self._key_path(name).unlink(missing_ok=True)
         if person := next((person for person in self.people() if person.name == name), None):
-            author = CommitAuthor(_("填报台"), moment)
+            author = CommitAuthor(_("Desk"), moment)
             self.lists.advance(lambda tip: self.lists.retirement(tip, person, reason, author))
         # Until now the public half has shown that something was left to do.
         self._key_path(f"{name}.pub").unlink(missing_ok=True)
@@ -224,7 +237,8 @@ def uncommitted_changes_error(files: Iterable[str]) -> GitRefusedError:
     """Return the error that refuses to overwrite files with uncommitted changes."""
     return GitRefusedError(
         detail=_(
-            "这些文件在这台电脑上有没提交的改动，不能覆盖，什么也没有动。请管理员先提交或还原，再来办：{files}"
+            "These files have uncommitted changes on this computer and cannot be overwritten; nothing was "
+            "touched. Ask the administrator to commit or restore them first, then come back: {files}"
         ).format(files="、".join(files))
     )
 

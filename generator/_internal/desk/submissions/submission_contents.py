@@ -161,7 +161,8 @@ class SubmissionContents:
         if merge is None:
             raise GitRefusedError(
                 detail=_(
-                    "这次提交里的个人名单不在这台电脑上，请在做提交的那台电脑上办理，或把名单的包也带来。"
+                    "The lists of names of this submission are not on this computer; "
+                    "handle it on the computer where it was submitted, or bring the bundle of the lists too."
                 )
             )
         return merge

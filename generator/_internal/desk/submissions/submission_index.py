@@ -34,14 +34,17 @@ from generator._internal.git.ref_stamp import file_stamp, ref_stamp
 from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator._internal.git.repository import Repository
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, translate_message
 from generator._internal.model.frozen import frozen
 
 KEPT_PER_VILLAGE = 50
 ARCHIVES = (f"{DONE}returned/", f"{DONE}withdrawn/")
 # Why a submission is withdrawn whose rows a later one holds.
-MERGED = N_("并进了后交的一份")
-OVERWRITTEN = N_("并进了后交的一份，先填的内容有的被换掉了；不同意的，请告诉审核的人")
+MERGED = N_("Merged into a later submission")
+OVERWRITTEN = N_(
+    "Merged into a later submission, which replaces some of what was entered; "
+    "if you disagree, tell the reviewer"
+)
 _MOST_NAMED_REFS = 100
 Villages = frozenset[str]
 
@@ -243,8 +246,11 @@ def archived_submissions(repository: Repository, refs: Sequence[str]) -> Iterato
             state = SubmissionStatus.RETURNED if kind == "returned" else SubmissionStatus.UNDONE
             answer = message.get(RETURNED if kind == "returned" else WITHDRAWN)
             record = _record(BRANCH + name, log_entry, message, state, log_entry.parents[0], answer)
-            is_own = log_entry.author == message.get(PREPARED) or answer in (MERGED, _(MERGED))
-            if kind != "returned" and (not is_own or answer in (OVERWRITTEN, _(OVERWRITTEN))):
+            is_own = log_entry.author == message.get(PREPARED) or answer in (
+                MERGED,
+                translate_message(MERGED),
+            )
+            if kind != "returned" and (not is_own or answer in (OVERWRITTEN, translate_message(OVERWRITTEN))):
                 record = replace(record, submission=replace(record.submission, withdrawn_by=log_entry.author))
             yield record
 
@@ -298,7 +304,7 @@ def _record(
         nil_paths=tuple(sheet.path for sheet in message.sheets if sheet.is_nil),
         is_merged=state is SubmissionStatus.UNDONE
         and not is_approved
-        and answer in (MERGED, _(MERGED), OVERWRITTEN, _(OVERWRITTEN)),
+        and answer in (MERGED, translate_message(MERGED), OVERWRITTEN, translate_message(OVERWRITTEN)),
         earlier_roles=tuple(csv_cells(message.get(ALSO_PREPARED))),
         kind=next((kind for kind in SubmissionKind if kind == message.get(KIND)), SubmissionKind.TABLES),
         about=tuple(sheet.about for sheet in message.sheets),

@@ -91,7 +91,7 @@ def find_submission(
     """Return the submission called ``number``; raises GitRefusedError if there is none."""
     if record := look_up_submission(repository, contents_store, number):
         return record
-    raise GitRefusedError(_("没有编号为「{number}」的提交").format(number=number))
+    raise GitRefusedError(_("There is no submission numbered “{number}”").format(number=number))
 
 
 def look_up_submission(

@@ -113,7 +113,7 @@ def submit_each(
     main_repository.branch()
     roles = [validate_role(submission.role) for submission in parts]
     if not all(submission.tables for submission in parts):
-        raise GitRefusedError(_("没有要提交的表"))
+        raise GitRefusedError(_("There are no tables to submit"))
     tables = [
         (table, role) for submission, role in zip(parts, roles, strict=True) for table in submission.tables
     ]
@@ -197,7 +197,7 @@ def _submit(
         return unresolved
     sheets = list(entries.values())
     trailers = {PREPARED: author.role, ALSO_PREPARED: csv_line(roles), REASON: reason}
-    text = format_message(message_subject(_("待审核"), sheets), sheets, trailers, replaced)
+    text = format_message(message_subject(_("Awaiting review"), sheets), sheets, trailers, replaced)
     mappings = _mapping_files(record_roots, new_submission.beside) | parties
     return _scan_and_commit(record_roots, contents_store, incoming, mappings, text, author)
 
@@ -250,7 +250,7 @@ def _continued(
     if cells.get("说明"):
         lost = [part for part in earlier.get("说明", "").split("；") if part not in cells["说明"]]
         cells["说明"] = reason = validate_cell(
-            "；".join((*lost, cells["说明"])), _("连同先交的一份写的原因，")
+            "；".join((*lost, cells["说明"])), _("The reason, with that of the earlier submission,")
         )
     return replace(ours, register=csv_line([cells[name] for name in columns])), reason
 
@@ -269,10 +269,16 @@ def _incoming_tables(
             table.stem,
         ):
             raise GitRefusedError(
-                _("「{path}」不是这个村这一项这一期的位置").format(path=record_roots.display_path(path))
+                _("“{path}” is not the place of this village, item and period").format(
+                    path=record_roots.display_path(path)
+                )
             )
         if any(new.location.path == location.path for new in incoming):
-            raise GitRefusedError(_("同一期的表有两份：{path}").format(path=record_roots.display_path(path)))
+            raise GitRefusedError(
+                _("There are two tables of the same period: {path}").format(
+                    path=record_roots.display_path(path)
+                )
+            )
         record_root = record_roots.of(path)
         is_apart = (
             record_root.repository is None or record_root.repository.repo_root != main_repository.repo_root
@@ -289,7 +295,12 @@ def _incoming_tables(
         if location.item is CONTACTS:
             require_only_contacts(on_disk, table.content)
         if entry.is_nil and on_disk is not None:
-            raise GitRefusedError(_("{title}已经公开了内容，不能登记为「本期无」").format(title=title))
+            raise GitRefusedError(
+                _(
+                    "{title} has been published with contents "
+                    "and cannot be registered as “nothing this period”"
+                ).format(title=title)
+            )
         incoming.append(_IncomingTable(table, location, record_root, entry, on_disk, on_disk, False))
     return _with_committed(incoming)
 
@@ -322,7 +333,7 @@ def _register_line(
     columns = [column.name for column in record_roots.open().catalogue.register.schema.columns_of(())]
     unknown = [name for name in table.register if name not in columns]
     if unknown:
-        raise GitRefusedError(_("公开登记簿没有「{name}」这一列").format(name=unknown[0]))
+        raise GitRefusedError(_("The disclosure register has no column “{name}”").format(name=unknown[0]))
     cells: dict[str, str] = {"项目": location.item.title, "期间": location.stem, "编制": role}
     cells |= {
         name: validate_cell(text, f"「{name}」") for name, text in table.register.items() if text.strip()
@@ -337,7 +348,11 @@ def _party_files(record_roots: RecordRoots, incoming: Sequence[_IncomingTable]) 
         if new.table.parties is not None:
             location = record_roots.parties_beside(new.location)
             if location is None:
-                raise GitRefusedError(_("「{path}」不能随表提交").format(path=_("对方、经办人、审批人")))
+                raise GitRefusedError(
+                    _("“{path}” cannot be submitted with a table").format(
+                        path=_("Payee, handler and approver")
+                    )
+                )
             files[location.path] = new.table.parties
     return files
 
@@ -356,11 +371,17 @@ def _refuse_erased(
 
     for new in incoming:
         if is_erased(new.location.path, new.table.content):
-            text = _("{title}里有一行是县里清除过的个人信息，没有收下。请照现在公开的那一行改好，再交。")
+            text = _(
+                "{title} has a line with personal data that the county has erased, and was not taken. "
+                "Write that line as it is published now, and submit it again."
+            )
             raise GitRefusedError(text.format(title=new.entry.title))
     if any(is_erased(path, content) for path, content in parties.items()):
         raise GitRefusedError(
-            _("对方、经办人或审批人里有县里清除过的个人信息，没有收下。请删去那一格，再交。")
+            _(
+                "A payee, handler or approver holds personal data that the county has purged, "
+                "so this was refused. Empty that cell and submit again."
+            )
         )
 
 
@@ -387,9 +408,11 @@ def _refuse_duplicate(
         has_parties = parties.items() <= {one.location.path: one.ours for one in their_parties}.items()
         theirs = {table.sheet.path: (table.ours, table.sheet.register) for table in tables}
         if has_parties and all(theirs.get(path) == submitted for path, submitted in ours.items()):
-            raise GitRefusedError(_("同样的内容已经提交过，正在等待审核，不用再交"))
+            raise GitRefusedError(
+                _("The same content is already submitted and awaiting review; no need to submit it again")
+            )
     if not parties and all(new.committed == new.table.content and not new.entry.register for new in incoming):
-        raise GitRefusedError(_("和已经公开的内容完全一样，没有要提交的"))
+        raise GitRefusedError(_("Exactly the same as what is already published; there is nothing to submit"))
 
 
 def _conflicts(incoming: Sequence[_IncomingTable]) -> Iterator[Conflict]:
@@ -399,7 +422,7 @@ def _conflicts(incoming: Sequence[_IncomingTable]) -> Iterator[Conflict]:
         # An unchanged file may have other line ends on disk than in git.
         digests = {_sha(new.committed)} | (set() if new.is_dirty else {_sha(new.on_disk)})
         if new.is_dirty and current != ours:
-            yield _conflict(new, current, _("这台电脑上还没有提交的改动"))
+            yield _conflict(new, current, _("Changes on this computer not yet committed"))
         elif seen not in digests and new.committed != ours:
             yield _conflict(new, new.committed, last_role(new.record_root, new.name))
 
@@ -429,7 +452,7 @@ def _mapping_files(record_roots: RecordRoots, files: Mapping[Path, bytes]) -> di
     for unresolved, content in files.items():
         path = record_roots.real(unresolved)
         if not record_roots.is_mapping(path):
-            raise GitRefusedError(_("「{path}」不能随表提交").format(path=path.name))
+            raise GitRefusedError(_("“{path}” cannot be submitted with a table").format(path=path.name))
         mappings[path] = content
     return mappings
 
@@ -480,7 +503,9 @@ def _commit(repository: Repository, files: Mapping[str, bytes], text: str, autho
 def _create_branch(repository: Repository, number: str, commit: str) -> None:
     ref = f"{WAITING}{number}"
     if not repository.move([(ref, commit, "")], number) and repository.find(ref) != commit:
-        raise busy_error(_("没有交上去，另一个程序正在写这个仓库，请稍后再按一次"))
+        raise busy_error(
+            _("Not submitted: another program is writing to this repository; press again in a moment")
+        )
 
 
 def commit_new_village(record_roots: RecordRoots, village: Village) -> None:
@@ -498,7 +523,10 @@ def commit_new_village(record_roots: RecordRoots, village: Village) -> None:
     blobs = repository.blobs([f"HEAD:{path.relative_to(repository.repo_root).as_posix()}" for path in paths])
     if new := [path for path, blob in zip(paths, blobs, strict=True) if not blob]:
         try:
-            commit_new_files(repository.repo_root, new, _("新建{villages}").format(villages=village.name))
+            commit_new_files(repository.repo_root, new, _("Create {villages}").format(villages=village.name))
         except SetupError as error:
-            text = _("{village}还没有提交过，这次也没有提交成，请管理员查看：{problem}")
+            text = _(
+                "{village} has never been committed, and could not be committed now. "
+                "Ask the administrator to look: {problem}"
+            )
             raise GitRefusedError(detail=text.format(village=village.name, problem=error.problem)) from None

@@ -165,18 +165,21 @@ class Purge:
         if ref.startswith(DONE) or not sheets:
             return
         number = BRANCH + ref.removeprefix(WAITING_FOLDER)
-        reason = _("县里清除了个人信息，这一份里可能也有，所以没有留下。请核对原表，再交一次。")
+        reason = _(
+            "The county has erased personal data that this one may hold too, so it was not kept. "
+            "Check your sheet and submit it again."
+        )
         trailers = {
             NUMBER: number,
             KIND: message.get(KIND),
             PREPARED: message.get(PREPARED),
             RETURNED: reason,
         }
-        text = format_message(message_subject(_("退回"), sheets), sheets, trailers)
+        text = format_message(message_subject(_("Send back"), sheets), sheets, trailers)
         commit = main.tip(base)
         # Two commits, as every returned submission has.
-        for lines in (format_message(message_subject(_("待审核"), sheets), sheets, {}), text):
-            commit = main.commit(commit, {}, lines, CommitAuthor(_("填报台"), moment), parents=(commit,))
+        for lines in (format_message(message_subject(_("Awaiting review"), sheets), sheets, {}), text):
+            commit = main.commit(commit, {}, lines, CommitAuthor(_("Desk"), moment), parents=(commit,))
         yield done_ref("returned", number), commit, main.find(done_ref("returned", number)) or ""
 
 
@@ -190,7 +193,7 @@ def _without_list(lists: Repository, ref: str, tip: str, base: str, moment: date
         archived = done_ref("returned", BRANCH + ref.removeprefix(WAITING_FOLDER))
         parent = lists.tip(base)
         commit = lists.commit(
-            parent, {}, _("退回") + "\n", CommitAuthor(_("填报台"), moment), parents=(parent,)
+            parent, {}, _("Send back") + "\n", CommitAuthor(_("Desk"), moment), parents=(parent,)
         )
         yield archived, commit, lists.find(archived) or ""
 

@@ -130,8 +130,8 @@ def _restore_lists(
             again = replay(repository, submitted, submitted.parents[0], f"重审: {twin.commit}\n")
             moves.append((f"{WAITING}{number}", again, repository.find(f"{WAITING}{number}") or ""))
     if files:
-        text = _("收回没有公开成的名单") + "\n"
-        author = CommitAuthor(_("填报台"), moment)
+        text = _("Take back lists that were not published") + "\n"
+        author = CommitAuthor(_("Desk"), moment)
         moves.append(
             (repository.branch(), repository.commit(head, files, text, author, parents=(head,)), head)
         )

@@ -19,7 +19,7 @@ from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.git_log import list_commits
 from generator._internal.git.remote.remote_sync import merge_base
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.finding import SetupError
 from generator._internal.model.resource import WORDS
 from generator._internal.privacy.allowlist import load_allowances
@@ -92,12 +92,16 @@ class RemoteMerge:
             if repository.move([(branch, commit, ours)], "merge"):
                 repository.follow(names, ours)
                 return len(commits)
-        raise GitRefusedError(_("没有合并成，另一个程序正在写这个仓库，请稍后再试"))
+        raise GitRefusedError(
+            _("Not merged: another program is writing to this repository; try again in a moment")
+        )
 
     def _base(self, record_root: RecordRoot, ours: str, theirs: str) -> str:
         base = merge_base(record_root.folder, ours, theirs)
         if base is None:
-            raise GitRefusedError(_("带来的内容和本县的不是同一个仓库，没有收下"))
+            raise GitRefusedError(
+                _("What you brought is not from this county's repository; it was not taken in")
+            )
         return base
 
     def _judge(self, record_root: RecordRoot, base: str, ours: str, theirs: str, *, is_trusted: bool) -> None:
@@ -120,8 +124,8 @@ class RemoteMerge:
             return theirs, list(repository.changes(base, theirs))
         files = self._merge_changes(record_root, base, ours, theirs, yields=yields)
         moment = max(entry.moment for entry in list_notes(repository.repo_root, "--no-walk", ours, theirs))
-        text = f"{_('合并')}：{_('两台电脑上的公开内容')}\n"
-        author = CommitAuthor(_("合并"), moment)
+        text = f"{pgettext('commit subject', 'Merged')}：{_('the published records of two computers')}\n"
+        author = CommitAuthor(pgettext("commit subject", "Merged"), moment)
         return repository.commit(ours, files, text, author, parents=(ours, theirs)), list(files)
 
     def _require_signed(self, repository: Repository, theirs: str, ours: str) -> None:
@@ -135,9 +139,10 @@ class RemoteMerge:
             name = message.reviewer[1]
             if not name or repository.signer_of(log_entry.commit, signers) != name:
                 raise GitRefusedError(
-                    _("「{title}」的审核签名对不上，可能被改动过，没有收下。请和审核人核对。").format(
-                        title=message.subject
-                    )
+                    _(
+                        "The review signature of “{title}” does not match; "
+                        "it may have been changed and was not taken in. Please check with the reviewer."
+                    ).format(title=message.subject)
                 )
 
     def _require_signed_off(
@@ -157,7 +162,7 @@ class RemoteMerge:
         commits = list_commits(repository.repo_root, theirs, since=ours)
         for finding in unsigned_changes(repository, commits, permissions, reorganises=is_trusted):
             raise GitRefusedError(
-                _("{file}：{message}，没有收下。{hint}").format(
+                _("{file}: {message}; not taken in. {hint}").format(
                     file=finding.place.file, message=finding.message, hint=finding.hint
                 )
             )
@@ -178,8 +183,9 @@ class RemoteMerge:
             if (blob is not None and not blob.is_plain) or not (is_record or path in reviewer_files):
                 raise GitRefusedError(
                     _(
-                        "带来的主线改动了公开内容以外的文件（{path}），没有并入，等待审核的都收下了。"
-                        "请管理员用 git 核对后处理。"
+                        "The main branch you brought changes a file outside the disclosures ({path}) "
+                        "and was not merged; submissions awaiting review were taken in as usual. "
+                        "Ask the administrator to check it with git."
                     ).format(path=self._record_roots.display_path(path))
                 )
         self.require_clean(repository, ours, theirs)
@@ -198,7 +204,10 @@ class RemoteMerge:
         commits = list_commits(repository.repo_root, span[1], since=ours)
         if not permitted_lists(repository, commits, span, prefix, trusted=ours):
             raise GitRefusedError(
-                _("带来的内容改了审核人的名单，看不出是谁批准的，没有并入。请管理员在这台电脑上也批准一次。")
+                _(
+                    "What was brought changes the list of reviewers without showing who consented, "
+                    "and was not merged. Ask the administrator to admit the reviewer on this PC too."
+                )
             )
 
     def require_clean(self, repository: Repository, known: str, new: str) -> None:
@@ -213,9 +222,10 @@ class RemoteMerge:
             if leak.is_error:
                 finding = finding_of(leak)
                 raise GitRefusedError(
-                    _("带来的内容里有不该公开的个人信息，没有收下：{file} {message}").format(
-                        file=finding.place.file, message=finding.message
-                    )
+                    _(
+                        "What you brought contains personal information that must not be disclosed; "
+                        "it was not taken in: {file} {message}"
+                    ).format(file=finding.place.file, message=finding.message)
                 )
 
     def _merge_changes(
@@ -261,8 +271,9 @@ class RemoteMerge:
         if conflicts:
             raise MergeConflictError(
                 _(
-                    "两台电脑都改了同一份表：{paths}。两边的都留着，没有合并，也没有送出。"
-                    "请先在这里撤回这次公开，再按一次推送，然后对照对方的表重新提交。"
+                    "Two computers changed the same table: {paths}. Both are kept; "
+                    "nothing was merged and nothing was sent. First withdraw this publication here "
+                    "and push again, then compare with the other table and submit again."
                 ).format(paths="、".join(conflicts)),
                 conflicts,
             )

@@ -156,7 +156,7 @@ class Publisher:
             if not any(self._merge(clone, main, moment) for clone in clones):
                 break
         else:
-            raise ServerError(_("服务器上的提交一直合并不进来"))
+            raise ServerError(_("The server's commits could not be merged"))
         for clone in clones:
             self._sweep(clone)
             if clone.theirs() is not None and clone.has_news():
@@ -243,7 +243,9 @@ class Publisher:
     def _take_back(self, dropped: Sequence[CommitMessage], cause: str, moment: datetime) -> None:
         commits = " ".join(commit.commit for commit in dropped)
         log_problem(
-            _("这些提交送不出去（{cause}），已从主分支收回：{commits}").format(cause=cause, commits=commits)
+            _("These commits cannot be sent ({cause}) and were taken off the main branch: {commits}").format(
+                cause=cause, commits=commits
+            )
         )
         note_causes(self.state, dropped, cause)
         self.state.save(self._home)
@@ -303,7 +305,7 @@ class Publisher:
         theirs = main.theirs()
         commits = own_commits(main.repository, refused, *([f"^{theirs}"] if theirs else []))
         if theirs is None or not commits:
-            raise ServerError(_("服务器不收主分支"))
+            raise ServerError(_("The server refuses the main branch"))
         while len(commits) > 1:
             merged = self._remote_merge.merged(main.record_root, commits[-2].commit, theirs)
             result = main.push_branch(merged)

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from pathlib import Path
 
 from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.system.atomic_write import write_atomic
 
 _FILE = "publisher.json"
@@ -21,11 +21,21 @@ ERASED = "erased"  # personal data were erased on the server
 LATER = "later"  # the commit came after another that was taken back
 _REVIEW_AGAIN = {
     CONFLICT: N_(
-        "审核通过的同时，县里也改了这张表，所以这一份没有公开，两边的内容都在。请退回，让编制的人对照着再交。"
+        "The county changed this table just as it was approved, so it is not public; both versions are kept. "
+        "Send it back, so that its author can compare them and submit it again."
     ),
-    REFUSED: N_("审核通过了，但县里公开前的检查没有放行，这一份没有公开。请告诉县里的技术人员，再重新审核。"),
-    ERASED: N_("审核通过的同时，县里清除了一处个人信息，这一份没有来得及公开。请再审核一次。"),
-    LATER: N_("审核通过时，排在前面的一份没有办成，这一份也没有公开。内容没有动，请再审核一次。"),
+    REFUSED: N_(
+        "It was approved, but the county's check before publication refused it, so it is not public. "
+        "Tell the county's technician, then review it again."
+    ),
+    ERASED: N_(
+        "The county erased some personal data just as this was approved, so it was not published. "
+        "Please approve it again."
+    ),
+    LATER: N_(
+        "One that was approved just before this did not go through, so this is not public either. "
+        "It is unchanged; please approve it again."
+    ),
 }
 
 
@@ -62,9 +72,16 @@ class PublisherState:
         """Return a submission whose ``answer`` says why it is back where it was, if it is."""
         if submission.is_open:
             cause = self.handed_back.get(submission.name)
-            return replace(submission, answer=_(_REVIEW_AGAIN[cause])) if cause else submission
+            return (
+                replace(submission, answer=translate_message(_REVIEW_AGAIN[cause])) if cause else submission
+            )
         if submission.state is SubmissionStatus.LANDED and submission.name in self.still_public:
-            return replace(submission, answer=_("这一份的撤回没有办成，现在还公开着。请再撤回一次。"))
+            return replace(
+                submission,
+                answer=_(
+                    "The withdrawal did not go through, and this is still public. Please withdraw it again."
+                ),
+            )
         return submission
 
     def loss(self, today: date) -> str:
@@ -72,6 +89,7 @@ class PublisherState:
         if not self.lost_on or today - date.fromisoformat(self.lost_on) > timedelta(days=_DAYS_TOLD):
             return ""
         text = _(
-            "{day} 有登记（张贴日期、银行对账、设置、新增村或审核人变动）没有存上。请核对，缺的再办一次。"
+            "On {day} a change (posting dates, a bank reconciliation, settings, "
+            "a new village or reviewers) was not saved. Please check, and repeat what is missing."
         )
         return text.format(day=self.lost_on)

@@ -164,10 +164,12 @@ class ServerClone:
         return True
 
     def _unreachable(self) -> ServerError:
-        return ServerError(_("{folder} 连不上服务器的仓库").format(folder=self.folder))
+        return ServerError(_("{folder} cannot reach its repository on the server").format(folder=self.folder))
 
     def _not_taken(self) -> ServerError:
-        return ServerError(_("服务器的仓库没有收下 {folder} 的推送").format(folder=self.folder))
+        return ServerError(
+            _("The server's repository did not take the push from {folder}").format(folder=self.folder)
+        )
 
 
 def is_refusal(result: PushResult) -> bool:

@@ -37,7 +37,7 @@ from generator._internal.git.remote.remote_sync import (
 from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.git.run_git import git_lines
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import HaltError
 from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.server.sync.carry_along import CarryAlong, lists_address
@@ -54,14 +54,20 @@ _DONE_NAME = re.compile(r"(?:returned|withdrawn)/[a-z0-9][a-z0-9_-]{0,150}")
 # What to tell the clerk, by the code of the finding for which the server's hook refused a push.
 _DECLINED = {
     "user-unknown": N_(
-        "县里没有收下：这台电脑的账号还没有在县里登记。请县里的管理员登记这个账号和它负责的村，再按「送出」。"
+        "The county did not accept it: this PC's account is not registered there. "
+        "Ask the county's administrator to register the account and its villages, then send again."
     ),
     "change-outside": N_(
-        "县里没有收下：其中有的村不归这台电脑的账号负责。请县里的管理员给这个账号加上那个村，再按「送出」。"
+        "The county did not accept it: this PC's account is not responsible for one of the villages. "
+        "Ask the county's administrator to add that village to the account, then send again."
     ),
-    "change-setup": N_("县里没有收下：这台电脑上改过县里的设置，它的账号不能改。请县里的管理员来处理。"),
+    "change-setup": N_(
+        "The county did not accept it: the county's settings were changed on this PC, "
+        "whose account may not do that. Ask the county's administrator to deal with it."
+    ),
     "push-erased": N_(
-        "县里没有收下：这台电脑上还有县里清除过的个人信息。请县里的管理员重新装好这台电脑上的记录，再交一次。"
+        "The county did not accept it: this PC still has personal data that the county has purged. "
+        "Ask the county's administrator to set up the records on this PC again, then submit again."
     ),
 }
 
@@ -102,15 +108,19 @@ class Sync:
 
         take_in()
         output = [line for clone in reversed(clones) for line in _send(clone, take_in)]
-        report.append(_("已送到县里"))
+        report.append(_("sent to the county"))
         if waiting := refs_below(self._record_roots.main_repository.repo_root, WAITING_FOLDER):
-            report.append(_("另有 {count} 份等待审核").format(count=len(waiting)))
+            report.append(_("{count} still waits for review").format(count=len(waiting)))
         report += dict.fromkeys(private_sync.notes)
         if has_new_commits or private_sync.server_output:
             self._note_publishing([*private_sync.server_output, *output])
         if refusal := self.unpublished():
-            report.append(_("但是县里没有发布，网站保持原样。县里说：{reason}").format(reason=refusal))
-        return _("；").join(report)
+            report.append(
+                _(
+                    "But the county did not publish it; the site stays as it was. The county says: {reason}"
+                ).format(reason=refusal)
+            )
+        return _("; ").join(report)
 
     def adopt(self, repository: Repository, remote: str) -> str:
         """Take over the submissions that were fetched from ``remote``, and return a message on them."""
@@ -184,12 +194,14 @@ class Sync:
             remote_refs = refs_below(repository.repo_root, f"refs/remotes/{remote}/") if remote else {}
             refs = [branch, *refs_below(repository.repo_root, WAITING_FOLDER, DONE)]
             is_private = record_root.folder != self._record_roots.main_repository.repo_root
-            file_stem = f"{county}-{_('个人名单-不公开-') if is_private else ''}{today.isoformat()}"
+            file_stem = (
+                f"{county}-{_('lists-of-persons-not-public-') if is_private else ''}{today.isoformat()}"
+            )
             path = _unused_path(folder, file_stem)
             if create_bundle(repository.repo_root, path.resolve(), refs, set(remote_refs.values())):
                 written.append(path)
         if not written:
-            raise GitRefusedError(_("没有要带走的新内容，远端都有了"))
+            raise GitRefusedError(_("Nothing new to take along; the remote has it all"))
         return tuple(written)
 
     def receive(self, bundle: Path) -> str:
@@ -213,21 +225,26 @@ class Sync:
         if main:
             refspecs.append(f"+{main}:{tracked}")
         if not refspecs:
-            raise GitRefusedError(_("这个包里没有能收的内容"))
+            raise GitRefusedError(_("There is nothing in this bundle to take in"))
         if not fetch(repository.repo_root, str(bundle.resolve()), refspecs, is_trusted=False):
-            raise GitRefusedError(_("这个包坏了，或检查没有通过，没有收下。请重新做一个再带来。"))
+            raise GitRefusedError(
+                _(
+                    "This bundle is damaged or failed its check, and was not taken in. "
+                    "Please make a new one and bring it again."
+                )
+            )
         report = [self._adopt_submissions(repository, _BUNDLE_REMOTE, is_trusted=False)]
         theirs = repository.find(tracked) if main else None
         if theirs is not None:
             try:
                 count = self._remote_merge.take(record_root, theirs, is_trusted=False)
             except GitRefusedError as refusal:
-                raise GitRefusedError(_("；").join((*report, str(refusal)))) from None
-            report.append(_("主线新增 {count} 次提交").format(count=count))
+                raise GitRefusedError(_("; ").join((*report, str(refusal)))) from None
+            report.append(_("Main branch: {count} new commits").format(count=count))
         self._delete_refs(
             repository, f"refs/remotes/{_BUNDLE_REMOTE}/", f"refs/remotes/cunwu-{_BUNDLE_REMOTE}/"
         )
-        return _("；").join(report)
+        return _("; ").join(report)
 
     def _clones(self) -> list[ServerClone]:
         clones = []
@@ -238,7 +255,12 @@ class Sync:
             if clone := ServerClone.of(record_root):
                 clones.append(clone)
             elif record_root.folder == self._record_roots.main_repository.repo_root:
-                raise GitRefusedError(_("这个仓库没有设置远端，推送不了。可以做成一个包，用优盘带到乡镇。"))
+                raise GitRefusedError(
+                    _(
+                        "This repository has no remote to push to. "
+                        "You can save a bundle and take it to the township on a USB stick."
+                    )
+                )
         return clones
 
     def _fetch(self, clone: ServerClone) -> list[str]:
@@ -247,13 +269,16 @@ class Sync:
             clone.fetch()
         except ServerError:
             raise GitRefusedError(
-                _("连不上远端，或没有权限，什么也没有送出。请检查网络；也可以做成一个包，用优盘带到乡镇。")
+                _(
+                    "Cannot connect to the remote, or no permission; nothing was sent. Please check the "
+                    "network; you can also save a bundle and take it to the township on a USB stick."
+                )
             ) from None
         theirs = clone.theirs()
         count = 0 if theirs is None else self._remote_merge.take(clone.record_root, theirs, is_trusted=True)
         adopted = self.adopt(clone.repository, clone.remote)
         report = [adopted] if adopted and clone.folder == self._record_roots.main_repository.repo_root else []
-        return [*report, _("主线新增 {count} 次提交").format(count=count)] if count else report
+        return [*report, _("Main branch: {count} new commits").format(count=count)] if count else report
 
     def _adopt_submissions(self, repository: Repository, source: str, *, is_trusted: bool) -> str:
         """Create branches for the new submissions of ``source``, and return a message with their count."""
@@ -295,8 +320,8 @@ class Sync:
                 count += repository.move([(local_ref, commit, "")], source)
         self._delete_merged(repository, waiting)
         if count or not is_trusted:
-            report.insert(0, _("收到 {count} 份等待审核的提交").format(count=count))
-        return _("；").join(report)
+            report.insert(0, _("Received {count} submissions awaiting review").format(count=count))
+        return _("; ").join(report)
 
     def _delete_merged(self, repository: Repository, waiting: Mapping[str, str]) -> None:
         """Delete the branches of submissions that are merged into the main branch."""
@@ -306,12 +331,14 @@ class Sync:
     def _open_bundle(self, path: Path) -> tuple[RecordRoot, Mapping[str, str]]:
         """Return the record root that a bundle belongs to, and its refs; raises GitRefusedError."""
         if not path.is_file():
-            raise GitRefusedError(_("找不到这个包：{name}").format(name=path.name))
+            raise GitRefusedError(_("Bundle not found: {name}").format(name=path.name))
         if path.stat().st_size > _SIZE_LIMIT:
-            raise GitRefusedError(_("这个包太大（超过 512 MB），没有收下"))
+            raise GitRefusedError(_("This bundle is too large (over 512 MB) and was not taken in"))
         bundle = read_bundle(path)
         if bundle is None:
-            raise GitRefusedError(_("「{name}」不是 git 包（.bundle），或已经损坏").format(name=path.name))
+            raise GitRefusedError(
+                _("“{name}” is not a git bundle (.bundle), or it is damaged").format(name=path.name)
+            )
         self._home.mkdir(mode=0o700, parents=True, exist_ok=True)
         for record_root in self._record_roots.all():
             repository = record_root.repository
@@ -320,7 +347,10 @@ class Sync:
             ):
                 return record_root, bundle.heads
         raise GitRefusedError(
-            _("这个包接不上这里的内容：不是本县的，缺了前面的包，或已经损坏。请对方重新做一个完整的包。")
+            _(
+                "This bundle does not join on to what is here: it is not this county's, "
+                "an earlier bundle is missing, or it is damaged. Please ask for a new, complete bundle."
+            )
         )
 
     def _delete_refs(self, repository: Repository, *prefixes: str) -> None:
@@ -341,12 +371,17 @@ def _send(clone: ServerClone, take_in: Callable[[], None]) -> Sequence[str]:
         follow=take_in,
     )
     if result.is_behind:
-        raise GitRefusedError(_("远端一直有新内容进来，没有送成，请过一会儿再按一次推送"))
+        raise GitRefusedError(
+            _("New content keeps arriving at the remote and nothing was sent; wait a moment and push again")
+        )
     if result.is_declined:
         log_problem("\n".join(result.output_lines))
         raise GitRefusedError(_why_declined(result.output_lines))
     if not result.is_taken:
-        text = _("远端没有收下。{said}请检查网络和权限；也可以做成一个包，用优盘带到乡镇。")
+        text = _(
+            "The remote did not accept it. {said} Please check the network and permissions; "
+            "you can also save a bundle and take it to the township on a USB stick."
+        )
         raise GitRefusedError(text.format(said=" ".join(result.output_lines[:5])))
     # Delete finished branches on the remote too; their commits are in main or below refs/cunwu.
     known = {ref for ref in clone.known_refs() if ref.startswith(WAITING_FOLDER)}
@@ -365,8 +400,11 @@ def _why_declined(output_lines: Sequence[str]) -> str:
     """Return who must do what about a push that reached the server, and that its hook refused."""
     for code, text in _DECLINED.items():
         if any(f"[{code}]" in line for line in output_lines):
-            return _(text)
-    text = _("县里检查以后没有收下，不是网络的问题。请把后面的话转告县里的管理员：{said}")
+            return translate_message(text)
+    text = _(
+        "The county checked it and did not accept it; the network is not the cause. "
+        "Pass this on to the county's administrator: {said}"
+    )
     return text.format(said=" ".join(without_status(output_lines)[:5]))
 
 

@@ -193,11 +193,11 @@ def _register_error_handlers(app: Flask) -> None:
         return problem_page(404)
 
     def bad_form(error: Exception) -> Response:
-        return problem_page(422, _("请改一下再提交"), str(error))
+        return problem_page(422, _("Please change this before you submit"), str(error))
 
     def refused(error: Exception) -> Response:
         is_plain = current_context().county_desk is not None
-        return problem_page(409, _("没有办成"), plain_words(error) if is_plain else str(error))
+        return problem_page(409, _("Not done"), plain_words(error) if is_plain else str(error))
 
     def setup_error(error: Exception) -> Response:
         context = current_context()
@@ -205,10 +205,14 @@ def _register_error_handlers(app: Flask) -> None:
             return problem_page(507)
         if context.county_desk is not None:
             log_problem(error)
-            advice = _("已经保存的内容都在。请告诉县里的技术人员，原因记在填报台的日志里。")
-            return problem_page(503, _("填报台暂时用不了"), advice)
+            advice = _(
+                "All that was saved is there. Tell the county's technician; the reason is in the desk's log."
+            )
+            return problem_page(503, _("The desk cannot be used just now"), advice)
         return problem_page(
-            503, _("县里的设置有误"), _("{problem}。请告诉县里的技术人员。").format(problem=error)
+            503,
+            _("Error in the county's settings"),
+            _("{problem}. Please tell the county's technical staff.").format(problem=error),
         )
 
     def bug(error: Exception) -> Response:
@@ -218,11 +222,16 @@ def _register_error_handlers(app: Flask) -> None:
             return problem_page(507)
         print(traceback.format_exc(), flush=True)
         advice = _(
-            "程序出了错，已经保存的内容都在。请回到首页再试；还是不行，把黑窗口里的文字拍照发给技术人员。"
+            "The program had an error; everything you saved is still there. "
+            "Go back to the home page and try again; "
+            "if it still fails, take a photo of the text in the black window and send it to technical staff."
         )
         if current_context().county_desk is not None:
-            advice = _("程序出了错，已经保存的内容都在。请回到首页再试；还是不行，请告诉县里的技术人员。")
-        return problem_page(500, _("出了问题"), advice)
+            advice = _(
+                "The program ran into an error; all that was saved is still there. "
+                "Go back to the home page and try again; if it still fails, tell the county's technician."
+            )
+        return problem_page(500, _("Something went wrong"), advice)
 
     app.register_error_handler(HTTPException, http)
     app.register_error_handler(CSRFError, stale_form)

@@ -309,7 +309,10 @@ class AppContext:
         drafts = [upload for upload in self.drafts() if upload.places == places]
         size = sum(map(self.uploads.size_of, drafts)) + sum(len(content) for _name, content in files)
         if len(drafts) >= _MAX_DRAFTS or size > _MAX_DRAFT_BYTES:
-            text = _("没交完的太多了（最多 {count} 份、共 1 GB），这一份没有收下。请先交掉或丢弃一些。")
+            text = _(
+                "Too many drafts are unfinished (at most {count}, and 1 GB in total), "
+                "so this one was not accepted. Submit or discard some first."
+            )
             raise BadFormError(text.format(count=_MAX_DRAFTS))
         return self.uploads.begin(
             files, hints, self.clock(), document, is_taken_up=is_taken_up, places=places

@@ -83,7 +83,7 @@ def _warm_up(context: AppContext) -> None:
                 snapshot = context.whole_county()
                 batch = snapshot.county.villages[start : start + _VILLAGES_AT_ONCE]
                 context.flags.records(batch, snapshot, context.day(snapshot))
-        print(_("各村的记录已经读好"), flush=True)
+        print(_("The records of all villages are loaded"), flush=True)
 
 
 @contextmanager

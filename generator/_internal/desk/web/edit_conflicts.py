@@ -17,18 +17,18 @@ from generator._internal.desk.web.stores.uploads import EditConflictError, Table
 from generator._internal.desk.web.typed_cells import with_typed_cells
 from generator._internal.desk.web.views.row_choices import answer_titles
 from generator._internal.importer.staging.verdict import money
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import HIDDEN
 
 Form = Mapping[str, str]
 Edit = Callable[[Upload, Form], Upload]
 _FORM_TITLES = {
-    "role": N_("编制"),
-    "reason": N_("为什么更正"),
-    "posted_from": N_("张贴起"),
-    "posted_to": N_("张贴止"),
-    "place": N_("地点"),
+    "role": N_("Prepared by"),
+    "reason": N_("Reason for correction"),
+    "posted_from": N_("Posted from"),
+    "posted_to": N_("Posted until"),
+    "place": N_("Place"),
 }
 
 
@@ -118,22 +118,22 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
     for key in sorted({*now.edits, *ours.edits}):
         pair = (now.edits.get(key), ours.edits.get(key))
         if pair[0] != pair[1]:
-            texts = [_("（表上原来的）") if text is None else text or _("（空）") for text in pair]
+            texts = [_("(as in the table)") if text is None else text or _("(empty)") for text in pair]
             yield EditConflict(" ".join(key), texts[0], texts[1])
     if now.hints != ours.hints:
-        yield EditConflict(_("这张表是"), _hints_text(now.hints), _hints_text(ours.hints))
+        yield EditConflict(_("This table is"), _hints_text(now.hints), _hints_text(ours.hints))
     for sheet in sorted({*now.sheets, *ours.sheets}):
         before = now.sheets.get(sheet, TableHints())
         after = ours.sheets.get(sheet, TableHints())
         if before != after:
             yield EditConflict(" ".join(sheet), _hints_text(before), _hints_text(after))
     for title, old, new in (
-        (_("对上列名"), now.columns, ours.columns),
-        (_("全表都填"), now.constants, ours.constants),
-        (_("写法"), _flat(now.values), _flat(ours.values)),
-        (_("这一行是"), _row_texts(now), _row_texts(ours)),
-        (_("核对的数"), _figure_texts(now), _figure_texts(ours)),
-        (_("这一笔属于"), _link_texts(now), _link_texts(ours)),
+        (_("Match columns"), now.columns, ours.columns),
+        (pgettext("fill in", "Whole table"), now.constants, ours.constants),
+        (_("Spelling"), _flat(now.values), _flat(ours.values)),
+        (_("This row is"), _row_texts(now), _row_texts(ours)),
+        (_("Figure to compare"), _figure_texts(now), _figure_texts(ours)),
+        (_("This entry belongs to"), _link_texts(now), _link_texts(ours)),
         ("", _typed_fields(now), _typed_fields(ours)),
     ):
         for name in sorted({*old, *new}):
@@ -142,7 +142,9 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
     for name in sorted({*now.form, *ours.form}):
         if now.form.get(name, "") != ours.form.get(name, ""):
             yield EditConflict(
-                _(_FORM_TITLES.get(name, name)), now.form.get(name, ""), ours.form.get(name, "")
+                translate_message(_FORM_TITLES.get(name, name)),
+                now.form.get(name, ""),
+                ours.form.get(name, ""),
             )
 
 
@@ -157,14 +159,16 @@ def _typed_fields(upload: Upload) -> dict[str, str]:
 
 
 def _link_texts(upload: Upload) -> dict[str, str]:
-    return {" ".join(key): _("是") if answer else _("不是") for key, answer in upload.links.items()}
+    return {
+        " ".join(key): _("Yes") if answer else pgettext("reply", "No") for key, answer in upload.links.items()
+    }
 
 
 def _figure_texts(upload: Upload) -> dict[str, str]:
     return {
         " ".join(names): f"{money(figure.amount)} {figure.reason}".strip()
         if figure
-        else _("手边没有，先不核对")
+        else _("Not at hand; leave it unchecked")
         for names, figure in upload.figures.items()
     }
 
@@ -175,7 +179,7 @@ def _flat(values: Mapping[tuple[str, str], str]) -> dict[str, str]:
 
 def _hints_text(hints: TableHints) -> str:
     parts = (hints.village, hints.item, hints.period, hints.slug)
-    return " ".join(part for part in parts if part) or _("（没有写）")
+    return " ".join(part for part in parts if part) or _("(nothing written)")
 
 
 def sheet_url(key: str, file: str = "", sheet: str = "", anchor: str | None = None) -> str:

@@ -38,14 +38,18 @@ def text_field(form: Mapping[str, str], name: str, limit: int = TEXT_LIMIT) -> s
     """Return a field as one line without invisible characters; raises BadFormError when it is too long."""
     text = _UNPRINTED.sub(" ", form.get(name, "")).strip()
     if len(text) > limit:
-        raise BadFormError(_("写得太长了，不超过 {limit} 个字。请返回改短。").format(limit=limit))
+        raise BadFormError(
+            _("This is too long: at most {limit} characters. Please go back and shorten it.").format(
+                limit=limit
+            )
+        )
     return text
 
 
 def display_file_name(name: str) -> str:
     """Return a name for display, never for a path: no folders, invisible characters or long numbers."""
     last = re.split(r"[/\\]", name.partition("\0")[0])[-1]
-    last = mask_digits(_UNPRINTED.sub("", last).strip()) or _("没有名字的文件")
+    last = mask_digits(_UNPRINTED.sub("", last).strip()) or _("file without a name")
     if len(last) <= _NAME_LIMIT:
         return last
     file_stem, dot, suffix = last.rpartition(".")
@@ -56,15 +60,22 @@ def uploads_of(files: Iterable[FileStorage]) -> list[tuple[str, bytes]]:
     """Return the uploaded files; raises BadFormError for none, too many or too large ones."""
     chosen = [file for file in files if file.filename]
     if not chosen:
-        raise BadFormError(_("还没有选文件。请返回，把表拖进方框，或按「选文件」。"))
+        raise BadFormError(
+            _("No file chosen yet. Go back and drag a table into the box, or press “Choose files”.")
+        )
     if len(chosen) > FILE_LIMIT:
-        raise BadFormError(_("一次最多 {limit} 个文件，请分几次放。").format(limit=FILE_LIMIT))
+        raise BadFormError(
+            _("At most {limit} files at a time; please put them in by turns.").format(limit=FILE_LIMIT)
+        )
     contents = []
     for file in chosen:
         name = display_file_name(file.filename or "")
         content = file.stream.read(SIZE_LIMIT + 1)
         if len(content) > SIZE_LIMIT:
-            message = _("「{name}」超过 32 MB。表里有图片的，请删去图片再存；太长的，请分成几个文件。")
+            message = _(
+                "“{name}” is over 32 MB. If the table has pictures, delete them and save again; "
+                "if it is too long, split it into several files."
+            )
             raise BadFormError(message.format(name=name))
         contents.append((name, content))
     return contents
@@ -74,12 +85,17 @@ def parse_table_hints(form: Mapping[str, str], snapshot: CountySnapshot) -> Tabl
     """Return the village, item, period and slug in a form; raises BadFormError for an invalid value."""
     village, item, period, name = (text_field(form, key, 60) for key in ("village", "item", "period", "slug"))
     if village and snapshot.county.village_named(village) is None:
-        raise BadFormError(_("没有这个村，请在单子里选。"))
+        raise BadFormError(_("There is no such village; please choose from the list."))
     if item and item not in snapshot.config.catalogue.versions:
-        raise BadFormError(_("没有这个公开项目，请在单子里选。"))
+        raise BadFormError(_("There is no such disclosure item; please choose from the list."))
     slug = typed_slug(name, (versions[-1] for versions in snapshot.config.catalogue.versions.values()), item)
     if slug is None:
-        raise BadFormError(_("这个名称不能用：补贴的名称最多 30 个字。同一期的另一份，写 2、3 就行。"))
+        raise BadFormError(
+            _(
+                "This name cannot be used: a subsidy's name has at most 30 characters. "
+                "For another table of the same period, write 2 or 3."
+            )
+        )
     return TableHints(village, item, parse_period(period), slug)
 
 
@@ -95,7 +111,7 @@ def parse_period(text: str) -> str:
         return text
     stated = times_of([find_dates(text)], None).fitting
     if len(stated) != 1:
-        raise BadFormError(_("期间请写成「2026年3月」「2026年第一季度」或「2026年」。"))
+        raise BadFormError(_("Write the period as 2026-03, 2026Q1 or 2026."))
     return stated[0].text
 
 
@@ -127,9 +143,11 @@ def signature_in(form: Mapping[str, str]) -> tuple[str, str]:
     reviewer = text_field(form, "reviewer", 100)
     passphrase = form.get("passphrase", "")[:PASSPHRASE_LIMIT]
     if not reviewer:
-        raise BadFormError(_("请先选您是哪一位审核人。还没有登记的，先登记。"))
+        raise BadFormError(
+            _("First choose which reviewer you are. If you are not registered yet, register first.")
+        )
     if not passphrase:
-        raise BadFormError(_("请输入您的审核密码。"))
+        raise BadFormError(_("Enter your review passphrase."))
     return reviewer, passphrase
 
 
@@ -143,9 +161,9 @@ def parse_submission_form(form: Mapping[str, str]) -> dict[str, str]:
         try:
             days.append(date.fromisoformat(fields[name]) if fields[name] else None)
         except ValueError:
-            raise BadFormError(_("日期请写成 2026-03-05 这样。")) from None
+            raise BadFormError(_("Write the date like 2026-03-05.")) from None
     if days[0] and days[1] and days[1] < days[0]:
-        raise BadFormError(_("张贴的最后一天在第一天前面，请核对。"))
+        raise BadFormError(_("The last day posted is before the first; please check."))
     return fields
 
 
@@ -153,5 +171,5 @@ def picked_links(form: Mapping[str, str]) -> list[str]:
     """Return the names of the thing and the meeting that were picked in the lists of ``link_lists``."""
     picked = [form[name] for name in ("link", "meeting") if form.get(name)]
     if not picked:
-        raise BadFormError(_("还没有选。请返回，选好再按。"))
+        raise BadFormError(_("Nothing is chosen yet. Go back and choose first."))
     return picked

@@ -6,28 +6,48 @@ from urllib.parse import urlsplit
 
 from flask import Response, render_template, request
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, translate_message
 
 _PROBLEMS = {
-    400: (N_("页面已过期"), N_("请回到首页再来一次。已经保存的内容都在。")),
-    403: (N_("不能从这里打开"), N_("请在装有本程序的电脑上打开，或用手机扫那台电脑上显示的二维码。")),
-    404: (N_("没有这一页"), N_("可能已经提交或丢弃了。请回到首页看看。")),
-    405: (N_("没有这一页"), N_("请回到首页，从按钮进入。")),
+    400: (
+        N_("This page was left open too long"),
+        N_("Please go back to the home page and try again. Everything you saved is still there."),
+    ),
+    403: (
+        N_("Cannot be opened from here"),
+        N_(
+            "Open this on the computer where the program is installed, "
+            "or scan the QR code shown on that computer with a phone."
+        ),
+    ),
+    404: (
+        N_("Page not found"),
+        N_("It may have been submitted or discarded already. Go back to the home page and see."),
+    ),
+    405: (N_("Page not found"), N_("Please go back to the home page and use the buttons.")),
     413: (
-        N_("文件太大"),
-        N_("一个文件不超过 32 MB，一次一共不超过 320 MB。请分几次放，或删去表里的图片再存。"),
+        N_("File too large"),
+        N_(
+            "Up to 32 MB per file and 320 MB in all at a time. "
+            "Put them in by turns, or delete pictures from the tables and save again."
+        ),
     ),
     507: (
-        N_("磁盘满了"),
-        N_("刚才这一步可能没有存上，以前保存的内容都在。请技术人员腾出空间，再来看一看、办一次。"),
+        N_("The disk is full"),
+        N_(
+            "This step may not have been saved; all that was saved before is there. "
+            "Have the technician free up space, then look and do it again."
+        ),
     ),
 }
 
 
 def problem_words(status: int) -> tuple[str, str]:
     """Return the usual title and advice for an HTTP status."""
-    title, advice = _PROBLEMS.get(status, (N_("出了问题"), N_("请回到首页再来一次。")))
-    return _(title), _(advice)
+    title, advice = _PROBLEMS.get(
+        status, (N_("Something went wrong"), N_("Please go back to the home page and try again."))
+    )
+    return translate_message(title), translate_message(advice)
 
 
 def problem_page(status: int, title: str = "", advice: str = "") -> Response:

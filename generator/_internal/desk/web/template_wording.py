@@ -16,16 +16,17 @@ from markupsafe import Markup
 from generator._internal.desk.web.views.ticked_reasons import translatable_reason
 from generator._internal.messages.translate import (
     LazyText,
-    _,
     desk_term,
     for_user,
-    ngettext,
     reader_reads,
+    translate_counted,
+    translate_message,
     translate_term,
     user_language,
 )
 from generator._internal.model.period import month_name
 from generator._internal.site.parts.roles import role_text
+from generator._internal.system.template_messages import EnglishMessages
 
 # HTML that ends inside the value of a form's field.
 _IN_FIELD = re.compile(r'(?:\svalue="[^"]*|<textarea[^>]*>\s*)\Z')
@@ -34,6 +35,7 @@ _IN_FIELD = re.compile(r'(?:\svalue="[^"]*|<textarea[^>]*>\s*)\Z')
 def add_wording(environment: Environment) -> None:
     """Let templates translate their own messages, and the lazy messages that they print, join or format."""
     environment.add_extension("jinja2.ext.i18n")
+    environment.add_extension(EnglishMessages)
     environment.install_gettext_callables(_gettext, _ngettext, newstyle=True)  # type: ignore[attr-defined]
     environment.code_generator_class = _WordingCodeGenerator
     environment.finalize = _worded
@@ -52,13 +54,13 @@ def add_wording(environment: Environment) -> None:
 
 
 def _gettext(message: str) -> str:
-    text = for_user(_(message))
+    text = for_user(translate_message(message))
     # Templates put nothing between two sentences, because a Chinese full stop needs no space after it.
     return f"{text} " if user_language() and text.endswith(".") else text
 
 
 def _ngettext(singular: str, _plural: str, count: int) -> str:
-    return for_user(ngettext(singular, count))
+    return for_user(translate_counted(singular, count))
 
 
 def _worded(value: object) -> object:

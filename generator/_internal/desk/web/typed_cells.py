@@ -21,7 +21,7 @@ def recalculated_grid(imported: ImportedUpload, file: str, name: str) -> Grid:
     grids = with_following(workbook, edits).grids if workbook else ()
     grid = next((entry for entry in grids if entry.name == name), None)
     if grid is None:
-        raise BadFormError(_("没有这个工作表。请回到首页，从单子里进入。"))
+        raise BadFormError(_("There is no such sheet. Go back to the home page and enter from the list."))
     return grid
 
 
@@ -41,7 +41,7 @@ def with_typed_cells(context: AppContext, shown: Upload, upload: Upload, form: M
         text = typed.replace("\r", " ").replace("\n", " ").replace("\0", " ")
         if len(text) > CELL_LIMIT:
             raise BadFormError(
-                _("{cell} 写得太长了，不超过 {limit} 个字。").format(cell=cell, limit=CELL_LIMIT)
+                _("{cell} is too long: at most {limit} characters.").format(cell=cell, limit=CELL_LIMIT)
             )
         if text == form.get(f"was.{cell}", ""):
             continue

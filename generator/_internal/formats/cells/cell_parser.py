@@ -236,7 +236,7 @@ def _not_a_number(cell: Cell, column: Field) -> CellProblem:
     unit = _DIGITS.sub("", normalise_label(cell.exact)).strip("-()")
     if cell.stored is None or not unit:
         return CellProblem("sheet-amount", cell.text)
-    return CellProblem("sheet-cell-unit", cell.text, {"unit": unit, "expected": column.unit or _("数字")})
+    return CellProblem("sheet-cell-unit", cell.text, {"unit": unit, "expected": column.unit or _("a number")})
 
 
 def _zero_or_empty(column: Field) -> str:
@@ -248,7 +248,7 @@ def _zero_or_empty(column: Field) -> str:
 def _read_date(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
     if cell.day is not None:
         if cell.is_rounded and options.year is not None and options.year != cell.day.year:
-            displayed = _("{month}月{day}日").format(month=cell.day.month, day=cell.day.day)
+            displayed = _("{day} {month_name}").format(month=cell.day.month, day=cell.day.day)
             return CellProblem(
                 "sheet-year-unseen", displayed, {"year": cell.day.year, "stated": options.year}
             )
@@ -343,7 +343,7 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
             return owners.pop()
     if column.role == "account" and (account := _kind_of_account(words, column)):
         return account
-    return CellProblem("cell-enum", text, {"allowed": _("、").join(allowed)})
+    return CellProblem("cell-enum", text, {"allowed": _(", ").join(allowed)})
 
 
 def _kind_of_account(name: str, column: Field) -> str:

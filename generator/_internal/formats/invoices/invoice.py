@@ -8,16 +8,16 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.frozen import frozen
 
 FIELDS = {
-    "number": N_("发票号码"),
-    "day": N_("开票日期"),
-    "total": N_("价税合计"),
-    "net": N_("不含税金额"),
-    "buyer": N_("购买方"),
-    "seller": N_("销售方"),
+    "number": N_("invoice number"),
+    "day": N_("date of issue"),
+    "total": N_("total with tax"),
+    "net": N_("amount before tax"),
+    "buyer": N_("buyer"),
+    "seller": N_("seller"),
 }
 # The rates of VAT since April 2019, the highest last.
 _RATES = tuple(Decimal(percent) / 100 for percent in (0, 1, 3, 5, 6, 9, 13))
@@ -51,7 +51,7 @@ class Invoice:
     @property
     def doubted(self) -> str:
         """Return the names of what is in doubt."""
-        return _("、").join(_(FIELDS[name]) for name in self.doubts)
+        return _(", ").join(translate_message(FIELDS[name]) for name in self.doubts)
 
     @property
     def most(self) -> Decimal | None:

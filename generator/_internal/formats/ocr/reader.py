@@ -40,13 +40,14 @@ if TYPE_CHECKING:
     from generator._internal.formats.ocr.read_text import TextReader
 
 VARIABLE = "CUNWU_OCR_MODELS"
-NO_EXTRA = N_("没有安装 cunwu[ocr]")
+NO_EXTRA = N_("cunwu[ocr] is not installed")
 NO_MODELS = N_(
-    "没有文字识别的模型，请在 site_config/county.yaml 写 ocr_models，或设环境变量 CUNWU_OCR_MODELS"
+    "no OCR models were found; set their folder with ocr_models in site_config/county.yaml, "
+    "or with the CUNWU_OCR_MODELS environment variable"
 )
-NO_FOLDER = N_("找不到模型的文件夹，请核对 CUNWU_OCR_MODELS 或 county.yaml 的 ocr_models")
-MODEL_MISSING = N_("模型的文件夹里要有两个文件，*det*.onnx 和 *rec*.onnx，现在不全")
-NO_RUNTIME = N_("这台电脑缺少微软的 Visual C++ 运行库，请安装 vc_redist.x64.exe")
+NO_FOLDER = N_("the model folder was not found; check CUNWU_OCR_MODELS, or ocr_models in county.yaml")
+MODEL_MISSING = N_("the model folder needs two files, *det*.onnx and *rec*.onnx, and lacks at least one")
+NO_RUNTIME = N_("this computer lacks Microsoft's Visual C++ runtime; install vc_redist.x64.exe")
 # The SHA-256 of the models that the manual names.
 KNOWN_MODELS = {
     "PP-OCRv6_det_small.onnx": "090f04abcd9d9a7498bc4ebf677e4cb9bdce1fe4197ddb7e529f1ef44e1ff94f",
@@ -251,7 +252,10 @@ def _reader(finder: Path, reader: Path) -> TextReader:
     with _loading():
         from generator._internal.formats.ocr.read_text import TextReader
 
-    damaged = _("文字识别的模型不完整或不对，图上的字没有看：请照手册「图片上的字」重新下载")
+    damaged = _(
+        "The OCR model is incomplete or incorrect, so text in images was not read. "
+        "Download it again as described on the manual page “图片上的字” (text in images)"
+    )
     try:
         for path in (finder, reader):
             known = KNOWN_MODELS.get(path.name)
@@ -271,8 +275,8 @@ def _loading() -> Iterator[None]:
         yield
     except (ImportError, OSError) as error:
         message = _(
-            "识字用的软件包装着，但是启动不了，图上的字没有看（{problem}）：请重新安装 cunwu[ocr]；"
-            "Windows 上先装微软的 vc_redist.x64.exe"
+            "The OCR package is installed but failed to start, so text in images was not read ({problem}). "
+            "Reinstall cunwu[ocr]; on Windows, install Microsoft's vc_redist.x64.exe first"
         )
         raise SetupError(message.format(problem=error)) from error
 

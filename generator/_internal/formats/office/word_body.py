@@ -18,7 +18,7 @@ from generator._internal.formats.office.text_blocks import (
 from generator._internal.formats.office.xml_parts import local, parse_xml
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.text_piece import DAMAGED
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.system.lazy_regex import lazy_regex
 
 BODY = "word/document.xml"
@@ -28,10 +28,10 @@ _SUPERSCRIPTS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 _SPECIAL_CHARACTERS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 # Ticks and boxes of the Wingdings fonts, which Word stores by their codes.
 _SYMBOLS = {"F0FC": "√", "F0FB": "×", "F0FE": "☑", "F052": "☑", "0052": "☑", "F0A8": "□", "00A3": "□"}
-_STRUCK = N_("划掉的字")
-_HIDDEN = N_("隐藏的字")
-_DELETED = N_("修订时删去的字")
-_WHITE_WORDS = N_("白色的字")
+_STRUCK = N_("struck-out words")
+_HIDDEN = N_("hidden words")
+_DELETED = N_("words deleted in a revision")
+_WHITE_WORDS = N_("white text")
 _WHITE = lazy_regex("#?(?:F[0-9A-F]){3}|white", re.IGNORECASE)
 _LEVELS = 9
 _HIGHEST = 9_999
@@ -56,7 +56,7 @@ class _ParagraphBuffer:
     behind: list[Block] = field(default_factory=list)
 
     def omit(self, what: str, *, may_matter: bool = False) -> None:
-        omission = Omission(_(what), may_matter)
+        omission = Omission(translate_message(what), may_matter)
         if omission not in self.behind:
             self.behind.append(omission)
 
@@ -73,7 +73,7 @@ def read_word_body(package: ZipMembers) -> tuple[Block, ...]:
         raise UnpackError(DAMAGED) from None
     margins = (name for name in package.names if name.startswith(("word/header", "word/footer")))
     if any(any(word_tree(package.read(name)).itertext()) for name in margins if name.endswith(".xml")):
-        blocks.append(Omission(_("页眉、页脚")))
+        blocks.append(Omission(_("page header and footer")))
     return tuple(blocks)
 
 
@@ -123,7 +123,7 @@ class _WordReader:
                 yield from _lines(buffer, None)
                 buffer = _ParagraphBuffer()
                 is_table = element.tag == "tbl"
-                yield from self._table(element) if is_table else [Omission(_("插入的文件"), True)]
+                yield from self._table(element) if is_table else [Omission(_("embedded file"), True)]
                 continue
             style = setting_of(element, "pPr/pStyle")
             self._read_runs(element, style, buffer)
@@ -149,7 +149,7 @@ class _WordReader:
     def _read_runs(self, parent: Element, style: str | None, buffer: _ParagraphBuffer) -> None:
         for run in _children(parent, ("r", "del", "moveFrom", "oMath")):
             if run.tag == "oMath":
-                buffer.omit(N_("公式"), may_matter=True)
+                buffer.omit(N_("formula"), may_matter=True)
             elif run.tag != "r":
                 buffer.omit(_DELETED)
             elif unseen := self._why_unseen(run, style) or self._why_white(run, parent, style):
@@ -222,9 +222,9 @@ class _WordReader:
         for box in _children(drawing, ("txbxContent",)):
             buffer.behind += self.blocks_on(box, is_coloured=any(map(_is_colour, fills)))
         if drawing.tag == "object":
-            buffer.omit(N_("插入的文件"), may_matter=True)
+            buffer.omit(N_("embedded file"), may_matter=True)
         elif any(element.tag in ("blip", "imagedata", "chart", "relIds") for element in drawing.iter()):
-            buffer.omit(N_("图片"), may_matter=True)
+            buffer.omit(N_("image"), may_matter=True)
 
     def _table(self, table: Element) -> Iterator[Block]:
         rows: list[list[str]] = []

@@ -45,7 +45,7 @@ def install_hooks(folder: Path, *, is_server: bool, force: bool) -> list[Install
     if git_output(folder, "rev-parse", "--git-dir") is None:
         raise outside_git(folder)
     if not is_server and git_output(folder, "rev-parse", "--is-bare-repository") == "true":
-        raise SetupError(_("这是服务器上的仓库（bare），请加 --server"))
+        raise SetupError(_("This is a bare repository on a server; add --server"))
     hooks = _hooks_folder(folder)
     hooks.mkdir(parents=True, exist_ok=True)
     return [_install(hooks / name, script, force=force) for name, script in scripts(is_server)]
@@ -95,8 +95,9 @@ def missing_hooks_warning(folder: Path) -> str:
     if _is_ours(hook) and os.access(hook, os.X_OK):
         return ""
     return _(
-        "提醒：提交时不查个人信息，因为 git 的 core.hooksPath 指定的文件夹里没有 cunwu 的钩子。"
-        "cunwu sync 送出前仍会查。要装钩子，请运行 cunwu privacy install-hook；共用那个文件夹的仓库都会用上"
+        "Warning: commits are not being scanned for personal data, because cunwu's hooks are not "
+        "in the folder that git's core.hooksPath names. cunwu sync still scans what it sends. "
+        "To install the hooks for every repository that uses that folder, run cunwu privacy install-hook."
     )
 
 
@@ -134,7 +135,8 @@ def _install(path: Path, script: str, *, force: bool) -> InstalledHook:
         if chained.exists() or chained.is_symlink():
             raise SetupError(
                 _(
-                    "已有别的钩子 {name}，它旁边又有 {chained}，不能都接上；请先处理，或用 --force 换掉"
+                    "Both {name} and {chained} already exist, and only one existing hook can be chained. "
+                    "Resolve this first, or replace them with --force"
                 ).format(name=path.name, chained=chained.name)
             )
         path.replace(chained)

@@ -45,7 +45,7 @@ def rewrite(
         result = run_program(command, content=request.encode(), folder=root)
         if result.returncode:
             problem = patterns.removed_from_text(result.stderr.decode("utf-8", "replace").strip())
-            raise SetupError(_("git-filter-repo 出错：{problem}").format(problem=problem))
+            raise SetupError(_("git-filter-repo failed: {problem}").format(problem=problem))
         lines = (state_folder / "commit-map").read_text(encoding="ascii").split("\n")[1:]
         return dict(line.split() for line in lines if line)
     finally:

@@ -58,10 +58,13 @@ class PurgeResult:
 def require_rewritable(root: Path, patterns: ValuePatterns) -> None:
     """Raise PurgeRefusedError if the repository at ``root`` cannot be rewritten safely."""
     if not has_git():
-        raise PurgeRefusedError(_("没有安装 git"))
+        raise PurgeRefusedError(_("git is not installed"))
     if git_output(root, "rev-parse", "--is-inside-work-tree") != "true":
         raise PurgeRefusedError(
-            _("这里不是 git 的工作文件夹；服务器上的仓库请先克隆出来，在克隆里清除后再推送")
+            _(
+                "This is not a git working tree. "
+                "To purge a server repository, clone it, run the purge in the clone, then push"
+            )
         )
     for obstacle in (
         *_incomplete_history(root),
@@ -74,29 +77,32 @@ def require_rewritable(root: Path, patterns: ValuePatterns) -> None:
 def _incomplete_history(root: Path) -> Iterator[str]:
     """Yield a message for each way in which the local history is incomplete."""
     if git_output(root, "rev-parse", "--is-shallow-repository") != "false":
-        yield _("这是浅克隆，历史不完整；请先运行 git fetch --unshallow")
+        yield _("This is a shallow clone without the full history; first run git fetch --unshallow")
     if git_lines(root, "config", "--get-regexp", r"^(extensions\.partialclone|remote\..*\.promisor)$"):
-        yield _("这是部分克隆，历史不完整；请重新完整克隆")
+        yield _("This is a partial clone without the full history; make a full clone")
     if (git_folder(root) / "objects" / "info" / "alternates").exists():
-        yield _("这个仓库借用了别的仓库的内容（alternates），清除不到那里；请重新完整克隆")
+        yield _(
+            "This repository shares objects with another one (git alternates), which the purge cannot reach; "
+            "make a full clone"
+        )
 
 
 def _unfinished_changes(root: Path) -> Iterator[str]:
     """Yield a message for each unfinished change or operation that a rewrite would lose or miss."""
     if git_output(root, "symbolic-ref", "--quiet", "HEAD") is None:
-        yield _("当前不在任何分支上；请先 git switch 到一个分支")
+        yield _("HEAD is not on a branch; switch to one with git switch first")
     if git_output(root, "rev-parse", "--verify", "--quiet", "HEAD") is None:
-        yield _("这个仓库里还没有提交")
+        yield _("There are no commits in this repository yet")
     if any((git_folder(root) / name).exists() for name in _UNFINISHED):
-        yield _("有没做完的合并、变基或拣选；请先做完或放弃")
+        yield _("There is an unfinished merge, rebase or cherry-pick; finish or abort it first")
     if git_output(root, "status", "--porcelain", "--untracked-files=all"):
-        yield _("有没提交的改动或没纳入版本的文件；请先提交、移走或删去")
+        yield _("There are uncommitted changes or untracked files; commit, move or delete them first")
     if git_output(root, "rev-parse", "--verify", "--quiet", "refs/stash") is not None:
-        yield _("有用 git stash 收起的改动；请先取出提交，或丢弃（git stash drop）")
+        yield _("There are stashed changes; restore and commit them first, or drop them (git stash drop)")
     if len(git_lines(root, "worktree", "list")) > 1:
-        yield _("这个仓库还有别的工作文件夹（git worktree list）；请先移除")
+        yield _("This repository has other worktrees (git worktree list); remove them first")
     if None in (git_output(root, "var", "GIT_COMMITTER_IDENT"), git_output(root, "var", "GIT_AUTHOR_IDENT")):
-        yield _("git 还不知道提交人是谁；请设置 user.name 和 user.email")
+        yield _("git has no committer identity; set user.name and user.email")
 
 
 def _unrewritable_refs(root: Path, patterns: ValuePatterns) -> Iterator[str]:
@@ -105,20 +111,27 @@ def _unrewritable_refs(root: Path, patterns: ValuePatterns) -> Iterator[str]:
         kinds, _space, name = line.rpartition(" ")
         redacted = patterns.removed_from_text(name)
         if redacted != name:
-            yield _("分支或标签的名称里就有要清除的内容，请先改名：{name}").format(name=redacted)
+            yield _("The name of a branch or tag contains content to purge; rename it first: {name}").format(
+                name=redacted
+            )
         if {"blob", "tree"} & set(kinds.split()):
-            yield _("标签 {name} 指着的不是提交，改写不到；请先删去").format(name=redacted)
+            yield _("Tag {name} does not point to a commit and cannot be rewritten; delete it first").format(
+                name=redacted
+            )
 
 
 def require_reachable(found: SearchResult) -> None:
     """Raise PurgeRefusedError if a value is inside a packed file, or a named file never existed."""
     if found.missing:
-        raise PurgeRefusedError(_("历史中没有这个文件：{paths}").format(paths=_("、").join(found.missing)))
+        raise PurgeRefusedError(
+            _("There is no such file in the history: {paths}").format(paths=_(", ").join(found.missing))
+        )
     if found.packed:
         raise PurgeRefusedError(
-            _("下列文件是压缩或二进制的，改不了其中的字，只能整个移除，请各加一项 --file：{paths}").format(
-                paths=_("、").join(found.packed)
-            )
+            _(
+                "These files are compressed or binary, and text in them cannot be changed; "
+                "they can only be removed whole, so add a --file for each: {paths}"
+            ).format(paths=_(", ").join(found.packed))
         )
 
 
@@ -169,8 +182,8 @@ def purge_history(
     except SetupError as problem:
         raise SetupError(
             _(
-                "历史已经改写，记录也写在 {folder} 里，但没有签成：{problem}。"
-                "请用 ssh-keygen -Y sign -n {namespace} -f 密钥 补签后提交"
+                "The history is rewritten and the record written to {folder}, but it was not signed: "
+                "{problem}. Sign it with ssh-keygen -Y sign -n {namespace} -f KEY, then commit"
             ).format(folder=PURGES, problem=problem, namespace=PURGE)
         ) from None
     names = [path.relative_to(root).as_posix() for path in written]
@@ -213,5 +226,5 @@ def _digests(root: Path, blobs: frozenset[str], patterns: ValuePatterns) -> tupl
 def _commit(root: Path, names: list[str]) -> None:
     # The county's own hooks and settings must not keep the record out: the history is rewritten already.
     run_git(root, "add", "--force", "--", *names)
-    message = _("清除历史中的个人信息，记录见 {name}").format(name=names[0])
+    message = _("Purge personal information from the history, recorded in {name}").format(name=names[0])
     run_git(root, *_NO_HOOKS, "commit", "--quiet", "--no-verify", "--message", message, "--", *names)

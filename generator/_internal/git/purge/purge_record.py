@@ -114,7 +114,9 @@ def read_purge_record(path: Path) -> PurgeRecord:
             raise ValueError
         return _record(stored)
     except (ValueError, TypeError, KeyError, AttributeError):
-        raise SetupError(_("不是清除记录，或缺少内容"), file=f"{PURGES}/{path.name}") from None
+        raise SetupError(
+            _("This is not a purge record, or it is incomplete"), file=f"{PURGES}/{path.name}"
+        ) from None
 
 
 def list_records(root: Path) -> Iterator[Path]:
@@ -131,10 +133,10 @@ def verify_record(path: Path, allowed: Path, moment: datetime | None = None) -> 
     """
     signer = read_purge_record(path).signer
     if not signer:
-        return Verdict(False, _("这份清除记录没有签名"))
+        return Verdict(False, _("This purge record is not signed"))
     signature = _signature_of(path)
     if not signature.is_file():
-        return Verdict(False, _("这份清除记录写明有签名，签名文件却不在"))
+        return Verdict(False, _("This purge record says it is signed, but the signature file is not there"))
     return verify_signature(path.read_bytes(), signature.read_bytes(), signer, allowed, PURGE, moment)
 
 

@@ -33,13 +33,13 @@ def catch_up(repo_root: Path, theirs: str) -> None:
             theirs = last_saved
     result = try_git(repo_root, *author_options(repo_root), *arguments, theirs)
     if result.returncode:
-        conflicts = _("、").join(git_lines(repo_root, "diff", "--name-only", "--diff-filter=U"))
+        conflicts = _(", ").join(git_lines(repo_root, "diff", "--name-only", "--diff-filter=U"))
         if conflicts:
             try_git(repo_root, arguments[0], "--abort")
         raise HaltError(
             _(
-                "{folder} 和远端的合不到一起（{problem}），没有送出。"
-                "请在那里先提交改动，再运行 git pull --rebase，照它的提示处理"
+                "{folder} cannot be merged with its remote ({problem}); nothing was sent. "
+                "Commit your changes there, run git pull --rebase, and follow its instructions"
             ).format(folder=repo_root, problem=conflicts or last_line(result.stderr))
         )
 
@@ -69,8 +69,14 @@ def _require_same_purges(repo_root: Path, theirs: str) -> None:
         set(git_lines(repo_root, "ls-tree", tip, "--", f"{PURGES}/")) for tip in ("HEAD", theirs)
     )
     if remote_purges - local_purges:
-        message = _("远端清除过个人信息，{folder} 里还是清除以前的，没有送出。请删掉它，重新克隆")
+        message = _(
+            "Personal data was purged on the remote, and {folder} predates the purge; nothing was sent. "
+            "Delete it and clone again"
+        )
         raise HaltError(message.format(folder=repo_root))
     if local_purges - remote_purges:
-        message = _("{folder} 里清除过个人信息，远端还没有。请先在那里运行 git push --force")
+        message = _(
+            "Personal data was purged in {folder}, but not yet on the remote. "
+            "Run git push --force there first"
+        )
         raise HaltError(message.format(folder=repo_root))

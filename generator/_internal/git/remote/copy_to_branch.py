@@ -59,12 +59,14 @@ def copy_to_branch(
     """
     ref = f"refs/heads/{branch}"
     if not _BRANCH.fullmatch(branch) or git_output(root, "check-ref-format", ref) is None:
-        raise SetupError(_("分支名「{branch}」不能用").format(branch=branch))
+        raise SetupError(_("The branch name “{branch}” cannot be used").format(branch=branch))
     if git_output(root, "symbolic-ref", "--quiet", "HEAD") == ref:
-        raise SetupError(_("「{branch}」是记录的分支，网站要放在另一个分支上").format(branch=branch))
+        raise SetupError(
+            _("“{branch}” is the records branch; use a different branch for the site").format(branch=branch)
+        )
     before = branch_head(root, branch, remote)
     if before and git_output(root, "cat-file", "-e", f"{before}:site_config/county.yaml") is not None:
-        raise SetupError(_("「{branch}」上是记录，不是网站").format(branch=branch))
+        raise SetupError(_("“{branch}” contains the records, not a site").format(branch=branch))
     forgets = forgets or (bool(before) and _is_purged_since(root, before, folder))
     same = complete_trees(root, before, known) if before and known else {}
     blobs = hash_files(root, folder, files(same))
@@ -83,7 +85,7 @@ def copy_to_branch(
     parents = ("-p", before) if before and not forgets else ()
     commit = git_text(
         root,
-        *author_options(root, _("发布")),
+        *author_options(root, _("Publishing")),
         "commit-tree",
         tree,
         *parents,
@@ -140,7 +142,9 @@ def branch_head(root: Path, branch: str, remote: str) -> str:
         raise _no_answer(_PROBE_SECONDS) from None
     if listing.returncode:
         require_readable(listing.stderr)
-        raise SetupError(_("连不上远端「{remote}」，或没有权限").format(remote=remote))
+        raise SetupError(
+            _("Cannot connect to the remote “{remote}”, or access was denied").format(remote=remote)
+        )
     tip = listing.stdout.partition(b"\t")[0].decode()
     if tip:
         _transfer(root, "fetch", "--no-write-fetch-head", "--", remote, tip)
@@ -155,7 +159,7 @@ def _transfer(root: Path, verb: str, *arguments: str) -> None:
 
 
 def _no_answer(seconds: int) -> SetupError:
-    return SetupError(_("远端 {seconds} 秒没有回应").format(seconds=seconds))
+    return SetupError(_("The remote did not respond within {seconds} seconds").format(seconds=seconds))
 
 
 def hash_files(root: Path, folder: Path, paths: Iterable[str]) -> dict[str, str]:

@@ -121,7 +121,11 @@ class Carrier:
 def require_taken(result: PushResult) -> list[str]:
     """Return the output of a push to the lists' repository; raises HaltError if that has not taken it."""
     if not result.is_taken:
-        raise HaltError(_("名单的仓库没有收下：{problem}").format(problem=" ".join(result.output_lines)))
+        raise HaltError(
+            _("The private repository rejected the push: {problem}").format(
+                problem=" ".join(result.output_lines)
+            )
+        )
     return list(result.output_lines)
 
 

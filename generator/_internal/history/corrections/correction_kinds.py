@@ -55,16 +55,16 @@ class CorrectionKind(StrEnum):
 def kind_titles() -> dict[CorrectionKind, str]:
     """Return what each kind of correction is called."""
     return {
-        CorrectionKind.CHANGED: _("改动"),
-        CorrectionKind.REMOVED: _("整份撤下"),
-        CorrectionKind.RESTORED: _("重新放上"),
-        CorrectionKind.MOVED: _("换了期次或名称"),
-        CorrectionKind.PUT_BACK: _("退回到以前公开的"),
-        CorrectionKind.REGISTERED: _("更正"),
-        CorrectionKind.REGISTER: _("登记改了"),
-        CorrectionKind.RULES: _("规则改了"),
-        CorrectionKind.LOOK: _("外观改了"),
-        CorrectionKind.ERASED: _("清除了个人信息"),
+        CorrectionKind.CHANGED: _("Changed"),
+        CorrectionKind.REMOVED: _("Withdrawn entirely"),
+        CorrectionKind.RESTORED: _("Restored"),
+        CorrectionKind.MOVED: _("under another period or name"),
+        CorrectionKind.PUT_BACK: _("reverted to an earlier published version"),
+        CorrectionKind.REGISTERED: _("Corrections"),
+        CorrectionKind.REGISTER: _("register changed"),
+        CorrectionKind.RULES: _("rules changed"),
+        CorrectionKind.LOOK: _("appearance changed"),
+        CorrectionKind.ERASED: _("Personal data erased"),
     }
 
 
@@ -209,9 +209,9 @@ class Correction:
     def kind_title(self) -> str:
         """Return a short label for the kind of correction, as readers see it."""
         if self.is_progress:
-            return _("更新")
+            return _("Update")
         is_other = self.is_replaced and self.kind in (CorrectionKind.CHANGED, CorrectionKind.RESTORED)
-        return _("整份换了") if is_other else kind_titles()[self.kind]
+        return _("replaced entirely") if is_other else kind_titles()[self.kind]
 
     @property
     def is_unexplained(self) -> bool:
@@ -240,7 +240,7 @@ class Correction:
         if not edits or not all(reason in self.reason for reason in reasons):
             # If the combined reason was masked, keep it: the reasons of the single edits are not masked.
             return self
-        return replace(self, reason=_("；").join(reasons), edits=edits)
+        return replace(self, reason=_("; ").join(reasons), edits=edits)
 
     @property
     def is_waiting(self) -> bool:
@@ -347,8 +347,8 @@ class CorrectionHistory:
 
 NO_CORRECTIONS = CorrectionHistory()
 # The publication log names a version that git history lacks.
-LOST = CompareProblem(N_("公开过的内容在记录历史里找不到"))
+LOST = CompareProblem(N_("The published version cannot be found in the history of the records"))
 # Two versions differed only in what a later purge erased from them.
-ERASED_CHANGE = FileChanges(refusal=CompareProblem(N_("改动的地方后来作为个人信息清除了")))
+ERASED_CHANGE = FileChanges(refusal=CompareProblem(N_("what changed was later erased as personal data")))
 # The content of a deleted file, where its last version is lost.
 GONE_UNREAD = FileChanges(refusal=LOST, unread="before")

@@ -17,7 +17,7 @@ from generator._internal.history.corrections.worded_corrections import (
     joined_entries,
     worded_entries,
 )
-from generator._internal.messages import _, ngettext
+from generator._internal.messages import _, ngettext, pgettext
 from generator._internal.reports.report_html import render_report
 
 
@@ -29,7 +29,7 @@ def corrections_text(found: CountyCorrections) -> str:
     for number, entry in enumerate(entries, start=1):
         if number in headings:
             lines += ["", headings[number]]
-        kind = _("（{place}）").format(place=entry.kind)
+        kind = _(" ({place})").format(place=entry.kind)
         lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}{kind}"]
         details = (*entry.rows, reason_line(entry.why), _origin_text(entry), *_timing_notes(entry))
         lines += [f"   {line}" for line in details if line]
@@ -44,15 +44,24 @@ def corrections_csv(found: CountyCorrections) -> str:
     rows: list[list[str]] = []
     rows.append(
         [
-            *(_("类别"), _("金额（元）"), _("村"), _("内容"), _("改动日"), _("种类"), _("角色"), _("审核")),
             *(
-                _("原因"),
-                _("提交"),
-                _("首次公开"),
-                _("本期公布又改"),
-                _("改了什么"),
-                _("文件"),
-                _("推送或签名"),
+                _("Category"),
+                _("Amount (yuan)"),
+                _("Village"),
+                _("Content"),
+                pgettext("date", "Changed"),
+                _("Kind"),
+                _("Role"),
+                _("Review"),
+            ),
+            *(
+                _("Reason"),
+                _("Submit"),
+                _("First publication"),
+                _("Published and changed within the period"),
+                _("What changed"),
+                _("File"),
+                _("Pushed or signed by"),
             ),
         ]
     )
@@ -69,7 +78,7 @@ def corrections_csv(found: CountyCorrections) -> str:
         more = (
             entry.commit,
             entry.published,
-            _("是") if entry.is_new else "",
+            _("Yes") if entry.is_new else "",
             "\n".join(entry.rows),
             entry.path,
             entry.author,
@@ -83,7 +92,7 @@ def corrections_csv(found: CountyCorrections) -> str:
         )
     for record in found.new:
         new_record = (record.village.name, record.title, *[""] * 6, str(record.day), "", "", record.path, "")
-        rows.append([_("新公布"), "", *map(spreadsheet_text, new_record)])
+        rows.append([_("Newly published"), "", *map(spreadsheet_text, new_record)])
     # Without a byte order mark, spreadsheet programs assume the Chinese legacy encoding GBK.
     return "\ufeff" + format_csv(rows, "\r\n")
 
@@ -135,9 +144,9 @@ def corrections_html(found: CountyCorrections) -> str:
 def _headings(entries: Sequence[WordedCorrection]) -> dict[int, str]:
     """Return each section's heading by the number of its first entry. Amounts that come first need none."""
     titles = {
-        Section.DECISIONS: _("选举结果和条文的改动"),
-        Section.AMOUNTS: _("其他更正"),
-        Section.PROGRESS: _("进度更新，不是更正"),
+        Section.DECISIONS: _("Changes to election results and rules"),
+        Section.AMOUNTS: _("Other corrections"),
+        Section.PROGRESS: _("Progress updates, which are not corrections"),
     }
     sections = pairwise((Section.AMOUNTS, *(entry.section for entry in entries)))
     return {number: titles[own] for number, (previous, own) in enumerate(sections, 1) if own != previous}
@@ -145,12 +154,12 @@ def _headings(entries: Sequence[WordedCorrection]) -> dict[int, str]:
 
 def _category(entry: WordedCorrection) -> str:
     if entry.is_waiting:
-        return _("还没有发布")
-    return _("更新") if entry.section == Section.PROGRESS else _("更正")
+        return pgettext("site", "Not yet published")
+    return _("Update") if entry.section == Section.PROGRESS else _("Corrections")
 
 
 def _title(found: CountyCorrections) -> str:
-    return _("{county}公开后更正报告：{first} 至 {last}").format(
+    return _("{county}: corrections after publication, {first} to {last}").format(
         county=found.county, first=found.first, last=found.last
     )
 
@@ -160,73 +169,99 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
     unpublished = sum(entry.correction.is_waiting for entry in found.corrections)
     updates = len(found.corrections) - len(published) - unpublished
     if published:
-        yield ngettext("更正 {count} 处，牵动 {amount} 元，按金额从大到小排列", len(published)).format(
-            count=len(published), amount=f"{found.money:,.2f}"
-        )
+        yield ngettext(
+            "{count} correction involving {amount} yuan",
+            "{count} corrections involving {amount} yuan, largest first",
+            len(published),
+        ).format(count=len(published), amount=f"{found.money:,.2f}")
         if decisions := sum(entry.section == Section.DECISIONS for entry in published):
-            yield ngettext("其中 {count} 处改了选举结果或条文，单列在最前面", decisions).format(
-                count=decisions
-            )
+            yield ngettext(
+                "{count} of them changes an election result or a rule, and is listed first",
+                "{count} of them change election results or rules, and are listed first",
+                decisions,
+            ).format(count=decisions)
         new_and_corrected = sum(map(found.is_new, published))
         if new_and_corrected:
-            yield ngettext("其中 {count} 处，公布和更正都在这段时间里", new_and_corrected).format(
-                count=new_and_corrected
-            )
+            yield ngettext(
+                "{count} of them was both published and corrected within this period",
+                "{count} of them were both published and corrected within this period",
+                new_and_corrected,
+            ).format(count=new_and_corrected)
         if former := sum(entry.money for entry in published if entry.correction.has_successor):
-            yield _("合计里有 {amount} 元是被接替的记录原来的金额，不是前后的差额").format(
-                amount=f"{former:,.2f}"
-            )
+            yield _(
+                "{amount} yuan of the total are former amounts in replaced records, "
+                "not differences between old and new"
+            ).format(amount=f"{former:,.2f}")
         unknown = sum(is_money_unknown(entry) for entry in published if entry.section == Section.AMOUNTS)
         if unknown:
-            yield ngettext("其中 {count} 处金额不明，没有算在里面", unknown).format(count=unknown)
+            yield ngettext(
+                "{count} of them has an unknown amount and is not counted",
+                "{count} of them have unknown amounts and are not counted",
+                unknown,
+            ).format(count=unknown)
         unexplained = sum(entry.correction.is_unexplained for entry in published)
         if unexplained:
-            yield _("其中 {count} 处没有说明原因").format(count=unexplained)
+            yield _("{count} of them without a reason").format(count=unexplained)
     else:
-        yield _("暂无更正") if updates else _("这段时间没有公开以后又改过的内容")
+        yield _("No corrections so far") if updates else _("No published record was changed in this period")
     if updates:
-        yield ngettext("另有进度更新 {count} 处，不是更正", updates).format(count=updates)
+        yield ngettext(
+            "There is also {count} progress update, which is not a correction",
+            "There are also {count} progress updates, which are not corrections",
+            updates,
+        ).format(count=updates)
     if unpublished:
-        yield ngettext("另有 {count} 处改动还没有发布，没有算在里面", unpublished).format(count=unpublished)
+        yield ngettext(
+            "{count} unpublished change is not counted",
+            "{count} unpublished changes are not counted",
+            unpublished,
+        ).format(count=unpublished)
     if found.new:
-        yield ngettext("另有新公布 {count} 份，列在最后", len(found.new)).format(count=len(found.new))
+        yield ngettext(
+            "{count} record was published for the first time and is listed at the end",
+            "{count} records were published for the first time and are listed at the end",
+            len(found.new),
+        ).format(count=len(found.new))
     if found.is_shallow:
-        yield _("注意：这份克隆只有最近一段历史（浅克隆），更早的版本看不到")
+        yield _(
+            "Note: this clone has only the most recent history (shallow clone); "
+            "earlier versions cannot be seen"
+        )
 
 
 def _new_heading(found: CountyCorrections) -> str:
-    return _("新公布 {count} 份").format(count=len(found.new))
+    return pgettext("records", "{count} newly published").format(count=len(found.new))
 
 
 def _amount(entry: WordedCorrection) -> str:
     """Return the amount that a correction changed as text, or what stands in its place."""
     if entry.decision and not entry.money:
-        return _("选举结果有变") if entry.decision == Decision.ELECTION else _("条文有变")
+        return _("Election result changed") if entry.decision == Decision.ELECTION else _("Rule changed")
     if entry.section == Section.PROGRESS:
-        return _("更新")
+        return _("Update")
     if entry.is_unknown:
-        return _("金额不明")
+        return _("amount unknown")
     if entry.has_successor and entry.money:
-        return _("原来 {amount} 元").format(amount=f"{entry.money:,.2f}")
+        return _("Formerly {amount} yuan").format(amount=f"{entry.money:,.2f}")
     if entry.has_more:
-        return _("{amount} 元，另有不明").format(amount=f"{entry.money:,.2f}")
-    return _("{amount} 元").format(amount=f"{entry.money:,.2f}") if entry.money else _("不涉及金额")
+        return _("{amount} yuan, plus an unknown amount").format(amount=f"{entry.money:,.2f}")
+    return _("{amount} yuan").format(amount=f"{entry.money:,.2f}") if entry.money else _("no money involved")
 
 
 def _origin_text(entry: WordedCorrection) -> str:
     """Return when, by whom and in which commit a correction was made."""
-    commits = _("、").join(entry.commits) or entry.commit
-    commit = _("提交 {commit}").format(commit=commits) if entry.commit else ""
-    reviewed = _("{role}审核").format(role=entry.reviewed) if entry.reviewed else ""
+    commits = _(", ").join(entry.commits) or entry.commit
+    commit = _("Commit {commit}").format(commit=commits) if entry.commit else ""
+    reviewed = _("reviewed by {role}").format(role=entry.reviewed) if entry.reviewed else ""
     claimed = entry.claimed if entry.claimed != entry.day else ""
     claims = " · ".join(part for part in (claimed, entry.role, reviewed) if part)
     if claims and entry.commit:
-        claims = _("提交里自称：{claims}").format(claims=claims)
+        claims = _("according to the commit: {claims}").format(claims=claims)
     return " · ".join(part for part in (entry.day, entry.author, claims, commit) if part)
 
 
 def _timing_notes(entry: WordedCorrection) -> Iterator[str]:
     if entry.is_waiting:
-        yield _("还没有发布")
+        yield pgettext("site", "Not yet published")
     elif entry.is_new:
-        yield _("{day} 公布，同一段时间里又改").format(day=entry.published)
+        yield _("Published {day}, changed again within the same period").format(day=entry.published)

@@ -44,7 +44,11 @@ def _largest_rows(table: TableChange) -> TableChange:
 def omitted_lines(whole: FileChanges, listed: FileChanges) -> Iterator[str]:
     """Yield a sentence that counts the rows which are not listed, if there are any."""
     if omitted := row_count(whole) - row_count(listed):
-        yield ngettext("还有 {count} 行，用 cunwu diff 看全", omitted).format(count=omitted)
+        yield ngettext(
+            "{count} more row; use cunwu diff to see them all",
+            "{count} more rows; use cunwu diff to see them all",
+            omitted,
+        ).format(count=omitted)
 
 
 def successor_lines(correction: Correction) -> Iterator[str]:
@@ -53,17 +57,21 @@ def successor_lines(correction: Correction) -> Iterator[str]:
     if withdrawal is None or not correction.has_successor:
         return
     distinct = dict.fromkeys(one.title for one in withdrawal.successors)
-    titles = _("、").join(_successor_title(title, correction) for title in distinct)
+    titles = _(", ").join(_successor_title(title, correction) for title in distinct)
     if withdrawal.refiled:
-        yield ngettext("有 {count} 行原样挪到了{titles}", withdrawal.refiled).format(
-            count=withdrawal.refiled, titles=titles
-        )
+        yield ngettext(
+            "{count} row was moved unchanged to {titles}",
+            "{count} rows were moved unchanged to {titles}",
+            withdrawal.refiled,
+        ).format(count=withdrawal.refiled, titles=titles)
         if others := row_count(correction.gone):
-            yield ngettext("另有 {count} 行改了或删了", others).format(count=others)
+            yield ngettext(
+                "{count} row was changed or deleted", "{count} rows were changed or deleted", others
+            ).format(count=others)
     else:
-        yield _("另外公开了内容相近的{titles}").format(titles=titles)
+        yield _("Similar content was published in {titles}").format(titles=titles)
 
 
 def _successor_title(title: str, correction: Correction) -> str:
-    wording = _("另一份「{about}」") if title == correction.subject.title else _("「{about}」")
+    wording = _("another record titled “{about}”") if title == correction.subject.title else _("“{about}”")
     return wording.format(about=title)

@@ -15,7 +15,7 @@ from generator._internal.diff.redaction import HIDDEN, without_words
 from generator._internal.diff.table_diff import CellChange, TableDiff
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.former_rows import listed_rows
-from generator._internal.messages import _
+from generator._internal.messages import translate_message
 from generator._internal.privacy.detectors.named_facts import names_and_facts
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -39,7 +39,9 @@ def without_named_facts(corrections: Sequence[Correction]) -> tuple[Correction, 
             correction,
             changes=without_words(correction.changes, hidden[correction.path]),
             gone=without_words(correction.gone, hidden[correction.path]),
-            reason=_(HIDDEN) if correction.reason in hidden[correction.path] else correction.reason,
+            reason=translate_message(HIDDEN)
+            if correction.reason in hidden[correction.path]
+            else correction.reason,
         )
         if correction.path in hidden
         else correction

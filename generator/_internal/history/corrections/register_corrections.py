@@ -148,11 +148,11 @@ def _with_explanation(correction: Correction, by_commit: Mapping[str, Publicatio
         notes = {edit.commit: lines[0].note for edit in correction.edits}
     edits = tuple(one._replace(reason=one.reason or notes.get(one.commit, "")) for one in correction.edits)
     reason = correction.reason
-    separator = _("；")
+    separator = _("; ")
     for line in lines:
         if line.note and f"{separator}{line.note}{separator}" not in f"{separator}{reason}{separator}":
             reason = separator.join(filter(None, (reason, line.note)))
     reviewers = dict.fromkeys(line.reviewed_by for line in lines if line.reviewed_by != UNREGISTERED)
     is_reviewed = len(lines) >= len(correction.commits) and all(reviewers)
-    reviewed = correction.reviewed or (_("、").join(reviewers) if is_reviewed else "")
+    reviewed = correction.reviewed or (_(", ").join(reviewers) if is_reviewed else "")
     return replace(correction, reason=reason, reviewed=reviewed, edits=edits)

@@ -19,7 +19,7 @@ from generator._internal.diff.row_updates import progress_columns
 from generator._internal.diff.table_diff import CellChange, RowAt
 from generator._internal.diff.text_table import is_number
 from generator._internal.history.corrections.correction_kinds import Correction
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_message, translate_term
 from generator._internal.messages.translate import current_language
 from generator._internal.model.item import Field
 
@@ -34,10 +34,12 @@ def value_text(text: str, column: str, fields: Mapping[str, Field], offices: fro
     if current_language() and field is not None and text in field.constraints.get("enum", ()):
         return translate_term(text)
     if field is None or not field.unit or not is_number(text):
-        return text or _("（空）")
+        return text or _("(empty)")
     whole, _point, decimals = f"{Decimal(text):,f}".partition(".")
     figure = f"{whole}.{decimals}" if decimals.strip("0") else whole
-    wording = _("{figure}元") if field.unit == "元" else _("{figure}{unit}")
+    wording = (
+        pgettext("unspaced", "¥{figure}") if field.unit == "元" else pgettext("unspaced", "{figure} {unit}")
+    )
     return wording.format(figure=figure, unit=translate_term(field.unit, figure))
 
 
@@ -46,7 +48,7 @@ def row_sentences(correction: Correction, offices: frozenset[str]) -> Iterator[s
 
     A table that was replaced by a different one gets a summary, and then sentences for its old rows only.
     """
-    wordings = {"added": _("新增 {row}"), "removed": _("删去 {row}"), "changed": "{row}"}
+    wordings = {"added": _("Added {row}"), "removed": _("Deleted {row}"), "changed": "{row}"}
     for table in correction.changes.tables:
         rows = _RowWording(table, correction, offices)
         if table.is_replaced:
@@ -85,10 +87,10 @@ class _RowWording:
         table = self._table
         if table.is_of_fields:
             name = row.cells[0]
-            if name in (LIST_DIGEST, _(LIST_DIGEST)):
-                return _("名单里的内容改了；改的是谁，这里不写")
+            if name in (LIST_DIGEST, translate_message(LIST_DIGEST)):
+                return _("Entries on the list changed; the people affected are not named here")
             values = self._values(name, *(cell.before for cell in changed), row.cells[-1])
-            return _("{row}：{cells}").format(row=self._heading(name), cells=values)
+            return _("{row}: {cells}").format(row=self._heading(name), cells=values)
         in_name = (table.name_column, *table.difference.key)
         filled = [cell for cell in table.difference.cells_of(row) if cell.column not in in_name]
         if not changed:
@@ -97,7 +99,7 @@ class _RowWording:
             parts = [self._values(one.column, one.before, one.after) for one in changed]
         else:
             parts = list(map(self._change, changed))
-        return _("{row}：{cells}").format(row=self._name(row), cells=_("，").join(parts))
+        return _("{row}: {cells}").format(row=self._name(row), cells=pgettext("clauses", ", ").join(parts))
 
     def _change(self, cell: CellChange) -> str:
         """Return a cell as old → new. A plan is filled in over the year, so its empty cells are omitted."""
@@ -113,7 +115,7 @@ class _RowWording:
         if unit and current_language() and translate_term(unit) in heading.lower().split():
             fields = {}
         values = " → ".join(value_text(text, column, fields, self._offices) for text in texts)
-        return _("{column} {values}").format(column=heading, values=values)
+        return _("{column}: {values}").format(column=heading, values=values)
 
     def _amounts(self, cells: Sequence[CellChange]) -> list[str]:
         """Return the columns of ``cells`` that have a unit; a balance counts only if there is no other."""
@@ -132,13 +134,13 @@ class _RowWording:
                 for one, cell in key
                 if one != table.name_column
             )
-        return " ".join(filter(None, parts)) or _("第 {line} 行").format(line=row.line)
+        return " ".join(filter(None, parts)) or _("row {line}").format(line=row.line)
 
     def _heading(self, column: str) -> str:
         if column in self._totals:
             return list_total_title(self._totals[column].name)
         if column == LIST_COUNT:
-            return _(LIST_COUNT)
+            return translate_message(LIST_COUNT)
         return column and translate_term(redact_text(column, "", self._offices), "1")
 
     def _values(self, column: str, *texts: str) -> str:

@@ -40,7 +40,12 @@ from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 from generator._internal.records.unnamed_books import with_books
 
-_UNKNOWN = CompareProblem(N_("表里空着、由别的表算出的数，现在算不出来了，不能和填上的数比较"))
+_UNKNOWN = CompareProblem(
+    N_(
+        "A cell that was left empty and computed from other tables can no longer be computed, "
+        "so it cannot be compared with the figure typed in"
+    )
+)
 # The tables of one version, and that version.
 Version = tuple[Tables, PublicVersion]
 

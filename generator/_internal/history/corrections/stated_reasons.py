@@ -86,12 +86,12 @@ def with_commits(
     roles = tuple(dict.fromkeys(version.role for version in versions))
     return replace(
         correction,
-        role=_("、").join(roles),
+        role=_(", ").join(roles),
         roles=roles,
-        reason=_("；").join(
+        reason=_("; ").join(
             dict.fromkeys(one.reason for one in versions if one.reason and one not in outdated)
         ),
-        reviewed=_("、").join(reviewers) if all(reviewers) else "",
+        reviewed=_(", ").join(reviewers) if all(reviewers) else "",
         commit=versions[-1].authored.short,
         claimed=versions[-1].authored.day,
         authored=tuple(dict.fromkeys(version.authored.id for version in versions)),

@@ -95,9 +95,9 @@ def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
             yield first
             continue
         villages = list(dict.fromkeys(entry.village for entry in (first, *others)))
-        reach = _("同样的改动共 {count} 处，涉及 {villages} 个村；--format csv 逐处列出")
+        reach = _("Changes like this: {count}; villages concerned: {villages}; --format csv lists each")
         rows = (*first.rows, reach.format(count=len(others) + 1, villages=len(villages)))
-        yield replace(first, title=_("{title} 等").format(title=first.title), rows=rows)
+        yield replace(first, title=_("{title} and others").format(title=first.title), rows=rows)
 
 
 def _sentences(correction: Correction) -> Iterator[str]:
@@ -170,13 +170,19 @@ def _title_of(located: CountyCorrection) -> str:
 def _rows(correction: Correction, word_rows: _WordRows, *, has_more: bool) -> Iterator[str]:
     """Yield a sentence for each changed or withdrawn row."""
     if is_list_rewritten(correction):
-        yield _("名单只比了户数和合计，看不出各户之间挪了多少")
+        yield _(
+            "Only the list's household count and totals were compared, "
+            "so amounts moved between households cannot be detected"
+        )
     elif has_more and correction.gone.tables:
-        yield _("原来的各行在金额栏以外也有数，没有算在里面")
+        yield _("The former rows also have figures outside the money columns, which are not counted")
     elif has_more:
-        yield _("金额栏以外也有数变了，是不是钱程序说不出，没有算在里面")
+        yield _(
+            "Figures outside the money columns changed too; "
+            "the program cannot tell whether they are money, and they are not counted"
+        )
     if correction.is_undone:
-        yield _("后来又显示了，所以不计金额")
+        yield _("It was shown again later, so no amount is counted")
     yield from shown_lines(correction.shown)
     # For a list of persons only the commitment (count, totals, hash) is public, so there are no rows.
     is_list = correction.subject.item is not None and correction.subject.item.is_private
@@ -185,7 +191,7 @@ def _rows(correction: Correction, word_rows: _WordRows, *, has_more: bool) -> It
     changes = redacted(correction.changes)
     for unread in (changes, correction.gone):
         if unread.refusal is not None:
-            yield _("没有比较：{reason}").format(reason=refusal_text(unread.refusal, unread.unread))
+            yield _("Not compared: {reason}").format(reason=refusal_text(unread.refusal, unread.unread))
     rows = list(word_rows(replace(correction, changes=changes)))
     balance_changes = effects_in(changes)
     yield from (
@@ -194,14 +200,18 @@ def _rows(correction: Correction, word_rows: _WordRows, *, has_more: bool) -> It
     yield from rows[:_MOST_ROWS]
     if len(rows) > _MOST_ROWS:
         unlisted = len(rows) - _MOST_ROWS
-        yield ngettext("还有 {count} 行，用 cunwu diff 看全", unlisted).format(count=unlisted)
+        yield ngettext(
+            "{count} more row; use cunwu diff to see them all",
+            "{count} more rows; use cunwu diff to see them all",
+            unlisted,
+        ).format(count=unlisted)
 
 
 def _withdrawn_rows(correction: Correction) -> Iterator[str]:
     """Yield the totals of a withdrawn record, and its rows unless it is back on the site."""
     yield from successor_lines(correction)
     if correction.has_successor and correction.gone.tables:
-        yield _("下面是原来的内容，请和接替的记录对照")
+        yield _("These are the former rows; compare them with the record that replaced this one")
     listed = redacted(listed_rows(correction.gone))
     for whole, table in zip(correction.gone.tables, listed.tables, strict=True):
         # The summary calls the rows deleted although a successor may have them with other values.

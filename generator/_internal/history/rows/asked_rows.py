@@ -53,7 +53,9 @@ def asked_village(text: str, county: County, content: str) -> tuple[Village, Wor
         if found and (village := found[0] if len(found) == 1 else county.village_named(found[0].name)):
             return village, rest
     raise UnknownRowError(
-        _("找不到村「{village}」，请用网址名、12 位代码或不重名的村名").format(village=text)
+        _(
+            "Village “{village}” not found; use its slug, its 12-digit code, or its name if that is unique"
+        ).format(village=text)
     )
 
 
@@ -85,7 +87,7 @@ def row_names(life: RowLife, cells: Mapping[str, str], position: str = "") -> se
     names = [*key, " ".join(key)]
     names += (cells.get(life.schema.name_of(role) or "", "") for role in ("voucher", "lead", "label"))
     if life.part and (number := cells.get(life.schema.name_of("number") or "", "")).isdecimal():
-        names += (usual_label(int(number)), _("第 {name} 条").format(name=number), f"a{position or number}")
+        names += (usual_label(int(number)), _("entry {name}").format(name=number), f"a{position or number}")
     elif not life.part and (number := position or " ".join(key)):
-        names += (number, _("第 {row} 号").format(row=number), f"n {number}", f"no {number}")
+        names += (number, _("No. {row}").format(row=number), f"n {number}", f"no {number}")
     return {words_of(f"{part} {name}") for name in names if name for part in ("", life.part)}

@@ -84,7 +84,7 @@ def _changes(file: PublishedFile, read: Read) -> Iterator[Correction]:
         after = tables_of_version(version, file.subject, read, before)
         changes = MISSING if after is None else compare_read(before, after, file.subject)
         if not before and _repeats_a_key(changes):
-            changes = FileChanges(refusal=CompareProblem(_("有两行的编号相同")))
+            changes = FileChanges(refusal=CompareProblem(_("two rows have the same number")))
         if changes.refusal is None and after is not None and not isinstance(after, CompareProblem):
             counted = changes
             if countable is not before:

@@ -27,7 +27,7 @@ from generator._internal.history.rows.asked_rows import (
 from generator._internal.history.rows.committed_changes import committed_changes
 from generator._internal.history.rows.row_lives import RowLife, cells_by_column, follow_rows, row_identity
 from generator._internal.history.timeline import Timeline, VillageHistory
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.resource import Package, without_lists
 from generator._internal.model.spoken_references import is_sayable
 from generator._internal.model.village import Village
@@ -129,10 +129,12 @@ def _unknown_row(
 ) -> UnknownRowError:
     """Return the error that explains why the ``asked`` records have no row of that name."""
     if all(one.item is not None and one.item.is_private for one in asked):
-        return UnknownRowError(_("名单不逐行留历史；不写哪一行，可以看户数和合计的变动"))
+        return UnknownRowError(
+            _("Lists of people have no row history; omit the row to see how the count and totals changed")
+        )
     where = village.name + " " + asked[0].title if len(asked) == 1 else village.name
-    missing = _("{where}的版本历史里没有「{row}」").format(where=where, row=redact_text("".join(row)))
-    return UnknownRowError(_("；").join((missing, *notes)))
+    missing = _("The history of {where} has no “{row}”").format(where=where, row=redact_text("".join(row)))
+    return UnknownRowError(_("; ").join((missing, *notes)))
 
 
 def _shallow_roots(timeline: Timeline) -> set[str]:
@@ -158,13 +160,16 @@ def _notes(
 ) -> Iterator[str]:
     commits, timeline = history
     if timeline.is_shallow:
-        yield _("这份克隆只有最近一段历史（浅克隆），更早的版本看不到，请先运行 git fetch --unshallow")
+        yield _("This clone is shallow, so earlier versions are missing; run git fetch --unshallow first")
     for subject in asked:
         if subject.path in commits.changed or not timeline.of(subject.path):
-            yield _("{title}有还没有提交的内容，不在这里").format(title=subject.title)
+            yield _("{title} has uncommitted content, which is not shown").format(title=subject.title)
         for change in changes.get(subject.path, ()):
             if (refusal := change.changes.refusal) is not None:
-                yield _("{title}在提交 {commit} 里的那一版没法逐行比较，跳过了：{reason}").format(
+                yield _(
+                    "The version of {title} in commit {commit} cannot be compared by row "
+                    "and was skipped: {reason}"
+                ).format(
                     title=subject.title,
                     commit=change.commit,
                     reason=refusal_text(refusal, change.changes.unread),
@@ -268,4 +273,6 @@ def _redactor(life: RowLife, offices: frozenset[str]) -> Callable[[str, str], st
     texts = {("", version.made.reason) for version in life.versions}
     texts |= {(c.column, t) for version in life.versions for c in version.cells for t in (c.before, c.after)}
     hidden = names_and_facts(texts)
-    return lambda text, column: _(HIDDEN) if text in hidden else redact_text(text, column, offices)
+    return lambda text, column: (
+        translate_message(HIDDEN) if text in hidden else redact_text(text, column, offices)
+    )

@@ -7,37 +7,44 @@ from collections.abc import Iterator
 from generator._internal.diff.diff_phrases import cell_text, named_cell
 from generator._internal.diff.table_diff import CellChange
 from generator._internal.history.rows.row_log import RowLog, VersionDict
-from generator._internal.messages import _, glossed, join_texts, translate_term
+from generator._internal.messages import _, glossed, join_texts, pgettext, translate_term
 
 
 def row_log_lines(log: RowLog) -> Iterator[str]:
     """Yield the output lines for each row and its versions, followed by notes about missing history."""
     for row in log:
-        label = row["label"] and _("「{about}」").format(about=row["label"])
+        label = row["label"] and _("“{about}”").format(about=row["label"])
         key = join_texts(" ", map(glossed, row["row"].split(" ")))
-        gone = _("（这一行已经删去）") if row["is_deleted"] else ""
+        gone = _(" (this row was deleted)") if row["is_deleted"] else ""
         yield join_texts(" ", filter(None, (row["title"], translate_term(row["part"]), key, label))) + gone
         for version in row["versions"]:
             heading, *lines = version_lines(version)
             yield from (f"  {heading}", *(f"      {line}" for line in lines))
         yield ""
-    yield from (*(() if log else (_("没有哪一行在提交以后改过"),)), *log.notes)
+    yield from (*(() if log else (_("No row has changed since it was committed"),)), *log.notes)
 
 
 def version_lines(version: VersionDict) -> Iterator[str]:
     """Yield the output lines for one version: its date and kind, its cells, its reason and its author."""
-    kinds = {"added": _("写入"), "changed": _("改动"), "renumbered": _("重新编号"), "removed": _("删去")}
-    commit = _("提交 {commit}").format(commit=version["commit"][:7])
-    published = version["published"] and _("{day} 公开").format(day=version["published"])
-    kind = kinds.get(version["kind"]) or _("这里最早的一版")
+    kinds = {
+        "added": _("entered"),
+        "changed": _("Changed"),
+        "renumbered": _("renumbered"),
+        "removed": _("Deleted"),
+    }
+    commit = _("Commit {commit}").format(commit=version["commit"][:7])
+    published = version["published"] and _("published {day}").format(day=version["published"])
+    kind = kinds.get(version["kind"]) or _("earliest version here")
     yield " · ".join(filter(None, (f"{version['day']} {kind}", commit, published)))
     cells = [CellChange(column, before, after) for column, (before, after) in version["cells"].items()]
     if version["kind"] in ("changed", "renumbered"):
         yield from map(cell_text, cells)
     else:
-        yield _("，").join(named_cell(cell.column, cell.before or cell.after) for cell in cells)
+        yield pgettext("clauses", ", ").join(
+            named_cell(cell.column, cell.before or cell.after) for cell in cells
+        )
     if version["reason"] or version["kind"] in ("changed", "removed"):
-        yield _("原因：{reason}").format(reason=version["reason"] or _("未说明原因"))
-    reviewed = version["reviewed"] and _("{role}审核").format(role=version["reviewed"])
+        yield _("Reason: {reason}").format(reason=version["reason"] or _("No reason given"))
+    reviewed = version["reviewed"] and _("reviewed by {role}").format(role=version["reviewed"])
     if makers := join_texts(" · ", filter(None, (version["role"], reviewed, version["author"]))):
         yield makers

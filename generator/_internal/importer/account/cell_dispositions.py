@@ -31,10 +31,10 @@ class Disposition(StrEnum):
 
 
 DISPOSITION_WORDS = {
-    Disposition.TAKEN: N_("收进记录"),
-    Disposition.UNDERSTOOD: N_("是标题、表头、合计等"),
-    Disposition.LEFT_OUT: N_("没有收"),
-    Disposition.OPEN: N_("还不知道是什么"),
+    Disposition.TAKEN: N_("imported"),
+    Disposition.UNDERSTOOD: N_("recognised as titles, headings, totals or similar"),
+    Disposition.LEFT_OUT: N_("left out"),
+    Disposition.OPEN: N_("not yet understood"),
 }
 _Reason = tuple[Disposition, str]
 
@@ -86,7 +86,7 @@ def classify_cells(
             if entry.bounds is None or entry.bounds[0] <= column <= entry.bounds[1]:
                 return _reason(entry)
         if is_nothing(grid.rows[row][column].text):
-            return Disposition.UNDERSTOOD, _("表示没有")
+            return Disposition.UNDERSTOOD, _("means none")
         return columns[column] or (Disposition.OPEN, "")
 
     return _all_spans(grid, rows, disposition_of)
@@ -107,7 +107,7 @@ def merged_dispositions(
                 is_preferred = cell not in reasons or span.disposition is Disposition.TAKEN
                 if is_preferred and not part.rows[row][span.column].is_blank:
                     reasons[cell] = span.disposition, span.why
-    summed = Disposition.UNDERSTOOD, _("合计或结余")
+    summed = Disposition.UNDERSTOOD, _("a total or a balance")
     return _all_spans(grid, rows, lambda row, column: reasons.get((row, column), summed))
 
 

@@ -59,7 +59,7 @@ def _is_struck(grid: Grid, row: int) -> bool:
 
 
 def _abbreviated_list(words: Sequence[str]) -> str:
-    listed = _("、").join(words[:_MAX_LISTED])
+    listed = _(", ").join(words[:_MAX_LISTED])
     if len(words) <= _MAX_LISTED:
         return listed
-    return _("{shown} 等 {count} 处").format(shown=listed, count=len(words))
+    return _("{shown} and others ({count} in total)").format(shown=listed, count=len(words))

@@ -73,7 +73,9 @@ class ExportRow:
             if self.day is None:
                 return None
             cell = cell_name(self.number - 1, column)
-            raise ColumnsError(_("{cell} 格不是到分的金额，请用银行导出的原件").format(cell=cell)) from None
+            raise ColumnsError(
+                _("Cell {cell} is not an amount in yuan and fen; use the bank's own export").format(cell=cell)
+            ) from None
 
     def _first_name(self, role: str) -> str:
         return next(filter(None, self.names(role)), "")
@@ -128,7 +130,11 @@ def _take_other_dated_row(export: Export, row: ExportRow) -> None:
     """Keep the date or the figures of a dated row that is not a transaction, such as a daily subtotal."""
     has_one_side_only = ("income" in row.columns) != ("expense" in row.columns)
     if row.balance and not row.amount and has_one_side_only:
-        raise ColumnsError(_("第 {line} 行读不出金额：收入和支出只认得一列").format(line=row.number))
+        raise ColumnsError(
+            _(
+                "Row {line} has no readable amount: only one of the income and expense columns was recognised"
+            ).format(line=row.number)
+        )
     if not any(map(_SUBTOTAL.search, row.labels)) and not (row.balance or row.amount or row.words):
         export.named_days += named_days(str(row.day), row.number)
     for figure in (row.balance, row.income, row.expense, row.figure("amount")):
@@ -148,7 +154,11 @@ def _take_undated_row(export: Export, row: ExportRow) -> None:
         cells = [cell for at, cell in enumerate(cells) if at not in taken]
     is_stating = read_note(export, cells, row.number, is_head=not columns)
     if not is_stating and row.amount and not any(map(_SUBTOTAL.search, row.labels)):
-        raise BankError(_("第 {line} 行有金额，却读不出日期，请用银行导出的原件").format(line=row.number))
+        raise BankError(
+            _("Row {line} has an amount but no readable date; use the bank's own export").format(
+                line=row.number
+            )
+        )
 
 
 def _figure(cell: Cell) -> Decimal | None:

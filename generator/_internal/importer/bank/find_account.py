@@ -49,15 +49,22 @@ def find_account(
     ledgers = books.once(bank_ledger)
     village = books.village
     if given_entity and given_entity not in ledgers:
-        problem = _("{village}的账上没有这个单位的银行存款，有的是：{known}")
-        raise BankError(problem.format(village=village.name, known=_("、").join(ledgers) or _("（没有）")))
+        problem = _("The ledger of {village} has no bank deposits of this entity; it has: {known}")
+        raise BankError(problem.format(village=village.name, known=_(", ").join(ledgers) or _("(none)")))
     tail, digest = export.tail, export.digest
     if known := _account_by_number(files, tail, digest):
         if given_entity not in ("", known.entity):
-            raise BankError(_("这个账户以前是作为{entity}的交的，请核对是谁的").format(entity=known.entity))
+            raise BankError(
+                _("This account was imported for {entity} before; check the entity").format(
+                    entity=known.entity
+                )
+            )
         return known
     if export.holder and not is_ours(books, export.holder) and not is_vouched:
-        problem = _("对账单的户名不是{village}的村委会、集体或小组，像是别的账户的")
+        problem = _(
+            "The account holder on the statement is not the committee, "
+            "the collective or a group of {village}; it appears to be for another account"
+        )
         raise BankError(problem.format(village=village.name), Override.NEW_ACCOUNT)
 
     fits = {entity: _fit(export, ledger) for entity, ledger in ledgers.items()}
@@ -66,12 +73,22 @@ def find_account(
         if same := _account_by_balance(files, export, entity, tail, fits):
             return same._replace(tail=same.tail or tail, digest=same.digest or digest)
         if not fits.get(entity):
-            problem = _("对账单的余额和各笔都对不上{village}的账，像是别的账户的")
+            problem = _(
+                "Neither the balances nor the transactions on the statement match the ledger of {village}; "
+                "it appears to be for another account"
+            )
             raise BankError(problem.format(village=village.name + entity), Override.NEW_ACCOUNT)
     if not entity:
-        raise BankError(_("看不出这是谁的账户，请写明：{known}").format(known=_("、").join(ledgers)))
+        raise BankError(
+            _("It is not clear whose account this is; name one of: {known}").format(
+                known=_(", ").join(ledgers)
+            )
+        )
     if not is_vouched and any(account.entity == entity for account in files.accounts.values()):
-        raise BankError(_("这不是{entity}以前交过的账户").format(entity=entity), Override.NEW_ACCOUNT)
+        raise BankError(
+            _("This is not the account that was imported for {entity} before").format(entity=entity),
+            Override.NEW_ACCOUNT,
+        )
     return BankAccount(max(files.accounts, default=0) + 1, entity, tail, digest)
 
 

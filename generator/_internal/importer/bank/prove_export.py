@@ -44,10 +44,18 @@ def prove_export(export: Export, openings: Callable[[Period], Sequence[Collectio
     has_balances = any(line.balance is not None for line in export.lines)
     if not export.lines and not (export.days and {"opening", "closing"} & stated.keys()):
         raise BankError(
-            _("对账单里一笔也没有；没有收支的月份，请交写着起止日期和余额的，或和前后的月份一起导出")
+            _(
+                "The statement has no transactions. For such a month, import a statement "
+                "that shows its date range and balance, or export it together with the adjacent months"
+            )
         )
     if export.lines and not has_balances and not {"opening", "closing"} <= stated.keys():
-        raise ColumnsError(_("对账单没有余额，无法证明一笔不少，请导出带余额的明细"))
+        raise ColumnsError(
+            _(
+                "The statement has no balances, so its completeness cannot be verified; "
+                "export it with balances"
+            )
+        )
     months = _months(export)
     _require_all_pages(export)
     readings = [(_opening(lines, export), lines) for lines in _readings(export)]
@@ -56,7 +64,10 @@ def prove_export(export: Export, openings: Callable[[Period], Sequence[Collectio
     best = [reading for reading, own in zip(readings, doubts, strict=True) if own == min(doubts)]
     opening, lines = best[0] if any(min(doubts)) else _by_evidence(best, export, *openings(months[0]))
     if broken := next(_breaks(opening, lines), None):
-        problem = _("第 {line} 行的余额和前一笔接不上，差 {amount} 元：中间缺了一页或几笔，请重新导出")
+        problem = _(
+            "The balance in row {line} does not follow from the previous transaction (the difference is "
+            "{amount} yuan). A page or some lines are missing; export the statement again"
+        )
         raise BankError(problem.format(line=broken[0].row, amount=money(abs(broken[1]))))
     if problem := next(_contradictions(opening, lines, export), ""):
         raise BankError(problem)
@@ -87,7 +98,10 @@ def _by_evidence(
     for fitting in (rivals, joined, summed, readings[:is_named], [] if export.names_sides else as_booked):
         if len(fitting) == 1:
             return fitting[0]
-    problem = _("看不出第 {line} 行是收入还是支出：它前面没有余额可比。请连上个月一起导出")
+    problem = _(
+        "It is unclear whether row {line} is income or an expense, because there is no earlier balance "
+        "to compare it with. Export the statement together with the previous month"
+    )
     raise BankError(problem.format(line=readings[0][1][0].row))
 
 
@@ -123,7 +137,10 @@ def _months(export: Export) -> list[Period]:
         months[0].start,
         months[-1].end,
     ):
-        problem = _("对账单是 {first} 至 {last} 的，不是整月，请从月初导出到月底")
+        problem = _(
+            "The statement runs from {first} to {last}, not whole months; "
+            "export it from the first day of a month to the last"
+        )
         raise BankError(problem.format(first=min(export.days), last=max(export.days)))
     return months
 
@@ -133,11 +150,19 @@ def _require_all_pages(export: Export) -> None:
     count = max((n for _page, n in export.pages), default=0)
     if len(pages) < count:
         page = next(page for page in range(1, count + 1) if page not in pages)
-        raise BankError(_("对账单共 {count} 页，缺第 {page} 页，请重新导出").format(count=count, page=page))
+        raise BankError(
+            _("The statement has {count} pages and lacks page {page}; export it again").format(
+                count=count, page=page
+            )
+        )
     serials = export.serials
     if serials and max(serials) > len(serials):
         serial = next(number for number in range(1, len(serials) + 2) if number not in serials)
-        raise BankError(_("对账单缺序号 {serial} 起的一页或几笔，请重新导出").format(serial=serial))
+        raise BankError(
+            _("The statement lacks a page or some lines from number {serial} on; export it again").format(
+                serial=serial
+            )
+        )
 
 
 def _readings(export: Export) -> Iterator[list[ExportLine]]:
@@ -195,12 +220,18 @@ def _contradictions(opening: Decimal, lines: Sequence[ExportLine], export: Expor
         (
             "opening",
             opening,
-            _("对账单写的期初余额是 {stated} 元，各笔却从 {own} 元算起：开头缺了一页或几笔"),
+            _(
+                "The statement gives an opening balance of {stated} yuan, but its lines begin at {own} yuan: "
+                "the first page or lines are missing"
+            ),
         ),
         (
             "closing",
             balances[-1],
-            _("对账单写的期末余额是 {stated} 元，各笔只算到 {own} 元：末尾缺了一页或几笔"),
+            _(
+                "The statement gives a closing balance of {stated} yuan, but its lines end at {own} yuan: "
+                "the last page or lines are missing"
+            ),
         ),
     ):
         strange = sorted(set(stated.get(name, ())) - set(balances))
@@ -226,4 +257,7 @@ def _contradictions(opening: Decimal, lines: Sequence[ExportLine], export: Expor
     if len(alone := {"in count", "out count"} & set(figures)) == 1:
         is_short |= figures[alone.pop()].isdisjoint((len(income), len(expense)))
     if is_short or (counts and min(counts) > max(len(lines), len(export.serials))):
-        yield _("各笔加起来和对账单自己写的合计或笔数不符：缺了一页或几笔，请重新导出")
+        yield _(
+            "The lines do not add up to the statement's own totals or count: "
+            "a page or some lines are missing; export it again"
+        )

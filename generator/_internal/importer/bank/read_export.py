@@ -43,10 +43,12 @@ _TITLE_ROWS = 4
 def open_export(content: bytes, name: str) -> Sequence[Grid]:
     """Return the sheets of a file; raises BankError."""
     if is_picture(content):
-        raise BankError(_("照片和 PDF 不能当对账单，请向银行要导出的表（xlsx、xls 或 csv）"))
+        raise BankError(
+            _("A photograph or PDF is not a statement; ask the bank for its export (xlsx, xls or csv)")
+        )
     workbook, findings = open_workbook(content, name)
     if error := next((found.finding for found in findings if found.finding.is_error), None):
-        raise BankError(_("{problem}。{hint}").format(problem=error.message, hint=error.hint))
+        raise BankError(_("{problem}. {hint}").format(problem=error.message, hint=error.hint))
     return workbook.grids
 
 
@@ -71,10 +73,17 @@ def read_export(grids: Sequence[Grid], vocabulary: Vocabulary) -> Export:
                 take_row(export, ExportRow(cells, number, day, columns))
             said = cells if day is None else [cells[at] for at in columns.get("currency", ())]
             if any(_FOREIGN.search(cell.text) for cell in said):
-                raise BankError(_("这份对账单的币种不是人民币，不能和账核对"))
+                raise BankError(
+                    _("This statement is not in renminbi, and cannot be compared with the ledger")
+                )
             number += depth
     if not columns:
-        raise ColumnsError(_("这不像银行的对账单：找不到写着日期和金额（收入、支出，或借方、贷方）的表头"))
+        raise ColumnsError(
+            _(
+                "This does not look like a bank statement: "
+                "no heading names a date and amounts (in and out, or debit and credit)"
+            )
+        )
     export.names_sides &= "mapped" not in columns
     return export
 
@@ -121,7 +130,7 @@ def _heading(grid: Grid, row: int, vocabulary: Vocabulary) -> tuple[int, Columns
         if not (needed <= tiers and (sides or "amount" in columns)):
             continue
         if any("万元" in text for text in heading.texts):
-            raise BankError(_("对账要对到分，请导出以元为单位的对账单"))
+            raise BankError(_("Reconciliation must be exact to the fen; export the statement in yuan"))
         if {"income", "expense"} <= columns.keys():
             columns.pop("amount", None)
         elif "amount" not in columns:

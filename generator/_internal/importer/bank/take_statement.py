@@ -84,7 +84,7 @@ def take_statement(books: Books, file: BroughtFile, today: date) -> BankChange:
     new = {heading: name for heading, name in given.items() if shown.get(heading) != name}
     try:
         if not (new.keys() <= shown.keys() and {*new.values()} <= {"", *COLUMN_NAMES}):
-            raise ColumnsError(_("指明的表头不在这份对账单里，或列名不对"))
+            raise ColumnsError(_("A mapped heading is not in this statement, or the column's name is wrong"))
         export = read_clean_export(books, grids, known, new)
         change = file_export(books, export, file.overrides, today, file.entity)
     except BankError as error:
@@ -132,13 +132,19 @@ def read_clean_export(
     try:
         export = read_export(grids, statement_vocabulary({**known, **new}))
         if len({re.sub(r"[^\d*]", "", number)[-4:] for number in export.numbers}) > 1:
-            raise BankError(_("这个文件里有几个账户，请一个账户导出一份"))
+            raise BankError(_("This file has several accounts; export one file for each"))
         proved = prove_export(export, partial(_openings, books))
         written = {(line.row, -line.amount) for line in export.lines if not line.is_outward}
         if {"收入", "支出"} & {*new.values()} and any((x.row, x.amount) in written for x in proved.lines):
-            raise BankError(_("照余额看，收入和支出指反了"))
+            raise BankError(
+                _("Judging by the balances, the income and expense columns are mapped the wrong way round")
+            )
     except BankError as error:
-        raise ColumnsError(_("按指明的列读不通：{problem}").format(problem=error)) if new else error from None
+        raise (
+            ColumnsError(_("It cannot be read with the columns as mapped: {problem}").format(problem=error))
+            if new
+            else error
+        ) from None
     return clean_export(export, proved, books)
 
 
@@ -166,7 +172,10 @@ def file_export(
         if not joins_end and not export.is_end_proved and not own[-1].lacking:
             _require_end(own[-1])
     if export.early_end and not joins_end and Override.WHOLE not in overrides:
-        problem = _("对账单没有写起止日期和期末余额，到 {day} 就没有了，看不出是不是整月的")
+        problem = _(
+            "The statement gives no range of dates and no closing balance and ends on {day}, "
+            "so it may not be the whole month"
+        )
         raise BankError(problem.format(day=export.early_end), Override.WHOLE)
     return change._replace(concerned=own)
 
@@ -174,18 +183,31 @@ def file_export(
 def _require_comparable_months(books: Books, export: CleanExport, today: date) -> None:
     """Raise BankError unless each month is over, and has a published ledger with a bank balance."""
     if today <= export.months[-1].end:
-        raise BankError(_("{month}还没有过完，请下个月再导出对账单").format(month=export.months[-1].title))
+        raise BankError(
+            _("{month} is not over yet; export the statement next month").format(
+                month=export.months[-1].title
+            )
+        )
     if month := next((month for month in export.months if month not in books.months), None):
         raise BankError(
-            _("{month}的账还没有公开，或有错暂不公开，公开以后再交对账单").format(month=month.title)
+            _(
+                "The ledger for {month} is not published yet, or is withheld; "
+                "import the statement once it is published"
+            ).format(month=month.title)
         )
     if month := min(undivided_months(books).intersection(export.months), default=None):
         problem = _(
-            "{month}的账没有分现金和银行，对不了账。请在账里加一列「账户」，每行写现金或银行，再交对账单"
+            "The ledger for {month} does not separate cash from bank, so it cannot be reconciled. "
+            "Add a column “账户” with “现金” or “银行” in every row, then submit the statement again"
         )
         raise BankError(problem.format(month=month.title))
     if month := min(set(export.months) - bank_months(books), default=None):
-        raise BankError(_("{month}的账算不出结余，请补好前面的账再交对账单").format(month=month.title))
+        raise BankError(
+            _(
+                "The ledger for {month} has no balance; "
+                "complete the earlier ledgers before submitting the statement"
+            ).format(month=month.title)
+        )
 
 
 def _statements(account: BankAccount, export: CleanExport) -> Iterator[Statement]:
@@ -214,10 +236,13 @@ def _require_new(
     again = [statement for statement in statements if statement.month in on_file]
     differing = [statement for statement in again if _said(statement) != _said(on_file[statement.month])]
     if len(again) == len(statements) and not differing:
-        raise AlreadyFiledError(_("这份对账单已经交过，不用再交"))
+        raise AlreadyFiledError(_("This statement has already been imported"))
     if differing and Override.REPLACE not in overrides:
         new, old = differing[0], on_file[differing[0].month]
-        problem = _("这个账户{month}的对账单已经交过（{old} 笔），这一份（{new} 笔）和它不一样")
+        problem = _(
+            "This account's statement for {month} is on file ({old} lines), "
+            "and this one ({new} lines) differs"
+        )
         raise BankError(
             problem.format(month=new.month.title, old=len(old.lines), new=len(new.lines)), Override.REPLACE
         )
@@ -239,13 +264,14 @@ def _require_joined(
         for one, other in ((before, first), (last, after)):
             if one is not None and other is not None and one.closing != other.opening:
                 problem = _(
-                    "{month}的对账单到 {closing} 元为止，下个月的却从 {opening} 元算起："
-                    "其中一份缺了一页或几笔，请把两个月一起重新导出"
+                    "The statement for {month} ends at {closing} yuan, but the next begins at {opening} "
+                    "yuan: one lacks a page or some lines; export both months together"
                 )
                 marked = {(mark.month, mark.entity) for mark in standing_marks(books)}
                 if one is before and (one.month.text, one.account.entity) in marked:
                     problem += _(
-                        "。{month}的「已与银行对账」因此有疑问；确认这一份是整月的再交一次，就会撤下它"
+                        ". The mark “已与银行对账” of {month} is therefore in doubt; "
+                        "import this statement again and confirm that it is complete to remove the mark"
                     )
                 raise BankError(
                     problem.format(
@@ -272,7 +298,10 @@ def _require_start(result: Reconciliation) -> None:
     early = [line for line in ledger.lines if line.day <= min(days)]
     is_further_on = opening in set(accumulate((line.amount for line in early), initial=ledger.opening))
     if is_further_on or sum(line.day <= min(days) for line in left) > 1:
-        problem = _("对账单从 {day} 才开始，账上在这以前的几笔都不在里面，像是半个月的，或开头缺了一页")
+        problem = _(
+            "The statement begins on {day} and does not include the ledger's earlier entries; "
+            "it may cover only half the month, or be missing its first page"
+        )
         raise BankError(problem.format(day=min(days)), Override.WHOLE)
 
 
@@ -280,17 +309,24 @@ def _require_end(result: Reconciliation) -> None:
     days, left = _left(result)
     late = [line for line in left if days and line.day >= max(days)]
     if len(late) > 1 and (result.month.end - late[0].day).days > _TRANSIT_DAYS:
-        problem = _("对账单到 {day} 就没有了，账上在这以后还有 {count} 笔，像是半个月的，或末尾缺了一页")
+        problem = _(
+            "The statement stops on {day}, and the ledger has {count} later rows: "
+            "it may cover only half the month, or be missing its last page"
+        )
         raise BankError(problem.format(day=max(days), count=len(late)), Override.WHOLE)
 
 
 def _require_no_doubtful_row(export: CleanExport) -> None:
     """Raise BankError if a date or a figure outside the transactions suggests that some are missing."""
     if export.midmonth_row:
-        problem = _("第 {line} 行写的日子在月中，或者程序看不懂；如果是起止或打印的日期，对账单就不是整月的")
+        problem = _(
+            "Line {line} has a date that is mid-month or cannot be read. "
+            "If that is the statement's start, end or print date, it does not cover the whole month"
+        )
         raise BankError(problem.format(line=export.midmonth_row), Override.WHOLE)
     if export.strange_row:
         problem = _(
-            "第 {line} 行有一个数，程序看不懂，也和各笔对不上；如果是笔数、页数或余额，对账单可能不全"
+            "Row {line} has a figure that was not understood and does not fit the lines; "
+            "if it is a count, a number of pages or a balance, the statement may be incomplete"
         )
         raise BankError(problem.format(line=export.strange_row), Override.WHOLE)

@@ -24,7 +24,7 @@ from generator._internal.importer.staging.preview_checks import (
 )
 from generator._internal.importer.staging.register_entry import entry_for
 from generator._internal.importer.write.masked_wording import masked_fields
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -117,14 +117,18 @@ def _line_findings(
         if line.disposition != OPEN:
             continue
         if line.why and line.is_text:
-            why = _(HIDDEN) if detect(line.why, offices=office_phones) else line.why
+            why = translate_message(HIDDEN) if detect(line.why, offices=office_phones) else line.why
             finding = Finding.of(
                 "document-line-doubt", Place(target.display_path), number=line.number, why=why
             )
         else:
             # A row of a table that we do not know may be a person's.
             is_hidden = line.is_row or detect(line.text, offices=office_phones)
-            text = (_("表格的一行") if line.is_row else _(HIDDEN)) if is_hidden else quoted(line.text)
+            text = (
+                (_("a row of a table") if line.is_row else translate_message(HIDDEN))
+                if is_hidden
+                else quoted(line.text)
+            )
             finding = Finding.of(
                 "document-line-open", Place(target.display_path), number=line.number, text=text
             )

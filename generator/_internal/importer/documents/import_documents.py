@@ -283,7 +283,7 @@ def _read_overrides(source: _Source, options: ImportOptions) -> _Overrides:
     values = {key: text for key, text in given.items() if key not in dropped}
     for key in values:
         if _form_name(item, key) is None:
-            names = _("、").join([*(column.name for column in item.schema.fields), *item.parts])
+            names = _(", ").join([*(column.name for column in item.schema.fields), *item.parts])
             raise _refusal("document-field-unknown", source.file, item=item.title, name=key, names=names)
     return _Overrides(values, dropped)
 

@@ -99,7 +99,16 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
             forms.update(rest)
         elif is_of_persons and not any(index in reading.consumed_by for index in row_indexes):
             # Running text stays public permanently, and a list of persons must not be.
-            reading.dispositions |= dict.fromkeys(rest, (OPEN, _("像是名单：名单请单独导入，到期才能撤下")))
+            reading.dispositions |= dict.fromkeys(
+                rest,
+                (
+                    OPEN,
+                    _(
+                        "Looks like a list of people: "
+                        "import it on its own, so that it can be taken down when it expires"
+                    ),
+                ),
+            )
     take_candidates(reading)
     signed = take_sign_off(reading)
     take_labels(reading, forms, signed[1] if signed else None)
@@ -107,7 +116,7 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
     take_dates(reading, signed)
     for index, line in list(reading.unassigned_lines()):
         if is_signers(line.text) and not _is_required(reading.item, text_field_of(reading.item)):
-            reading.dispositions[index] = (LEFT_OUT, _("签名不公开"))
+            reading.dispositions[index] = (LEFT_OUT, _("signatures are not published"))
     take_articles(reading)
     _take_enum_values(reading)
     take_votes(reading)
@@ -122,8 +131,10 @@ def _line(reading: DocumentReading, index: int, number: int) -> SourceLine:
     block = reading.blocks[index]
     if not isinstance(block, Paragraph):
         is_open = isinstance(block, Omission) and block.may_matter
-        disposition, why = (OPEN, _("读不出里面的字")) if is_open else (LEFT_OUT, _("不算正文"))
-        text = _("（{basis}）").format(basis=getattr(block, "what", ""))
+        disposition, why = (
+            (OPEN, _("its words cannot be read")) if is_open else (LEFT_OUT, _("not part of the text"))
+        )
+        text = _(" ({basis})").format(basis=getattr(block, "what", ""))
         return SourceLine(text, (), disposition, why, number, is_text=False)
     values = tuple(reading.values_by_block.get(index, ()))
     fields = tuple(dict.fromkeys([*(name for name, _text in values), *reading.consumed_by.get(index, ())]))

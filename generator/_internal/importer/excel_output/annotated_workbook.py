@@ -22,7 +22,7 @@ from generator._internal.importer.excel_output.workbook import (
     to_reproducible_bytes,
     write_text,
 )
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.messages.counts import finding_counts
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import TO_CORRECT, CellFinding
@@ -32,15 +32,15 @@ _FILLS = {
     True: PatternFill("solid", fgColor="FFFFC7CE"),
     False: PatternFill("solid", fgColor="FFFFEB9C"),
 }
-_SEVERITIES = {True: N_("错误"), False: N_("提醒")}
+_SEVERITIES = {True: N_("Error"), False: N_("Warning")}
 _CELL_REFERENCE = lazy_regex(r"([A-Z]*)([0-9]*)")
 _HEADINGS: tuple[tuple[str, int], ...] = (
-    (N_("轻重"), 8),
-    (N_("工作表"), 16),
-    (N_("格子"), 8),
-    (N_("列"), 12),
-    (N_("怎么回事"), 46),
-    (N_("请这样改"), 46),
+    (N_("Severity"), 8),
+    (N_("Sheet"), 16),
+    (N_("Cell"), 8),
+    (N_("Column"), 12),
+    (N_("What is wrong"), 46),
+    (N_("How to fix it"), 46),
 )
 # Findings that a clerk cannot fix in the sheet.
 _NOT_IN_SHEET = frozenset({"seal-missing", "seal-stale", "seal-form", "sheet-register-open"})
@@ -157,7 +157,9 @@ def _mark(sheet: Any, cell_finding: CellFinding) -> str:
             cell.fill = _FILLS[cell_finding.finding.is_error]
     finding = cell_finding.finding
     lines = [
-        _("{severity}：{message}").format(severity=_(_SEVERITIES[finding.is_error]), message=finding.message)
+        _("{severity}: {message}").format(
+            severity=translate_message(_SEVERITIES[finding.is_error]), message=finding.message
+        )
     ]
     note(cells[0], [*lines, finding.sheet_hint], _MARKER)
     return str(cells[0].coordinate)
@@ -202,16 +204,19 @@ def _write_findings_sheet(
     sheet.cell(1, 1).font = Font(size=14, bold=True)
     write_text(
         sheet.cell(2, 1),
-        _("点「格子」到那一格；红色是错误，黄色是提醒。改好后保存，把这个文件再导入一次，这一页不用删。"),
+        _(
+            "Click “Cell” to go to that cell; red is an error, yellow a warning. "
+            "When fixed, save and import this file again; this page need not be deleted."
+        ),
     )
     for index, (heading, width) in enumerate(_HEADINGS, start=1):
-        write_text(sheet.cell(3, index), _(heading))
+        write_text(sheet.cell(3, index), translate_message(heading))
         sheet.cell(3, index).font = Font(bold=True)
         sheet.column_dimensions[grid.column_name(index - 1)].width = width
     for row, (cell_finding, target) in enumerate(zip(findings, targets, strict=True), start=4):
         finding = cell_finding.finding
         texts = (
-            _(_SEVERITIES[finding.is_error]),
+            translate_message(_SEVERITIES[finding.is_error]),
             cell_finding.sheet,
             cell_finding.cell,
             finding.place.column or "",

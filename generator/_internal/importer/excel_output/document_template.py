@@ -56,5 +56,5 @@ def _name(cell: Cell, field: Field) -> None:
 
 def _guide(field: Field, schema: TableSchema) -> str:
     parts = [kind_of(field), *rules_of(field, schema), field.description]
-    parts += [_("例如 {example}").format(example=field.example)] if field.example else []
+    parts += [_("For example {example}").format(example=field.example)] if field.example else []
     return "；".join(filter(None, parts))

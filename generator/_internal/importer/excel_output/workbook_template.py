@@ -24,7 +24,7 @@ from generator._internal.importer.excel_output.workbook import (
     to_reproducible_bytes,
     write_text,
 )
-from generator._internal.messages import N_, _
+from generator._internal.messages import _, stored_word
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.workbooks.example_rows import example_rows
 
@@ -34,7 +34,7 @@ HEADING_ROW = 3
 EXAMPLE_ROW = 4
 FIRST_ROW = 5
 LAST_ROW = 2000
-EXAMPLE_MARK = N_("示例：")
+EXAMPLE_MARK = stored_word("示例：", "Example: ")
 _BLANK_TITLE = "＿＿＿＿＿＿"
 # Column widths, in characters.
 _LONGEST_WIDTH = 36
@@ -75,7 +75,10 @@ def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
 
 
 def _title_rows(sheet: Worksheet, title: str, last: str) -> None:
-    guide = _("从示例行的下一行填起，一行一笔；鼠标停在列名上有说明，黄色的列必填；示例行导入时不收。")
+    guide = _(
+        "Start in the row below the examples, one entry per row. Point at a column name for an explanation; "
+        "yellow columns are required; example rows are left out when importing."
+    )
     rows = ((TITLE_ROW, title, 16, True), (GUIDE_ROW, guide, 10, False))
     for row, text, size, is_bold in rows:
         cell = sheet.cell(row, 1)
@@ -104,14 +107,14 @@ def _write_heading(cell: Cell, column: Field, schema: TableSchema) -> None:
 
 def note_lines(column: Field, schema: TableSchema) -> Iterator[str]:
     """Yield what the note on a heading says: what, unit, rule, example."""
-    yield _("填什么：{kind}").format(kind=kind_of(column))
+    yield _("What to enter: {kind}").format(kind=kind_of(column))
     rules = "；".join(rules_of(column, schema))
     if rules:
-        yield _("规定：{rules}").format(rules=rules)
+        yield _("Rules: {rules}").format(rules=rules)
     if column.description:
         yield column.description
     if column.example:
-        yield _("例如：{example}").format(example=column.example)
+        yield _("For example: {example}").format(example=column.example)
 
 
 def _example(cell: Cell, text: str, *, is_first: bool) -> None:
@@ -161,18 +164,18 @@ def _validation(column: Field) -> DataValidation | None:
         if len(joined) > LIST_LIMIT or any("," in word or '"' in word for word in words):
             return None
         validation = DataValidation(type="list", formula1=f'"{joined}"', allow_blank=True)
-        error = _("请从下拉的几个里选一个")
+        error = _("Choose one from the drop-down list")
     elif column.type == "boolean":
         validation = DataValidation(type="list", formula1='"是,否"', allow_blank=True)
-        error = _("请写「是」或「否」")
+        error = _("Write “是” (yes) or “否” (no)")
     elif column.type == "date":
         validation = DataValidation(
             type="date", operator="between", formula1="18264", formula2="73050", allow_blank=True
         )
-        error = _("请写日期，例如 2026-03-05")
+        error = _("Write a date, such as 2026-03-05")
     elif column.is_numeric:
         validation = _number_validation(column)
-        error = _("请只写数字，不带单位和逗号")
+        error = _("Write only a number, without unit or commas")
     else:
         return None
     validation.errorTitle = column.name[:30]

@@ -70,7 +70,7 @@ def check_tables(
                 continue
             changed = table.receipt_changes
             if changed and all(adds_receipts(table.draft.item.schema, cell) for cell in changed):
-                table.update = _("补附票据")
+                table.update = _("Receipts added")
             is_correction = table.state == ImportState.REPLACED and not table.update
             lines = package.publications
             entry = entry_for(table.draft, lines, is_correction=is_correction, config=config, hides=hides)

@@ -12,7 +12,7 @@ from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.register_entry import DraftRegisterLine
 from generator._internal.importer.staging.verdict import GivenFigure, TableSums, Witness, money
-from generator._internal.messages import _, join_texts
+from generator._internal.messages import N_, _, join_texts
 from generator._internal.model.finding import Finding, Place
 from generator._internal.tables.cell_findings import CellFinding
 
@@ -38,7 +38,7 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
             for table, index in matching:
                 _compare(table, index, replace(figure, amount=table.verdict.tallies[index].result))
         elif not any(table.state == ImportState.HELD for table in tables):
-            choices = _("；").join(",".join(names_of(t, t.verdict.tallies[index])) for t, index in tallies)
+            choices = _("; ").join(",".join(names_of(t, t.verdict.tallies[index])) for t, index in tallies)
             for table in tables:
                 if choices:
                     _hold(table, "sheet-given-unplaced", given=money(figure.amount), choices=choices)
@@ -50,7 +50,7 @@ def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegiste
     """Return a table's line of the register with the reasons for its differences."""
     control_figures = (sums.given for sums in table.verdict.tallies if sums.differs)
     reasons = dict.fromkeys(given.reason for given in control_figures if given and given.is_registered)
-    text = _("未达账项：{reason}").format(reason=join_texts("；", reasons))
+    text = _("Outstanding items: {reason}").format(reason=join_texts(N_("; "), reasons))
     if not reasons or "说明" in entry.missing:
         return entry
     return replace(entry, cells={**entry.cells, "说明": text}, is_demanded=True)

@@ -99,7 +99,7 @@ def _list_verdict(draft: ParsedTable) -> TableVerdict:
     for record in draft.records:
         sides[side_of_debt(record.cells.get(kind, ""))].append(record)
     column = main if len(names) > 1 else ""
-    counts = _("户") if item.schema.name_of("person") else _("行")
+    counts = _("households") if item.schema.name_of("person") else _("Row")
     tallies = (replace(_sums((side, column), own, main, names), counts=counts) for side, own in sides.items())
     return TableVerdict(tuple(tallies), wants_figure=item.layout == "list")
 
@@ -135,7 +135,7 @@ def _sums(
         sum((amount_in(record, main) for record in records), _ZERO),
         incomes=len(records),
         witnesses=(Witness.TOTALS,) if is_summed else (),
-        counts=_("行"),
+        counts=_("Row"),
     )
 
 

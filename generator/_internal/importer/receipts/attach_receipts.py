@@ -202,7 +202,10 @@ def attach_files(
     """
     store = store_of(config.settings)
     if store is None:
-        problem = _("没有写票据图像放在哪里，请写一个仓库外面的文件夹，例如 receipts: ../receipts")
+        problem = _(
+            "No folder is set for receipt images; "
+            "specify one outside the repository, such as receipts: ../receipts"
+        )
         raise SetupError(problem, file="site_config/county.yaml", key="receipts")
     outcome, cell = _find_cell(config, location, before)
     if cell is None:
@@ -282,7 +285,9 @@ def _find_cell(
 
     schema = location.item.schema if location.key else config.catalogue.register.schema
     if location.item.is_private:
-        return refused("attach-refused", why=_("这一项列着个人的姓名，图上的遮不住"))
+        return refused(
+            "attach-refused", why=_("this item lists people's names, and names in an image cannot be masked")
+        )
     if schema.name_of(ROLE) is None or (location.key and location.item.is_document):
         return refused("attach-no-column", item=location.item.title)
     if before is None:
@@ -300,13 +305,13 @@ def _find_cell(
         if index is None:
             return refused("attach-unregistered")
         if rows.cell(index, "类型") == RegisterKind.NOTHING_TO_REPORT:
-            return refused("attach-refused", why=_("这一期登记为「本期无」"))
+            return refused("attach-refused", why=_("this period is registered as “nothing this period”"))
         return outcome, _Cell(rows, index)
     index = rows.index_of(dict(zip(schema.primary_key, location.key, strict=False)))
     if index is None or len(location.key) != len(schema.primary_key):
-        column = _("、").join(schema.primary_key)
+        column = _(", ").join(schema.primary_key)
         example = rows.cell(0, schema.primary_key[0]) if rows.rows and schema.primary_key else ""
-        key = _("、").join(map(mask_digits, location.key))
+        key = _(", ").join(map(mask_digits, location.key))
         return refused("attach-row", column=column, key=key, example=example)
     return outcome, _Cell(rows, index)
 
@@ -371,7 +376,7 @@ def _black_out_numbers(
 
 def _erasure_findings(digests: set[str], name: str, config: CountyConfig) -> Iterator[Finding]:
     for digest in digests & erased_receipts(config.root):
-        reason = erasure_reasons(config.root).get(digest) or _("没有写")
+        reason = erasure_reasons(config.root).get(digest) or _("Not given")
         yield Finding.of("attach-erased", Place(name), reason=reason)
 
 
@@ -382,7 +387,13 @@ def _needs_screenshot(leak: Leak, kind: str) -> bool:
 def _in_receipt(leak: Leak, kind: str) -> Finding:
     finding = finding_of(leak)
     if _needs_screenshot(leak, kind):
-        return replace(finding, hint=_("请改附截图，把号码涂黑；电子发票请单独附下载的那个文件"))
+        return replace(
+            finding,
+            hint=_(
+                "Attach a screenshot with the number blacked out; "
+                "attach an electronic invoice alone, as it was downloaded"
+            ),
+        )
     return finding
 
 

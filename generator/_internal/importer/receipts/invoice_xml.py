@@ -11,7 +11,7 @@ from generator._internal.formats.invoices.invoice import FIELDS, Invoice, joined
 from generator._internal.formats.invoices.invoice_text import PlacedText, amount_in, day_in, name_in
 from generator._internal.formats.office.xml_parts import parse_xml
 from generator._internal.formats.office.zip_reader import UnpackError
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import FindingError
 
 SIZE_LIMIT = 2_000_000
@@ -87,13 +87,16 @@ def excerpt_pdf(invoice: Invoice, form: str = "XML") -> bytes:
     code, _hyphen, number = invoice.number.rpartition("-")
     values = {FIELDS["number"]: number, FIELDS["day"]: invoice.day, FIELDS["total"]: invoice.total}
     lines = [
-        _("电子发票摘录"),
+        _("Excerpt of an electronic invoice"),
         *(
-            _("{row}：{request}").format(row=_(name), request=value)
-            for name, value in ((N_("发票代码"), code), *values.items())
+            _("{row}: {request}").format(row=translate_message(name), request=value)
+            for name, value in ((N_("Invoice code"), code), *values.items())
             if value
         ),
-        _("摘自发票的 {form} 文件，不是发票原样，没有查验真伪。").format(form=form),
+        _(
+            "Taken from the invoice's {form} file. "
+            "This is not the invoice itself, and it has not been verified."
+        ).format(form=form),
     ]
     return text_pdf(PlacedText(line, 50, 80 + 55 * at, 20) for at, line in enumerate(lines))
 

@@ -87,13 +87,13 @@ def invoice_files(files: Sequence[UploadedFile]) -> tuple[list[UploadedFile], li
 
 def described(invoice: Invoice) -> str:
     """Return number, day and amount of an invoice in words; its parties are left out."""
-    amount = _("金额不明")
+    amount = _("amount unknown")
     if invoice.total is not None:
-        amount = _("价税合计 {amount} 元").format(amount=money(invoice.total))
+        amount = _("{amount} yuan with tax").format(amount=money(invoice.total))
     elif invoice.net is not None:
-        amount = _("不含税 {amount} 元").format(amount=money(invoice.net))
-    number = _("发票尾号 {number}").format(number=invoice.short_number)
-    return join_texts(" · ", (number, str(invoice.day or _("日期不明")), amount))
+        amount = _("{amount} yuan before tax").format(amount=money(invoice.net))
+    number = _("Invoice ending in {number}").format(number=invoice.short_number)
+    return join_texts(" · ", (number, str(invoice.day or _("date unknown")), amount))
 
 
 def payments_in(
@@ -139,7 +139,7 @@ def propose(files: Sequence[Sequence[Invoice]], payments: Sequence[Payment]) -> 
         (one.payment, numbers_of(own)) for one, own in zip(proposals, files, strict=True) if one.payment
     }
     counts = Counter(payment for payment, _numbers in claims)
-    rivalled = _("另一张发票也对得上这一笔，请自己选")
+    rivalled = _("Another invoice also matches this payment; choose manually")
     return [
         replace(one, payment=None, why=rivalled) if one.payment and counts[one.payment] > 1 else one
         for one in proposals
@@ -167,33 +167,69 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
 
     choices = tuple(sorted(payments, key=distance)[:_MOST_CHOICES])
     if having := next((payment for payment in payments if numbers <= payment.numbers), None):
-        return Proposal(None, _("已经附在 {row}").format(row=having.title), choices, is_attached=True)
+        return Proposal(
+            None, _("Already attached to {row}").format(row=having.title), choices, is_attached=True
+        )
     if doubted := next((one.doubted for one in invoices if one.doubts), ""):
-        return Proposal(None, _("几处写的{fields}不一样，请先查验这张发票").format(fields=doubted), choices)
+        return Proposal(
+            None,
+            _("The invoice gives conflicting values for the {fields}; verify it first").format(
+                fields=doubted
+            ),
+            choices,
+        )
     if not choices or not whole.is_for(choices[0].amount):
         if len(invoices) > 1:
-            why = _("这个文件里有 {count} 张发票，没有和它们的合计相同的支出；请分开放，或自己选")
+            why = _(
+                "This file holds {count} invoices, and no payment equals their total; "
+                "add them separately, or choose the payment manually"
+            )
             return Proposal(None, why.format(count=len(invoices)), choices)
-        return Proposal(None, _("没有金额相同的支出；分次付的、几张合付的，请自己选"), choices)
+        return Proposal(
+            None,
+            _(
+                "No payment has this amount; "
+                "if the invoice was paid in instalments or together with others, choose the payment manually"
+            ),
+            choices,
+        )
     _other_amount, names_another, is_unnamed, has_invoice, days = best = distance(choices[0])
     if names_another:
-        return Proposal(None, _("金额相同，但销售方和账上写的不一样，请核对后自己选"), choices)
+        return Proposal(
+            None,
+            _(
+                "The amount is the same, but the seller differs from the ledger's; "
+                "check it and choose the payment manually"
+            ),
+            choices,
+        )
     if len(choices) > 1 and (second := distance(choices[1]))[:4] == best[:4] and second[4] - days < _NEARER:
-        return Proposal(None, _("金额相同的支出不止一笔，请自己选"), choices)
+        return Proposal(None, _("Several payments have this amount; choose one manually"), choices)
     if has_invoice:
-        return Proposal(None, _("金额相同的那一笔已经有别的发票，请自己选"), choices)
+        return Proposal(
+            None,
+            _("The payment of this amount already has another invoice; choose the payment manually"),
+            choices,
+        )
     if days > (_FARTHEST if is_unnamed else _FARTHEST_IF_NAMED):
-        return Proposal(None, _("金额相同的那一笔隔了 {days} 天，请自己选").format(days=days), choices)
+        return Proposal(
+            None,
+            _(
+                "The payment with this amount is {days} days from the invoice date; "
+                "choose the payment manually"
+            ).format(days=days),
+            choices,
+        )
     reasons = (
-        _("金额相同") if whole.total is not None else _("加上税可能是这个数"),
-        _("销售方没有比对") if is_unnamed else _("销售方对得上"),
+        _("same amount") if whole.total is not None else _("the amount may match once tax is added"),
+        _("seller not compared") if is_unnamed else _("the seller matches"),
         ""
         if whole.day is None
-        else ngettext("相隔 {days} 天", days).format(days=days)
+        else ngettext("{days} day apart", "{days} days apart", days).format(days=days)
         if days
-        else _("同一天"),
+        else _("same day"),
     )
-    return Proposal(choices[0], _("、").join(filter(None, reasons)), choices)
+    return Proposal(choices[0], _(", ").join(filter(None, reasons)), choices)
 
 
 def _names(payment: Payment, seller: str) -> bool:

@@ -108,7 +108,7 @@ def with_new_receipts(
     for row_changes in lost.values():
         if _apply_changes("", row_changes):
             gone = Finding.of(
-                "sheet-receipts-gone", Place(display_path), key=_("、").join(row_changes[-1].key)
+                "sheet-receipts-gone", Place(display_path), key=_(", ").join(row_changes[-1].key)
             )
             findings.append(CellFinding(gone, draft.sheet))
     return replace(draft, records=tuple(records)), findings

@@ -265,7 +265,7 @@ def _book_of(
         book |= group_as_entity(plan, item.schema, answers.titles, label)
     plan.findings += [
         reporter.finding(
-            "sheet-column-filled", None, location, under=name, column=name, source=_("标题"), value=word
+            "sheet-column-filled", None, location, under=name, column=name, source=_("Title"), value=word
         )
         for name, word in book.items()
         for location in [location for location, column in plan.added.items() if column.name == name][:1]
@@ -322,15 +322,19 @@ def _cell_dispositions(
                 (block.split_date.month, block.split_date.day), block.split_date.field.name
             )
         if block.village_column is not None:
-            indexes[block.village_column] = _("哪个村")
+            indexes[block.village_column] = _("Which village")
         if block.sides is not None:
-            indexes[block.sides] = _("收入还是支出")
+            indexes[block.sides] = _("income or expense")
         fields.append(indexes)
     imported: dict[int, list[Mapping[int, str]]] = {}
     for record in table_rows.records:
         block = plan.blocks[record.block]
         # An opening's label and amount may appear in any column.
-        whole = dict.fromkeys(range(block.first, block.last + 1), _("上期结转")) if record.is_opening else {}
+        whole = (
+            dict.fromkeys(range(block.first, block.last + 1), _("brought forward"))
+            if record.is_opening
+            else {}
+        )
         imported.setdefault(record.row, []).append(whole or fields[record.block])
     return classify_cells(grid, rows, imported, table_rows.skipped)
 

@@ -136,7 +136,7 @@ def drafts_of(
             periods[period.text] = period
             groups.setdefault((village.slug, period.text), []).append(record)
     if len(periods) > 1 or (origin.time.period is None and periods):
-        titles = _("、").join(periods[text].title for text in sorted(periods))
+        titles = _(", ").join(periods[text].title for text in sorted(periods))
         findings.append(reporter.finding("sheet-by-dates", periods=titles))
     says_nothing = reading.says_nothing and not reading.records
     if not groups:

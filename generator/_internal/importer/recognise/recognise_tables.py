@@ -64,7 +64,7 @@ def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportCo
     names = [grid.name for grid in workbook.grids]
     if given.sheet and given.sheet not in names:
         reporter = FindingFactory(workbook.file, given.sheet, context.hides)
-        result.findings.append(reporter.finding("sheet-absent", names=_("、").join(names)))
+        result.findings.append(reporter.finding("sheet-absent", names=_(", ").join(names)))
         return result
     for grid in workbook.grids:
         reporter = FindingFactory(workbook.file, grid.name, context.hides)
@@ -92,7 +92,9 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     try:
         name, slug = _item(sheet, top_texts, grid, village)
     except UnidentifiedTableError as error:
-        likely = _("、").join(map(translate_term, likely_items(county_index, grid, village))) or _("看不出来")
+        likely = _(", ").join(map(translate_term, likely_items(county_index, grid, village))) or _(
+            "cannot tell"
+        )
         facts: dict[str, Any] = {"items": likely, **error.facts}
         result.findings.append(sheet.reporter.finding(error.code, **facts))
         return
@@ -131,7 +133,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
             result.findings.append(sheet.reporter.finding(error.code, row, **message_args))
         return
     if not headings:
-        names = _("、").join(column.name for column in latest.schema.filled_in)
+        names = _(", ").join(column.name for column in latest.schema.filled_in)
         result.findings.append(
             sheet.reporter.finding("sheet-header-absent", item=latest.title, columns=names)
         )
@@ -179,7 +181,7 @@ def _empty_period(
             grid.name,
             number + 1,
             None,
-            _("标题") if number < row else _("写明本期无"),
+            _("Title") if number < row else _("Say “nothing this period”"),
             is_understood=True,
             kind=SkippedKind.TITLE if number < row else None,
         )

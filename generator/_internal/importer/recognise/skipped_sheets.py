@@ -33,21 +33,21 @@ def reason_to_pass(workbook: Workbook, grid: Grid, given: GivenIdentity) -> str:
         other for other in workbook.grids if other is not grid and not _reason_from_sheet_alone(other, given)
     ]
     if others and sums_up(grid, others):
-        return _("各组的汇总，金额与各组的名单相符")
+        return _("a summary of the groups, whose amount agrees with their lists")
     is_table = any(len(row_texts(grid, row)) > 1 for row in range(len(grid.rows)))
     if is_table or row_of_nothing(grid) is not None:
         return ""
-    return _("只有说明文字，没有表") if others else ""
+    return _("explanatory text only, with no table") if others else ""
 
 
 def _reason_from_sheet_alone(grid: Grid, given: GivenIdentity) -> str:
     if given.sheet and grid.name != given.sheet:
-        return _("没有选这个工作表")
+        return _("this sheet was not chosen")
     if not holds_anything(grid):
-        return _("空工作表")
+        return _("empty sheet")
     if grid.name == TO_CORRECT:
-        return _("上次导入列的单子，不是表")
-    return _("隐藏的工作表") if grid.is_hidden and not given.sheet else ""
+        return _("list from the last import, not a table")
+    return _("hidden sheet") if grid.is_hidden and not given.sheet else ""
 
 
 def row_of_nothing(grid: Grid) -> int | None:

@@ -161,7 +161,7 @@ def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
         if len(found) == 1:
             return next(iter(found))
         if found:
-            titles = _("、").join(
+            titles = _(", ").join(
                 translate_term(county_index.items[name][-1].title) for name, _slug in sorted(found)
             )
             raise UnidentifiedTableError("sheet-item-several", titles=titles)
@@ -181,7 +181,7 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
             found = [village for village in found if village == usual or village.name != usual.name]
         if chosen is None and len(found) > 1:
             names = distinct_names(found, county_index.townships).values()
-            raise UnidentifiedTableError("sheet-village-several", names=_("、").join(names))
+            raise UnidentifiedTableError("sheet-village-several", names=_(", ").join(names))
         if chosen is None:
             chosen = found[0] if found else None
         elif _contradicts(found, chosen):

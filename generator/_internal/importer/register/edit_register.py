@@ -94,11 +94,13 @@ def _require_coherent(row: Mapping[str, str]) -> None:
     first = row.get("张贴起")
     last = row.get("张贴止")
     if last and not first:
-        raise StatementError(_("写了贴到哪一天，请同时写 --posted-from"))
+        raise StatementError(_("A posting end date requires --posted-from"))
     if first and last and last < first:
-        raise StatementError(_("张贴止 {end} 早于张贴起 {start}").format(start=first, end=last))
+        raise StatementError(
+            _("The posting end date, {end}, is before the start date, {start}").format(start=first, end=last)
+        )
     if row.get("审核日") and row["审核"] == UNREGISTERED:
-        raise StatementError(_("写了审核日，请同时写 --reviewed-by"))
+        raise StatementError(_("A review date requires --reviewed-by"))
 
 
 def _require_readable(content: bytes, file: str, catalogue: Catalogue) -> None:

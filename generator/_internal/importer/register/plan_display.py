@@ -76,7 +76,8 @@ def _require_no_twin(table: ImportedTable, package: Package) -> None:
     for other in package.of_item(draft.item.name):
         if other.period == draft.period and not (other.slug and draft.slug) and repeats(draft, other):
             text = _(
-                "这份名单多数行和 {path} 相同。是它的更正，请照它写补贴的名字；是另一份的，请加 --replace"
+                "Most rows in this list are also in {path}. If it is a correction of that list, "
+                "use the same subsidy name; if it is a different list, add --replace"
             )
             raise StatementError(text.format(path=other.path))
 
@@ -84,11 +85,19 @@ def _require_no_twin(table: ImportedTable, package: Package) -> None:
 def _require_same_list(table: ImportedTable, package: Package) -> None:
     draft, changes = table.draft, table.target.difference
     if any(one.stem == draft.stem and one.is_forgotten for one in package.of_item(draft.item.name)):
-        raise StatementError(_("这份名单公示过，原来的已经不在这里，没法比较。确实是更正的，请加 --replace"))
+        raise StatementError(
+            _(
+                "This list has been displayed before, but the earlier version is no longer available "
+                "for comparison. If this is a correction, add --replace"
+            )
+        )
     is_unnamed = draft.item.schemes and not draft.slug
     if is_unnamed and len(changes.added) + len(changes.changed) == len(draft.records):
         raise StatementError(
-            _("这一期已有一份名单，没有一行相同。是更正的，请加 --replace；是另一种的，请加 --slug 代号")
+            _(
+                "This period already has a list, with no rows in common with this one. "
+                "If this is a correction, add --replace; if it is for another scheme, add --slug CODE"
+            )
         )
 
 
@@ -110,7 +119,7 @@ def _statement(
         posted_from=start, posted_to=until or start + timedelta(days=days - 1), location=ONLINE
     )
     if last is not None:
-        return replace(online, kind=RegisterKind.CORRECTED, note=_("重新公示"))
+        return replace(online, kind=RegisterKind.CORRECTED, note=_("Displayed again"))
     cells = table.entry.cells if table.entry is not None else {}
     was_nil = any(one.stem in (draft.stem, draft.period.text) for one in nil_lines(package, draft.item.name))
     is_posted = footer.posted_from is not None and footer.posted_to is not None and until is None

@@ -12,18 +12,18 @@ from collections.abc import Iterator, Sequence
 
 from generator._internal.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
 from generator._internal.importer.import_results import ImportedDocument, ImportedTable
-from generator._internal.messages import N_, _, join_texts, ngettext, translate_term
+from generator._internal.messages import N_, _, join_texts, ngettext, translate_message, translate_term
 from generator._internal.records.document_yaml import given_name, rows_of
 from generator._internal.reports.reading_text import reading_lines
 
 _STATES = {
-    "new": N_("新写 {path}"),
-    "same": N_("{path} 没有变化"),
-    "replaced": N_("换写 {path}"),
-    "different": N_("没有写 {path}：已有的内容不同"),
-    "held": N_("没有写 {path}：先改正上面的错误"),
+    "new": N_("wrote {path}"),
+    "same": N_("{path} is unchanged"),
+    "replaced": N_("replaced {path}"),
+    "different": N_("{path} not written: it already exists with different content"),
+    "held": N_("{path} not written: first fix the errors above"),
 }
-_DRY_STATES = _STATES | {"new": N_("将新写 {path}"), "replaced": N_("将换写 {path}")}
+_DRY_STATES = _STATES | {"new": N_("would write {path}"), "replaced": N_("would replace {path}")}
 _MAX_VALUE_LENGTH = 60
 _MAX_MISSING_LISTED = 8
 
@@ -68,33 +68,36 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
     """Yield the outcome of each document, what was read, and what became of the lines of its text."""
     for document in documents:
         table, draft = document.table, document.table.draft
-        text = _((_DRY_STATES if is_dry else _STATES)[table.state]).format(path=table.target.display_path)
+        text = translate_message((_DRY_STATES if is_dry else _STATES)[table.state]).format(
+            path=table.target.display_path
+        )
         title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
-        yield _("{title}：{text}").format(title=title, text=text)
+        yield _("{title}: {text}").format(title=title, text=text)
         if table.reading:
             yield from ("  " + line for line in reading_lines(table.reading))
         for name, text in _printable_fields(document).items():
             if "." not in name:
                 words = " ".join(text.split())
                 cut = words if len(words) <= _MAX_VALUE_LENGTH else f"{words[:_MAX_VALUE_LENGTH]}…"
-                yield "  " + _("{title}：{text}").format(title=name, text=cut)
+                yield "  " + _("{title}: {text}").format(title=name, text=cut)
         for list_name in draft.item.parts:
             if count := len(rows_of(document.fields, list_name)):
-                yield "  " + _("{title}：{text}").format(
-                    title=list_name, text=ngettext("{count} 行", count).format(count=count)
+                yield "  " + _("{title}: {text}").format(
+                    title=list_name, text=ngettext("{count} row", "{count} rows", count).format(count=count)
                 )
         missing = [finding.cell for finding in table.findings if finding.finding.code == "cell-required"]
         if missing:
             options = " ".join(f"--set {name}=…" for name in missing[:_MAX_MISSING_LISTED])
-            yield "  " + _("原文没有写或认不准的，请这样补上：{options}").format(options=options)
+            yield "  " + _("Fill in the missing or uncertain fields with: {options}").format(options=options)
         elif document.lines and table.state != "same" and (lead := draft.item.schema.name_of("lead")):
-            yield "  " + _("请对照原文看一遍；不对的这样改：{options}").format(
+            yield "  " + _("Compare with the original; to change a field: {options}").format(
                 options=f"--set {lead}=…" + ("" if is_dry or not table.is_sound else " --replace")
             )
         twice = [finding.cell for finding in table.findings if finding.finding.code == "key-duplicate"]
         for list_name in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
             yield "  " + _(
-                "「{part}」没有记数的，用 --set {part}=无 不填；去掉一行，用 --set {part}.2=无"
+                'If no counts were recorded for “{part}”, leave it empty with --set "{part}=无"; '
+                'drop one row with --set "{part}.2=无"'
             ).format(part=list_name)
         dispositions = Counter(line.disposition for line in document.lines)
         counts = {
@@ -102,11 +105,12 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         }
         if document.lines:
             yield "  " + _(
-                "原文 {count} 段：收 {taken}，标题、落款等 {understood}，不收 {left_out}，没有着落 {open}"
+                "Paragraphs in the original: {count} ({taken} imported, {understood} recognised as titles, "
+                "signatures or similar, {left_out} left out, {open} unassigned)"
             ).format(count=len(document.lines), **counts)
         for line in document.lines:
             if line.disposition == LEFT_OUT:
                 what = "" if line.is_text else line.text
-                yield "  " + _("未收第 {number} 段{what}：{why}").format(
+                yield "  " + _("Left out paragraph {number}{what}: {why}").format(
                     number=line.number, what=what, why=line.why
                 )

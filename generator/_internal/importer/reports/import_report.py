@@ -27,7 +27,16 @@ from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.register_entry import proposed_line
 from generator._internal.importer.staging.table_csv import Row
 from generator._internal.importer.staging.verdict import TableSums
-from generator._internal.messages import N_, _, join_texts, ngettext, translate_term
+from generator._internal.messages import (
+    N_,
+    NP_,
+    _,
+    join_texts,
+    ngettext,
+    pgettext,
+    translate_message,
+    translate_term,
+)
 from generator._internal.messages.counts import finding_counts
 from generator._internal.model.finding import Finding
 from generator._internal.reports.finding_json import finding_as_dict
@@ -36,7 +45,7 @@ from generator._internal.reports.reading_text import reading_lines
 from generator._internal.tables.cell_findings import CellFinding
 
 _MAX_ROWS_LISTED = 10
-_FORMS = {"picture": N_("照片")}
+_FORMS = {"picture": N_("picture")}
 
 
 def report_facts(report: ImportReport) -> dict[str, object]:
@@ -113,7 +122,11 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
     files = dict.fromkeys(file for file, _entry in (*findings, *report.read_back(), *report.skipped))
     for file in files:
         form = report.forms.get(file, "")
-        yield _("{file}（按 {form} 读）").format(file=file, form=_(_FORMS.get(form, form))) if form else file
+        yield (
+            _("{file} (read as {form})").format(file=file, form=translate_message(_FORMS.get(form, form)))
+            if form
+            else file
+        )
         yield from finding_lines_of([finding for source, finding in findings if source == file])
         yield from _skipped_lines(report, file)
         yield from _filled_lines(report, file)
@@ -124,7 +137,7 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         text = _state_line(
             imported.state, is_dry=is_dry, path=imported.target.display_path, rows=len(draft.records)
         )
-        yield _("{title}：{text}").format(title=title, text=text)
+        yield _("{title}: {text}").format(title=title, text=text)
         if imported.state in ("different", "replaced"):
             yield from _difference_lines(imported)
         yield from _register_lines(report, imported)
@@ -137,14 +150,18 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         title = join_texts(
             " ", (empty.draft.village.name, translate_term(empty.draft.item.title), empty.draft.period.title)
         )
-        yield _("{title}：{text}").format(title=title, text=_("本期无"))
+        yield _("{title}: {text}").format(title=title, text=_("Nothing this period"))
         yield from _register_lines(report, empty)
     errors = sum(1 for _file, finding in findings if finding.finding.is_error)
     unproved = sum(bool(table.verdict.tallies) and not table.is_proved for table in report.placed)
     if not findings and unproved:
-        yield ngettext("没有发现问题；{count} 张表未核对", unproved).format(count=unproved)
+        yield ngettext(
+            "No errors or warnings; {count} table was not checked against a control figure",
+            "No errors or warnings; {count} tables were not checked against a control figure",
+            unproved,
+        ).format(count=unproved)
     elif not findings:
-        yield _("没有发现问题")
+        yield _("No errors or warnings")
     else:
         yield finding_counts(errors=errors, warnings=len(findings) - errors)
 
@@ -152,28 +169,32 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
 def _state_line(state: str, path: str, rows: int, *, is_dry: bool) -> str:
     """Return what the import did to the table at ``path``, or what a dry run would do."""
     messages = {
-        "new": ngettext("新写 {path}，{rows} 行", rows),
-        "same": ngettext("{path} 没有变化，{rows} 行", rows),
-        "replaced": ngettext("换写 {path}，{rows} 行", rows),
-        "different": _("没有写 {path}：已有的内容不同"),
-        "held": _("没有写 {path}：先改正上面的错误"),
+        "new": ngettext("Wrote {path} (new; {rows} row)", "Wrote {path} (new; {rows} rows)", rows),
+        "same": ngettext("{path} is unchanged ({rows} row)", "{path} is unchanged ({rows} rows)", rows),
+        "replaced": ngettext("Rewrote {path} ({rows} row)", "Rewrote {path} ({rows} rows)", rows),
+        "different": _("{path} not written: it already exists with different content"),
+        "held": _("{path} not written: first fix the errors above"),
     }
     if is_dry:
-        messages["new"] = ngettext("将新写 {path}，{rows} 行", rows)
-        messages["replaced"] = ngettext("将换写 {path}，{rows} 行", rows)
+        messages["new"] = ngettext(
+            "Will write {path} (new; {rows} row)", "Will write {path} (new; {rows} rows)", rows
+        )
+        messages["replaced"] = ngettext(
+            "Will rewrite {path} ({rows} row)", "Will rewrite {path} ({rows} rows)", rows
+        )
     return messages[state].format(path=path, rows=rows)
 
 
 def finding_lines_of(findings: Sequence[CellFinding]) -> Iterator[str]:
     """Yield the findings of one file, each at its cell."""
-    rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
+    rest = _("{count} more of the same kind not listed [{code}]; list them all with --format json")
     return finding_lines(map(_with_cell, findings), rest, SHOWN_ALIKE)
 
 
 def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod) -> Iterator[str]:
     """Yield the line that a table gets in the register, or a complete one for the clerk to add."""
     if imported.is_registered:
-        yield "  " + _("公开登记簿：{line}").format(line=imported.register)
+        yield "  " + _("Disclosure register: {line}").format(line=imported.register)
         return
     findings = (finding.finding for _file, finding in report.all_findings())
     reminder = next(
@@ -187,7 +208,7 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
         None,
     )
     if reminder is not None and imported.entry is not None:
-        text = _("下一步，请在 {path} 补一行：{line} （{missing}照实际的改）")
+        text = _("Next, add a line to {path}: {line} (fill in the actual {missing})")
         yield "  " + text.format_map({**reminder.facts, "line": proposed_line(imported.entry)})
 
 
@@ -200,16 +221,16 @@ def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
     for (sheet, message), locations in cells.items():
         rows = [int(digits) for location in locations if (digits := location.lstrip(ascii_uppercase))]
         where = _rows_text(set(rows)) if rows else ""
-        yield "  " + _("照规则 {where}：{message}").format(where=f"{sheet} {where}".strip(), message=message)
+        yield "  " + _("Note on {where}: {message}").format(where=f"{sheet} {where}".strip(), message=message)
 
 
 def _with_cell(finding: CellFinding) -> Finding:
     """Return a finding with its cell in the clerk's sheet, or its line in a text file."""
     cell = finding.cell
     if cell.isdigit():
-        cell = _("第 {line} 行").format(line=cell)
+        cell = _("row {line}").format(line=cell)
     elif cell.isalpha():
-        cell = _("{column} 列").format(column=cell)
+        cell = _("column {column}").format(column=cell)
     return _with_label(finding, cell, line=None)
 
 
@@ -230,18 +251,18 @@ def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:
             if skipped.row is not None:
                 where = str(skipped.row)
             else:
-                where = _("{column} 列").format(column=skipped.column) if skipped.column else ""
+                where = _("column {column}").format(column=skipped.column) if skipped.column else ""
             places_by_reason.setdefault((skipped.sheet, skipped.why), []).append(where)
     for (sheet, why), locations in places_by_reason.items():
         if locations[0].isdigit():
             listed = _rows_text(set(map(int, locations)))
         else:
-            listed = join_texts("、", (location for location in locations if location))
-        yield "  " + _("未收 {sheet} {where}：{why}").format(sheet=sheet, where=listed, why=why)
+            listed = join_texts(N_(", "), (location for location in locations if location))
+        yield "  " + _("{sheet} {where} not imported ({why})").format(sheet=sheet, where=listed, why=why)
 
 
 def _rows_text(rows: set[int]) -> str:
-    return ngettext("第 {rows} 行", len(rows)).format(rows=_ranges(sorted(rows)))
+    return ngettext("row {rows}", "rows {rows}", len(rows)).format(rows=_ranges(sorted(rows)))
 
 
 def _ranges(rows: Sequence[int]) -> str:
@@ -252,7 +273,7 @@ def _ranges(rows: Sequence[int]) -> str:
             runs[-1] = [runs[-1][0], row]
         else:
             runs.append([row])
-    return join_texts("、", ("–".join(map(str, run)) for run in runs))
+    return join_texts(N_(", "), ("–".join(map(str, run)) for run in runs))
 
 
 def _difference_lines(imported: ImportedTable) -> Iterator[str]:
@@ -264,31 +285,39 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
     def row_text(row: Row) -> str:
         keys = schema.primary_key or (names[0],)
         if imported.draft.item.is_private:
-            return join_texts("，", (row[names.index(key)] for key in keys))
+            return join_texts(NP_("clauses", ", "), (row[names.index(key)] for key in keys))
         return ",".join(row)
 
     for sign, rows in (("+", changes.added), ("-", changes.removed)):
         yield from (f"  {sign} {row_text(row)}" for row in rows[:_MAX_ROWS_LISTED])
         if len(rows) > _MAX_ROWS_LISTED:
             unlisted = len(rows) - _MAX_ROWS_LISTED
-            yield "  " + ngettext("{sign} 还有 {count} 行", unlisted).format(sign=sign, count=unlisted)
+            yield "  " + ngettext("{sign} {count} more row", "{sign} {count} more rows", unlisted).format(
+                sign=sign, count=unlisted
+            )
     titles = [translate_term(name) for name in names]
     for before, after in changes.changed[:_MAX_ROWS_LISTED]:
         columns = [title for title, old, new in zip(titles, before, after, strict=True) if old != new]
         if imported.draft.item.is_private:
-            yield "  ~ " + row_text(after) + _("：") + join_texts("、", columns)
+            yield "  ~ " + row_text(after) + _(": ") + join_texts(N_(", "), columns)
         else:
             pairs = zip(titles, before, after, strict=True)
-            yield "  ~ " + join_texts("，", (f"{name} {old}→{new}" for name, old, new in pairs if old != new))
+            yield "  ~ " + join_texts(
+                NP_("clauses", ", "), (f"{name} {old}→{new}" for name, old, new in pairs if old != new)
+            )
     if len(changes.changed) > _MAX_ROWS_LISTED:
         unlisted = len(changes.changed) - _MAX_ROWS_LISTED
-        yield "  " + ngettext("{sign} 还有 {count} 行", unlisted).format(sign="~", count=unlisted)
-    if changes.followed:
-        yield "  " + ngettext("另有 {count} 行只是结余或合计跟着变", len(changes.followed)).format(
-            count=len(changes.followed)
+        yield "  " + ngettext("{sign} {count} more row", "{sign} {count} more rows", unlisted).format(
+            sign="~", count=unlisted
         )
+    if changes.followed:
+        yield "  " + ngettext(
+            "In {count} more row, only a balance or total is recalculated",
+            "In {count} more rows, only a balance or total is recalculated",
+            len(changes.followed),
+        ).format(count=len(changes.followed))
     if changes.is_reordered:
-        yield "  " + _("各行相同，先后不同")
+        yield "  " + _("Same rows in a different order")
 
 
 def following_facts(report: ImportReport) -> dict[str, object]:
@@ -310,21 +339,31 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
     for table in report.following:
         if not table.is_sound:
             text = ngettext(
-                "加 --replace 时，{path} 有 {rows} 行的结余或合计跟着改", _changed_row_count(table)
+                "with --replace, balances or totals will be recalculated in {rows} row of {path}",
+                "with --replace, balances or totals will be recalculated in {rows} rows of {path}",
+                _changed_row_count(table),
             )
         elif is_dry:
-            text = ngettext("将跟着改 {path}，{rows} 行的结余或合计", _changed_row_count(table))
+            text = ngettext(
+                "Would recalculate balances or totals in {rows} row of {path}",
+                "Would recalculate balances or totals in {rows} rows of {path}",
+                _changed_row_count(table),
+            )
         else:
-            text = ngettext("跟着改了 {path}，{rows} 行的结余或合计", _changed_row_count(table))
+            text = ngettext(
+                "Recalculated balances or totals in {rows} row of {path}",
+                "Recalculated balances or totals in {rows} rows of {path}",
+                _changed_row_count(table),
+            )
         draft = table.draft
         title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
         text = text.format(path=table.target.display_path, rows=_changed_row_count(table))
-        yield _("{title}：{text}").format(title=title, text=text)
+        yield _("{title}: {text}").format(title=title, text=text)
         if table.is_registered:
-            yield "  " + _("公开登记簿：{line}").format(line=table.register)
+            yield "  " + _("Disclosure register: {line}").format(line=table.register)
         elif table.entry is not None and table.entry.is_demanded:
-            text = _("请在公开登记簿补一行，写上{missing}：{line}")
-            yield "  " + text.format(missing=join_texts("、", table.entry.missing), line=table.register)
+            text = _("Add a line to the disclosure register, with {missing} filled in: {line}")
+            yield "  " + text.format(missing=join_texts(N_(", "), table.entry.missing), line=table.register)
 
 
 def _changed_row_count(table: ImportedTable) -> int:
@@ -377,12 +416,18 @@ def account_lines(report: ImportReport, file: str) -> Iterator[str]:
             counts.setdefault(span.sheet, Counter())[span.disposition] += span.count
     for sheet, by_disposition in counts.items():
         phrases = (
-            _("{count} 格{use}").format(count=by_disposition[disposition], use=_(words))
+            pgettext("cells", "{count} {use}").format(
+                count=by_disposition[disposition], use=translate_message(words)
+            )
             for disposition, words in DISPOSITION_WORDS.items()
             if by_disposition[disposition]
         )
-        text = ngettext("{sheet} 有内容的 {count} 格：{parts}", by_disposition.total())
-        yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=_("；").join(phrases))
+        text = ngettext(
+            "{sheet}, {count} non-empty cell: {parts}",
+            "{sheet}, {count} non-empty cells: {parts}",
+            by_disposition.total(),
+        )
+        yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=_("; ").join(phrases))
 
 
 def read_back_lines(table: ImportedTable) -> Iterator[str]:
@@ -398,4 +443,7 @@ def _with_verdict(figures: Iterable[str], table: ImportedTable) -> Iterator[str]
     yield from figures
     yield from table.verdict.lines()
     if table.verdict.wants_figure and not any(t.witnesses or t.given for t in table.verdict.tallies):
-        yield _("请和存折或付款单对一下；加 --against 数目，由程序来对")
+        yield _(
+            "Compare it with the passbook or the payment order, "
+            "or add --against AMOUNT to have cunwu compare them"
+        )

@@ -18,7 +18,7 @@ from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.import_target import TargetFile
-from generator._internal.messages import WORDING, _
+from generator._internal.messages import WORDING, translate_message
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -89,7 +89,13 @@ def privacy_findings(
 def leak_finding(leak: Leak, place: Place) -> Finding:
     """Return the finding for a leak in a draft."""
     code = f"private-{leak.kind}"
-    return Finding(code, place, _(WORDING[code].message), _(WORDING[code].hint), Severity(leak.severity))
+    return Finding(
+        code,
+        place,
+        translate_message(WORDING[code].message),
+        translate_message(WORDING[code].hint),
+        Severity(leak.severity),
+    )
 
 
 def check_drafts(

@@ -108,7 +108,11 @@ def register_line_text(entry: DraftRegisterLine) -> str:
 
 def proposed_line(entry: DraftRegisterLine) -> str:
     """Return a line that is complete: the usual words stand in for what only a person can know."""
-    placeholders = {"编制": "报账员", "审核": "村务监督委员会", "说明": _("这里写为什么更正")}
+    placeholders = {
+        "编制": "报账员",
+        "审核": "村务监督委员会",
+        "说明": _("enter the reason for the correction here"),
+    }
     return _csv_line(
         cell or (placeholders.get(name, "") if name in entry.missing else "")
         for name, cell in entry.cells.items()
@@ -121,7 +125,7 @@ def _csv_line(cells: Iterable[str]) -> str:
 
 def open_finding(entry: DraftRegisterLine, path: str) -> Finding:
     """Return the finding that proposes a line and names its missing columns."""
-    missing = _("、").join(entry.missing)
+    missing = _(", ").join(entry.missing)
     return Finding.of(
         "sheet-register-open", Place(path), missing=missing, path=path, line=register_line_text(entry)
     )

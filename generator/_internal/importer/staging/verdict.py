@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from decimal import Decimal
 from enum import StrEnum
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.frozen import frozen
 
 
@@ -22,9 +22,9 @@ class Witness(StrEnum):
 
 
 _WITNESSES = {
-    Witness.TOTALS: N_("表上的合计"),
-    Witness.BALANCE: N_("表上的结余"),
-    Witness.GIVEN: N_("您给的数"),
+    Witness.TOTALS: N_("the sheet's totals"),
+    Witness.BALANCE: N_("the sheet's balances"),
+    Witness.GIVEN: N_("your figure"),
 }
 
 
@@ -73,7 +73,7 @@ class TableSums:
     @property
     def prefix(self) -> str:
         """Return how a sentence on this account begins: "村集体 银行：", or "" without a name."""
-        return _("{series}：").format(series=" ".join(self.stated_names)) if self.stated_names else ""
+        return _("{series}: ").format(series=" ".join(self.stated_names)) if self.stated_names else ""
 
     @property
     def differs(self) -> bool:
@@ -83,11 +83,11 @@ class TableSums:
     def sentence(self) -> str:
         """Return the sheet's own sums, in the released wording of the JSON report."""
         if self.opening is None:
-            text = _("{count} {counts}，合计 {total} 元")
+            text = _("{counts}: {count}, total {total} yuan")
             return self.prefix + text.format(count=self.incomes, counts=self.counts, total=money(self.result))
         return _(
-            "{account}上月结余 {opening} ＋ 收入 {incomes} 笔 {income} "
-            "－ 支出 {expenses} 笔 {expense} ＝ 本月结余 {closing}"
+            "{account}opening {opening} + receipts ({incomes}) {income} − payments ({expenses}) {expense} = "
+            "closing {closing}"
         ).format(
             account=self.prefix,
             opening=money(self.opening),
@@ -102,14 +102,20 @@ class TableSums:
         """Return by how much the page's income and expense will differ from these, or ""."""
         if not any(self.transfers):
             return ""
-        text = _("其中内部转账收 {income}、支 {expense}，网页上不算收入和支出")
+        text = _(
+            "Of these, {income} in and {expense} out are transfers, "
+            "which the page counts as neither income nor expense"
+        )
         return text.format(income=money(self.transfers[0]), expense=money(self.transfers[1]))
 
     def outstanding(self) -> str:
         """Return the difference from the figure from outside with its reason, or ""."""
         if self.given is None or not self.differs or not self.given.reason:
             return ""
-        return _("{account}表上是 {result}，存折或付款单上是 {given}，相差 {difference}：{reason}").format(
+        return _(
+            "{account}the sheet has {result} and the passbook or payment order {given}, "
+            "a difference of {difference}: {reason}"
+        ).format(
             account=self.prefix,
             result=money(self.result),
             given=money(self.given.amount),
@@ -149,24 +155,35 @@ class TableVerdict:
     def status(self, given: str = _WITNESSES[Witness.GIVEN]) -> str:
         """Return 已核对 and by what, or 未核对 and why; ``given`` names the figure from outside."""
         if self.is_proved:
-            by = _("、").join(_(given if one is Witness.GIVEN else _WITNESSES[one]) for one in self.witnesses)
-            return _("已核对：与{witnesses}相符").format(witnesses=by)
+            by = _(", ").join(
+                translate_message(given if one is Witness.GIVEN else _WITNESSES[one])
+                for one in self.witnesses
+            )
+            return _("Checked: agrees with {witnesses}").format(witnesses=by)
         if any(sums.differs for sums in self.tallies):
-            return _("未核对：与{given}不同").format(given=_(given))
+            return _("Not checked: differs from {given}").format(given=translate_message(given))
         if not self.is_understood and self.tallies and all(sums.witnesses for sums in self.tallies):
-            return _("未核对：各行与表上的合计相符，但标题或名字里有看不懂的字")
+            return _(
+                "Not reconciled: the rows match the sheet's total, "
+                "but its title or name has words that are not understood"
+            )
         if self.tallies and all(sums.witnesses or sums.has_lone_opening for sums in self.tallies):
-            return _("未核对：各笔与表上的合计相符，但上月结余没有别的数可以对")
+            return _(
+                "Not verified: the entries equal the sheet's totals, "
+                "but no other figure confirms the opening balance"
+            )
         return (
-            _("未核对：表上没有可以核对每一笔的合计或结余")
+            _("Not checked: the sheet has no total or balance that covers every entry")
             if self.tallies
-            else _("未核对：没有可以加起来核对的数")
+            else _("Not checked: cunwu computes no control total for this table")
         )
 
     def categories_note(self) -> str:
         """Return the guessed categories with their sums, among which a wrong guess stands out; or ""."""
-        sums = _("、").join(f"{word} {money(amount)}" for word, amount in self.guessed)
-        return sums and _("类别是按摘要填的，无从核对，请看一眼：{sums}").format(sums=sums)
+        sums = _(", ").join(f"{word} {money(amount)}" for word, amount in self.guessed)
+        return sums and _(
+            "The categories were inferred from the descriptions and cannot be verified; check them: {sums}"
+        ).format(sums=sums)
 
     def lines(self) -> Iterator[str]:
         """Yield the summary for the clerk: each explained difference, the guesses, and the status."""

@@ -27,7 +27,7 @@ from generator._internal.importer.write.later_tables import (
     consequences_of,
     rests_on,
 )
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.resource import Package, RegisterKind, Resource
 from generator._internal.model.village import Village
 from generator._internal.records.csv_file import read_csv
@@ -78,8 +78,8 @@ def follow_corrections(
 
 def _all_changes(tables: Sequence[CarriedTable]) -> str:
     """Return how the first table moves, and the titles of the rest: a year of them would bury the figures."""
-    rest = _("、").join(table.resource.title for table in tables[1:])
-    text = _("{change}；这些也跟着改：{rest}") if rest else "{change}"
+    rest = _(", ").join(table.resource.title for table in tables[1:])
+    text = _("{change}; also recalculated: {rest}") if rest else "{change}"
     return text.format(change=change_text(tables[0]), rest=rest)
 
 
@@ -107,7 +107,7 @@ def _table_to_hold(
     if found.carried and not replaces:
         first = found.carried[0]
         causes = _causes(first.resource, changed)
-        titles = _("、").join(carried.resource.title for carried in found.carried)
+        titles = _(", ").join(carried.resource.title for carried in found.carried)
         causes[-1].report(
             "sheet-later-differs", title=first.resource.title, change=change_text(first), all=titles
         )
@@ -117,7 +117,7 @@ def _table_to_hold(
 
 def change_text(carried: CarriedTable) -> str:
     """Return how the balances of a table move when it follows."""
-    return _("；").join(_balance_changes(carried)) or _("各项合计按明细重算")
+    return _("; ").join(_balance_changes(carried)) or _("its totals are recomputed from the entries")
 
 
 def _balance_changes(carried: CarriedTable) -> Iterator[str]:
@@ -130,8 +130,8 @@ def _balance_changes(carried: CarriedTable) -> Iterator[str]:
     table, _findings = read_csv(carried.content, old.path, TableReader(old.item.schema))
     for was, now in zip(carried_flows(old), carried_flows(replace(old, table=table)), strict=True):
         ends = (
-            (_("期初 {before} → {after}"), was.opening, now.opening),
-            (_("期末 {before} → {after}"), was.closing, now.closing),
+            (_("opening {before} → {after}"), was.opening, now.opening),
+            (_("closing {before} → {after}"), was.closing, now.closing),
         )
         changes = [
             text.format(before=money(first), after=money(other))
@@ -139,12 +139,12 @@ def _balance_changes(carried: CarriedTable) -> Iterator[str]:
             if first != other
         ]
         if changes:
-            yield account_prefix(old, was) + _("，").join(changes)
+            yield account_prefix(old, was) + pgettext("clauses", ", ").join(changes)
 
 
 def following_note(title: str) -> str:
     """Return what the register says of a table that only follows the table called ``title``."""
-    return _("随{title}改动，结余和合计跟着改").format(title=title)
+    return _("Recalculate balances and totals after the change to {title}").format(title=title)
 
 
 def _follow_up_table(

@@ -183,11 +183,11 @@ def _warn_about_names(
 ) -> None:
     """Report private names that also appear in public cells, and stored columns that the sheet lacks."""
     if rows := _repeating(table.draft, named):
-        table.report("sheet-parties-public", count=len(rows), rows=_("、").join(map(str, rows[:_MOST_NAMED])))
+        table.report("sheet-parties-public", count=len(rows), rows=_(", ").join(map(str, rows[:_MOST_NAMED])))
     columns = _party_columns(table.draft)
     stayed = {at for one in carried.values() for at, name in enumerate(one) if name} - columns
     if columns and stayed:
-        table.report("sheet-parties-stayed", columns=_("、").join(HEADER[4 + at] for at in sorted(stayed)))
+        table.report("sheet-parties-stayed", columns=_(", ").join(HEADER[4 + at] for at in sorted(stayed)))
 
 
 def _count_overwritten(stored: _StoredParties, named: Mapping[int, Parties]) -> int:

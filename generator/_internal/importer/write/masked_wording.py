@@ -12,7 +12,7 @@ from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.cells.quoting import quoted
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.import_target import path_of
-from generator._internal.messages import _
+from generator._internal.messages import translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import detect
@@ -48,7 +48,9 @@ def masked_fields(fields: Mapping[str, str], is_allowed: IsAllowed) -> dict[str,
 
 def masked_finding(text: str, place: Place) -> Finding:
     """Return the reminder that a text now reads as ``text``."""
-    return Finding.of("sheet-names-masked", place, text=_(HIDDEN) if detect(text) else quoted(text))
+    return Finding.of(
+        "sheet-names-masked", place, text=translate_message(HIDDEN) if detect(text) else quoted(text)
+    )
 
 
 def _row_of(name: str) -> str:

@@ -85,7 +85,7 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
     elif table.target.state == ImportState.DIFFERENT and (
         lost := _lost(draft, _read_stored_rows(path, draft, config))
     ):
-        part = _("、").join(dict.fromkeys(" ".join((*move.series, move.side)) for move in lost))
+        part = _(", ").join(dict.fromkeys(" ".join((*move.series, move.side)) for move in lost))
         facts = {"period": draft.period.title, "part": part, "count": len(lost)}
         return Finding.of("sheet-part-lost", Place(table.file), **facts)
     return None
@@ -130,7 +130,7 @@ def _matching_old_entries(old: Iterable[_Transaction], new: Iterable[_Transactio
 
 
 def _twice(table: ImportedTable, rows: Sequence[Cells], other: str) -> Finding:
-    account = _("、").join(" ".join(series) for series in sorted(_shared_accounts(table.draft, rows)))
+    account = _(", ").join(" ".join(series) for series in sorted(_shared_accounts(table.draft, rows)))
     facts = {"period": table.draft.period.title, "account": account, "other": other}
     return Finding.of("sheet-account-twice", Place(table.file), **facts)
 

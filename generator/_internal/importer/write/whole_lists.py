@@ -39,7 +39,11 @@ def part_of_period(table: ImportedTable, answers: Mapping[tuple[str, str], str])
     words = f"{draft.village.slug}/{draft.item.name}/{draft.stem}/{normalise_label(draft.shorter_span)}"
     if not draft.is_partial or answers.get((ONLY_ONCE[0], words)) == ONLY_ONCE[1]:
         return None
-    more = _("；这一期已经有一份，会被它换掉") if table.target.state == ImportState.DIFFERENT else ""
+    more = (
+        _("; it would replace the table that the period already has")
+        if table.target.state == ImportState.DIFFERENT
+        else ""
+    )
     return Finding.of(PART_OF_PERIOD, Place(table.file), words=words, more=more, **facts)
 
 
@@ -83,4 +87,4 @@ def missing_rows(
     sizes = Counter(row.get(group, "") for row in old)
     kept = Counter(row.get(group, "") for row in old if normalise_label(row[subject]) in after)
     groups = [name for name, size in sizes.items() if name and name not in staying and 2 * kept[name] < size]
-    return (before - after).total(), _("（{place}）").format(place=_("、").join(groups)) if groups else ""
+    return (before - after).total(), _(" ({place})").format(place=_(", ").join(groups)) if groups else ""

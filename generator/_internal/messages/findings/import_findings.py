@@ -3,250 +3,370 @@
 from __future__ import annotations
 
 from generator._internal.messages.findings.column_findings import CELL_MEANINGS, COLUMN_CONTENTS, HEADINGS
-from generator._internal.messages.translate import N_, Wording
+from generator._internal.messages.translate import N_, NP_, Wording
 
 BOOKS: dict[str, Wording] = {
     "sheet-other-book": Wording(
-        N_("表上写的是「{book}」，不是现金和银行存款实际收付的账"),
-        N_("这一项请交现金日记账、银行存款日记账或逐笔的收支明细；这张表就是的，请把标题改成这样的叫法"),
+        N_("The sheet is titled “{book}”, which is not a record of actual cash and bank transactions"),
+        N_(
+            "Submit the cash book, the bank book or an itemised list of income and expenses. If this sheet is one of those, change its title to say so"
+        ),
         example="账.xlsx | book=应付款明细账",
     ),
     "sheet-other-body": Wording(
-        N_("标题写着「{body}」，像是别的单位的账；收进来就会算作村里的收支"),
-        N_("不是村里的账的，请不要交这一张；就是村里的，把标题改成村集体或村委会"),
+        N_(
+            "The title says “{body}”, so this looks like another organisation's ledger. If imported, it would count as the village's income and expenses"
+        ),
+        N_(
+            "If this is not the village's ledger, do not submit it; if it is, name the village collective or the village committee in the title"
+        ),
         example="账.xlsx Sheet1 | body=协会",
     ),
     "sheet-other-list": Wording(
-        N_("标题或名字里写着「{word}」，网页却会把名单上的都算作领了钱的"),
-        N_("这一项请交领到钱的名单；取消、停发了多少户，请写成通知"),
+        N_("The title or name contains “{word}”, but the page would count everybody on the list as paid"),
+        N_(
+            "Submit the list of people who were paid. Use a notice to report how many households were removed or had their payments stopped"
+        ),
         example="名单.xlsx | word=取消",
     ),
     "sheet-account-twice": Wording(
-        N_("{period}「{account}」有两本账：这一张和{other}；一个单位的银行存款、现金各只公开一本"),
         N_(
-            "是几个存折的，请合成一张表：上月结转写各存折之和（上期漏了的存折，先更正上期），各笔按日期排，"
-            "结余空着；是两个单位的，请各加一列「核算单位」写明；交重了的，只留一张"
+            "“{account}” has two ledgers for {period}: this one and {other}. Each entity publishes one ledger for the bank and one for cash"
+        ),
+        N_(
+            "If they are separate passbooks, combine them into one table: bring forward the sum of their balances (first correct the previous period if it omitted one), sort the entries by date and leave the balances empty. If they belong to two entities, add a “主体” (entity) column to each. If one is a duplicate, keep only one"
         ),
         example="账.xlsx | account=村集体 银行 | other=账.xlsx 基本户 | period=2026年3月",
     ),
     "sheet-part-lost": Wording(
-        N_("{period}已经有「{part}」{count} 笔，这张表里没有；只用这张表去换，它们就丢了"),
         N_(
-            "请把这一期的几张表一起交，会合成一期；那几笔确实不要的，请交一张完整的表："
-            "收入、支出两列都有，每个账户都有「上月结转」一行"
+            "The existing ledger for {period} has {count} entries for “{part}” that this sheet lacks. They would be lost if this sheet alone replaced it"
+        ),
+        N_(
+            "Submit all of this period's sheets together, and they will be merged. To discard those entries, submit one complete table that has both income and expense columns, and an “Opening balance” row for each account"
         ),
         example="支出.xlsx | count=3 | part=村集体 银行 收入 | period=2026年3月",
     ),
     "sheet-rows-lost": Wording(
-        N_("{period}原有 {total} 行，其中 {count} 行{part}这张表里没有；只用这张表去换，它们就丢了"),
-        N_("请把这一期的几张表一起交，会合成一份；那几行确实不要的，加 --map 原有的行:{words}=不要了"),
-        at_desk=N_("是补交一部分的，请把这一期的几张表一起放进来，会合成一份"),
-        in_sheet=N_("请把这一期的几张表一起交；那几行确实不要的，交表时说明"),
+        N_(
+            "The existing table for {period} has {total} rows, and this table lacks {count} of them{part}. They would be lost if this table alone replaced it"
+        ),
+        N_(
+            'Submit all of this period\'s tables together, and they will be merged. To discard those rows, add --map "missing-rows:{words}=discard"'
+        ),
+        at_desk=N_("To add a part, upload all of this period's tables together, and they will be merged"),
+        in_sheet=N_(
+            "Submit all of this period's tables together. If you want those rows removed, say so when you submit"
+        ),
         example="二组.xlsx | count=3 | part=（一组） | period=2026年第一季度 | total=3 | words=qingshi/subsidy/2026Q1/3",
     ),
     "sheet-span-shorter": Wording(
-        N_("这张表写的是{stated}，收进来却算整个{period}的{more}"),
+        N_("This sheet is for {stated}, but it would be imported as covering all of {period}{more}"),
         N_(
-            "按月发的，请把各月合成一张，金额相加，标题写这一期；这一期只有这一次的，加 --map 这一期:{words}=只有这一次"
+            'If it is paid monthly, add up the months in one sheet and put the period in its title; if it was paid only once in the period, add --map "whole-period:{words}=paid-once"'
         ),
-        at_desk=N_("按月发的，请把各月合成一张，金额相加，标题写这一期"),
-        in_sheet=N_("按月发的，请把各月合成一张，金额相加，标题写这一期"),
+        at_desk=N_("If it is paid monthly, add up the months in one sheet and put the period in its title"),
+        in_sheet=N_("If it is paid monthly, add up the months in one sheet and put the period in its title"),
         example="10月.xlsx | more= | period=2026年第四季度 | stated=「10月」 | words=qingshi/subsidy/2026Q4/10月",
     ),
     "sheet-span-repeated": Wording(
-        N_("这张表写的是{stated}，各行和{period}已有的一份一样；看不出是同一次，还是又发了一次"),
-        N_("又发了一次的，请把各月合成一张，金额相加，标题写这一期，作为更正交；是同一次的，这张不要交"),
+        N_(
+            "This sheet is for {stated}, and its rows are identical to those already recorded for {period}. It is unclear whether this is the same payment or a second one"
+        ),
+        N_(
+            "If this is a separate payment, add up the months in one sheet, put the period in its title, and submit it as a correction. If it is the same payment, do not submit this sheet"
+        ),
         example="11月.xlsx | period=2026年第四季度 | stated=「11月」",
     ),
     "sheet-period-skipped": Wording(
-        N_("{period}的账还没有，不知道上期还剩多少"),
-        N_("请先交{period}的账，没有收支的登记「本期无」；或在第一笔上面加一行「上月结转」，写明余额"),
+        N_("There is no ledger for {period} yet, so the balance to bring forward is unknown"),
+        N_(
+            "First submit the ledger for {period}, or register “Nothing this period” if there were no transactions. Alternatively, add an “Opening balance” row above the first entry"
+        ),
         example="账.xlsx 第 2 行「结余」 | period=2026年2月",
     ),
     "sheet-minus-dropped": Wording(
-        N_("支出都写成了负数，又没有写冲销，按付出去的钱读了"),
-        N_("是冲销或退款的，请在摘要里写明"),
+        N_("All expenses are negative and none is marked as a reversal, so they were read as payments"),
+        N_("If they are reversals or refunds, say so in the description"),
         "warning",
         example="账.xlsx",
     ),
     "sheet-minus-open": Wording(
-        N_("支出都写成了负数，其中又有冲销，看不出哪几笔是付出去的钱"),
-        N_("付出去的请写成正数，只有冲销和退款写成负数"),
+        N_(
+            "All expenses are negative and some are marked as reversals, so it is unclear which ones are payments"
+        ),
+        N_("Write payments as positive numbers, and only reversals and refunds as negatives"),
         example="账.xlsx",
     ),
     "sheet-subject-sides": Wording(
-        N_("借方、贷方记的是收入和支出科目，贷方按收入、借方按支出读了"),
-        N_("请核对收入和支出"),
+        N_(
+            "The debits and credits refer to income and expense accounts, so credits were read as income and debits as expenses"
+        ),
+        N_("Check that the income and expenses are correct"),
         "warning",
         example="账.xlsx",
     ),
     "sheet-summary-state": Wording(
-        N_("这一行写着「{state}」，公开出去却会算作已经收付"),
-        N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，加 --row {cell}=记录"),
-        at_desk=N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，点一下它是记录，或改正这一格"),
-        in_sheet=N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格，例如写「付电费」"),
+        N_("This row says “{state}”, yet once published it would count as money received or paid"),
+        N_(
+            "If no money was received or paid, delete the row and update the total; otherwise, add --row {cell}=entry"
+        ),
+        at_desk=N_(
+            "If the money was not paid, delete this row and correct the total; if it was, mark the row as a record, or correct this cell"
+        ),
+        in_sheet=N_(
+            "If no money was received or paid, delete the row and update the total; otherwise, correct this cell, for example to “付电费”"
+        ),
         example="账.xlsx 第 4 行 | cell=Sheet1:B4 | state=此笔作废",
     ),
     "sheet-paid-differs": Wording(
-        N_("这一格写着「{state}」，和这一行的金额不一样"),
-        N_("请把金额改成实际发的数，合计跟着改；金额没有错的，加 --row {cell}=记录"),
-        at_desk=N_("请把金额改成实际发的数，合计跟着改；金额没有错的，点一下它是记录"),
-        in_sheet=N_("请把金额改成实际发的数，合计跟着改；金额没有错的，改正这一格"),
+        N_("This cell says “{state}”, which does not match the row's amount"),
+        N_(
+            "Change the amount to what was actually paid, and update the total; if the amount is right, add --row {cell}=entry"
+        ),
+        at_desk=N_(
+            "Change the amount to what was actually paid, and update the total; if the amount is right, mark the row as a record"
+        ),
+        in_sheet=N_(
+            "Change the amount to what was actually paid, and update the total; if the amount is right, correct this cell"
+        ),
         example="表.xlsx Sheet1 E4 | state=实发400元 | cell=Sheet1:E4",
     ),
     "sheet-below-note": Wording(
-        N_("第 {above} 行有一行说明，看不出从这里往下的各行是不是本期实际收付的"),
-        N_("不是的，请删去这些行；是的，加 --row {cell}=记录"),
-        at_desk=N_("不是的，请删去这些行再放进来；是的，点一下它是记录"),
-        in_sheet=N_("不是的，请删去这些行；是的，把那一行说明移到表的最后"),
+        N_(
+            "Row {above} is a note, and it is not clear whether the amounts from this row on were received or paid in this period"
+        ),
+        N_("If they were not, delete them; if they were, add --row {cell}=entry"),
+        at_desk=N_(
+            "If they were not, delete them and upload the file again; if they were, mark this row as a record"
+        ),
+        in_sheet=N_("If they were not, delete them; if they were, move the note to the end of the table"),
         example="账.xlsx Sheet1 D9 | above=8 | cell=Sheet1:D9",
     ),
     "sheet-opening-sign": Wording(
-        N_("上期的 {amount} 是剩下的钱，还是超支的钱？从表上分不出来"),
-        N_("请写在「收入」或「结余」一列：超支的写成负数，剩下的写成正数；旁边只写「上月结转」"),
+        N_("It is unclear whether the previous period's {amount} is a surplus or a deficit"),
+        N_(
+            "Enter the amount under “income” or “balance”, as a negative number for a deficit or a positive number for a surplus. Label it only “Opening balance”"
+        ),
         example="账.xlsx Sheet1 D3 | amount=3200.00",
     ),
     "sheet-opening-earlier": Wording(
-        N_("{amount} 像是更早的结余，不是第一笔以前还剩的钱"),
-        N_("请把这一行改成「上月结转」，写上月底的余额；确实就是的，加 --row {cell}=期初"),
-        at_desk=N_("请把这一行改成「上月结转」，写上月底的余额；确实就是的，点一下「上期结余」"),
-        in_sheet=N_("请把这一行改成「上月结转」，写上月底的余额"),
+        N_("{amount} looks like an earlier balance, not the balance just before the first entry"),
+        N_(
+            "Label this row “Opening balance” and enter last month's closing balance; if the amount is already that balance, add --row {cell}=opening"
+        ),
+        at_desk=N_(
+            "Label this row “Opening balance” and enter last month's closing balance; if the amount is already that balance, mark the row as the opening balance"
+        ),
+        in_sheet=N_("Label this row “Opening balance” and enter last month's closing balance"),
         example="账.xlsx Sheet1 C3 | amount=20000.00 | cell=Sheet1:C3",
     ),
     "sheet-note-meaning": Wording(
-        N_("这句说明像是改了表里数字的意思，程序不会照它去改"),
-        N_("请把各行写成本期实际的元数、亩数，不算数的行删去，再删去这句；不用改的，加 --row {cell}=不收"),
-        at_desk=N_("请把各行写成本期实际的数，不算数的行和这句删去；不用改的，点一下「不收」"),
-        in_sheet=N_("请把各行写成本期实际的数，不算数的行和这句删去"),
+        N_(
+            "This note seems to change what the figures mean, but the program does not adjust figures based on notes"
+        ),
+        N_(
+            "Enter this period's actual amount (in yuan or mu) in each row, then delete the note and any rows that do not apply. If nothing needs changing, add --row {cell}=skip"
+        ),
+        at_desk=N_(
+            "Write this period's actual figures, and delete the note and any rows that do not apply; if nothing needs changing, leave this row out"
+        ),
+        in_sheet=N_("Write this period's actual figures, and delete the note and any rows that do not apply"),
         example="表.xlsx Sheet1 A7 | cell=Sheet1:A7",
     ),
     "sheet-total-name": Wording(
-        N_("这个合计的名称{doubt}"),
-        N_("请在每一段上面写小标题，没有收付的删去；各行读得没有错的，加 --row {cell}=合计"),
-        at_desk=N_("请在每一段上面写小标题，没有收付的删去；各行读得没有错的，点一下「合计」"),
-        in_sheet=N_("请在每一段上面写小标题，没有收付的删去"),
+        N_("The label of this total {doubt}"),
+        N_(
+            "Put a heading above each section and delete any rows where no money was received or paid; if the rows were read correctly, add --row {cell}=total"
+        ),
+        at_desk=N_(
+            "Put a heading above each section and delete any rows where no money was received or paid; if the rows were read correctly, mark this row as a total"
+        ),
+        in_sheet=N_(
+            "Put a heading above each section and delete any rows where no money was received or paid"
+        ),
         example="表.xlsx Sheet1 D8 | doubt=和上面的标题写的不一样 | cell=Sheet1:D8",
     ),
     "sheet-total-words": Wording(
-        N_("这个小计的名称程序没有看懂，它管的几行照别的行一样收了"),
-        N_("那几行不是本村、本期或这一项的，请从表里删去；账户、种类不同的，请加一列写明"),
+        N_("The label of this subtotal was not understood; its rows were imported like the others"),
+        N_(
+            "Delete those rows if they belong to another village, period or item; if their account or kind differs, add a column for it"
+        ),
         "warning",
         example="表.xlsx Sheet1 D8",
     ),
     "sheet-row-ended": Wording(
-        N_("这一行写着「{state}」，公开出去却会算作村里现有的"),
-        N_("已经没有了的，请删去这一行，合计跟着改；还在的，加 --row {cell}=记录"),
-        at_desk=N_("已经没有了的，请删去这一行，合计跟着改；还在的，点一下它是记录"),
-        in_sheet=N_("已经没有了的，请删去这一行，合计跟着改"),
+        N_("This row says “{state}”, but the page would count it as something the village still has"),
+        N_(
+            "If it no longer exists, delete the row and update the total; if it still exists, add --row {cell}=entry"
+        ),
+        at_desk=N_(
+            "If it no longer exists, delete the row and update the total; if it still exists, mark the row as a record"
+        ),
+        in_sheet=N_("If it no longer exists, delete the row and update the total"),
         example="表.xlsx Sheet1 F4 | state=已出售 | cell=Sheet1:F4",
     ),
     "sheet-remark-meaning": Wording(
-        N_("这一格写着「{state}」，这一行的数像是和表头说的不一样"),
-        N_("请照表头改这一行的数，合计跟着改；数没有错的，加 --row {cell}=记录"),
-        at_desk=N_("请照表头改这一行的数，合计跟着改；数没有错的，点一下它是记录"),
-        in_sheet=N_("请照表头改这一行的数，合计跟着改"),
+        N_(
+            "This cell says “{state}”, which suggests that the row's figure is not what the heading describes"
+        ),
+        N_(
+            "Change this row's figure to match the heading, and update the total; if the figure is correct, add --row {cell}=entry"
+        ),
+        at_desk=N_(
+            "Change this row's figure to match the heading, and update the total; if the figure is correct, mark the row as a record"
+        ),
+        in_sheet=N_("Change this row's figure to match the heading, and update the total"),
         example="表.xlsx Sheet1 F4 | state=半年租金 | cell=Sheet1:F4",
     ),
     "sheet-remark-sum": Wording(
-        N_("这一格写着 {sum}，和这一行的数都不一样；公开的是这一行的数"),
-        N_("这一行的数不是实际的，请改表"),
+        N_(
+            "This cell says {sum}, which matches none of the row's figures; the row's figures will be published"
+        ),
+        N_("If this row's figures are not the actual amounts, correct the sheet"),
         "warning",
         example="表.xlsx Sheet1 F4 | sum=200元",
     ),
     "sheet-remarks-unread": Wording(
-        N_("有 {count} 行写着备注（这是第一行）。备注照原样公开，程序不照它改数"),
-        N_("备注说那一行已经没有了、不是村里的、没有发，或者数变了的，请改表"),
+        N_(
+            "There is a remark in {count} of the rows (this is the first). Remarks are published as written and do not affect any figures"
+        ),
+        N_(
+            "If a remark says that its row no longer applies, is not the village's, is unpaid or has a different amount, correct the sheet"
+        ),
         "warning",
         example="表.xlsx Sheet1 F4 | count=2",
     ),
     "sheet-part-months": Wording(
-        N_("这张表是 {first} 至 {last} 的，不是整月；网页按整月公开，缺的几天会像是没有收支"),
-        N_("请按整月重新分表；那几天确实没有收支的，把标题改成整月，例如「2026年9—10月」"),
+        N_(
+            "This sheet runs from {first} to {last}, which is not a whole number of months. The site shows whole months, so the missing days would appear to have no transactions"
+        ),
+        N_(
+            "Split the ledger into whole months. If there were no transactions on the missing days, give whole months in the title, such as “2026年9—10月”"
+        ),
         example="账.xlsx Sheet1 | first=2026-09-26 | last=2026-10-25",
     ),
     "sheet-figure-unread": Wording(
-        N_("这一格里的结余或合计读不全"),
-        N_("请写成一个完整的数，例如「上月结余：32000.00元」"),
+        N_("The balance or total in this cell could not be read in full"),
+        N_("Write it as one number, for example “上月结余：32000.00元”"),
         example="账.xlsx Sheet1 A2",
     ),
     "sheet-transfer-alone": Wording(
-        N_("这一笔按「{value}」填了，表里却没有另一个账户对应的一笔；网页上它不算收入，也不算支出"),
-        N_("另一个账户的账请一起交；不是在村里的现金和银行账户之间转的，请写明类别"),
+        N_(
+            "This entry was categorised as “{value}”, but no other account in the sheet has a matching entry; the page will count it as neither income nor expense"
+        ),
+        N_(
+            "Submit the other account's ledger together with this one. If this is not a transfer between the village's cash and bank accounts, enter its category"
+        ),
         "warning",
         example="账.xlsx 第 4 行「类别」 | value=内部转账",
     ),
     "sheet-day-guessed": Wording(
-        N_("「{value}」按前后各行的顺序，记成了 {month} 月 {day} 日：表格软件会去掉末尾的 0"),
-        N_("如果是 {other} 日，请写成「{month}月{other}日」"),
+        N_(
+            "“{value}” was read as day {day} of month {month}, based on the order of the rows: spreadsheets drop a trailing 0"
+        ),
+        N_("If day {other} is meant, write “{month}月{other}日”"),
         "warning",
         example="账.xlsx 第 6 行「日期」 | value=9.3 | month=9 | day=30 | other=3",
     ),
     "sheet-days-turn-back": Wording(
-        N_("日期从 {before} 倒回了 {after}，像是到了下一个月或下一年"),
-        N_("请在这一行写明月份；跨年的账，每一行都写上年份，或者一个月一张表"),
+        N_("The date goes back from {before} to {after}, as if a new month or year had begun"),
+        N_(
+            "Enter the month in this row. If the ledger spans two years, include the year in every row, or use one sheet per month"
+        ),
         example="账.xlsx 第 7 行「日期」 | before=2026-12-20 | after=2026-01-06",
     ),
     "sheet-month-differs": Wording(
-        N_("按日期（没有写的随上一行），这一笔算在 {month} 月，和{source}对不上"),
-        N_("请给它写上入账那一天的日期，各月的合计才和表上一样；就按日期分月的，加 --row {cell}=记录"),
-        at_desk=N_("请给它写上入账那一天的日期，各月的合计才和表上一样；就按日期分月的，点一下它是记录"),
-        in_sheet=N_("请给它写上入账那一天的日期，各月的合计才和表上一样"),
+        N_(
+            "Based on its date (or that of the row above, if it has none), this entry belongs to month {month}, which does not match {source}"
+        ),
+        N_(
+            "Enter the date on which it was booked, so that each month's total matches the sheet; to assign months by date instead, add --row {cell}=entry"
+        ),
+        at_desk=N_(
+            "Enter the date on which it was booked, so that each month's total matches the sheet; to assign months by date instead, mark it as a record"
+        ),
+        in_sheet=N_("Enter the date on which it was booked, so that each month's total matches the sheet"),
         example="账.xlsx 第 7 行 | cell=Sheet1:A7 | month=10 | source=第 10 行的合计或结余",
     ),
     "sheet-transfer-open": Wording(
-        N_("这一笔和「{account}」的一笔（{row} 行）金额相同、方向相反，像是同一笔钱换了账户"),
         N_(
-            "是的，用 --map {column}:这一行的摘要={value} 写明；不是的，照样写明它是哪一类。会记住，下月不再问"
+            "This entry and one in “{account}” (row {row}) have the same amount in opposite directions, which looks like a transfer between accounts"
         ),
-        at_desk=N_("是的，把这一格改成「内部转账」；不是的，写明它是哪一类"),
-        in_sheet=N_("是的，把这一格改成「内部转账」；不是的，写明它是哪一类"),
+        N_(
+            'If so, confirm it with --map "{column}:DESCRIPTION={value}"; if not, give its category in the same way. The answer is remembered for next month'
+        ),
+        at_desk=N_("If so, change this cell to “内部转账”; if not, write its category"),
+        in_sheet=N_("If so, change this cell to “内部转账”; if not, write its category"),
         example="账.xlsx 第 4 行「类别」 | column=类别 | value=内部转账 | account=银行 | row=银行 6",
     ),
     "sheet-transfer-split": Wording(
-        N_("这一笔等于「{account}」从 {row} 行起的几笔之和，方向相反，像是同一笔钱换了账户"),
         N_(
-            "是的，用 --map {column}:这一行的摘要={value} 写明；不是的，照样写明它是哪一类。会记住，下月不再问"
+            "This entry equals the sum of several opposite entries in “{account}”, starting at row {row}, which looks like a transfer between accounts"
         ),
-        at_desk=N_("是的，把这一格改成「内部转账」；不是的，写明它是哪一类"),
-        in_sheet=N_("是的，把这一格改成「内部转账」；不是的，写明它是哪一类"),
+        N_(
+            'If so, confirm it with --map "{column}:DESCRIPTION={value}"; if not, give its category in the same way. The answer is remembered for next month'
+        ),
+        at_desk=N_("If so, change this cell to “内部转账”; if not, write its category"),
+        in_sheet=N_("If so, change this cell to “内部转账”; if not, write its category"),
         example="账.xlsx 第 4 行「类别」 | column=类别 | value=内部转账 | account=银行 | row=银行 6",
     ),
     "sheet-transfer-paired": Wording(
-        N_("前后几天里另一个账户有一笔金额相同、方向相反的，按「{value}」填了"),
-        N_("不是同一笔钱的，请写明类别"),
+        N_(
+            "Another account has an opposite entry for the same amount within a few days, so “{value}” was filled in"
+        ),
+        N_("If it is not the same money, state the category"),
         "warning",
         example="账.xlsx 第 4 行「类别」 | value=内部转账",
     ),
 }
 CONSEQUENCES: dict[str, Wording] = {
     "sheet-later-follows": Wording(
-        N_("换上这张表，已有的「{title}」也跟着改：{change}"),
-        N_("只改结余和合计，逐笔的收支不动，不用另交；请和账本核对改后的数"),
+        N_("Using this table also changes the existing “{title}”: {change}"),
+        N_(
+            "Only balances and totals change; the entries stay the same, and you do not need to submit anything else. Check the new figures against the books"
+        ),
         "warning",
         example="change=村集体 现金：期初 1,266.50 → 1,356.50，期末 806.50 → 896.50 | title=2026年10月 财务收支",
     ),
     "sheet-later-differs": Wording(
-        N_("这张表和已有的「{title}」接不上，没有写；要接上，那一期得改：{change}"),
-        N_("请先核对这张表有没有漏记、多记；这张表没有错的，加 --replace，这些就跟着改：{all}"),
-        at_desk=N_("请先核对这张表有没有漏记、多记；没有错的，提交时后面各期跟着改"),
-        in_sheet=N_("请先核对这张表有没有漏记、多记；没有错的，交表时写明为什么更正"),
+        N_(
+            "This table was not written because its balance does not carry forward to the existing “{title}”. That period would have to change: {change}"
+        ),
+        N_(
+            "First check this table for missing or extra entries; if it is right, add --replace and these will be updated: {all}"
+        ),
+        at_desk=N_(
+            "First check this table for missing or extra entries; if it is right, the later periods will be updated when you submit"
+        ),
+        in_sheet=N_(
+            "First check this table for missing or extra entries; if it is right, give the reason for the correction when you submit"
+        ),
         example="all=2026年10月 财务收支 | change=村集体 现金：期初 1,266.50 → 1,356.50，期末 806.50 → 896.50 | title=2026年10月 财务收支",
     ),
     "sheet-later-wrong": Wording(
-        N_("换上这张表，已有的「{title}」就不对了，结余跟着改也不行：{problem}"),
-        N_("请先核对这张表；那一期也记错了的，把两期改好的表一起放进来"),
+        N_(
+            "With this table, the existing “{title}” would be wrong even if its balances were recalculated: {problem}"
+        ),
+        N_("First check this table; if that period is wrong too, import both corrected sheets together"),
         example="problem=「结余」是负数 | title=2026年10月 财务收支",
     ),
     "sheet-too-many-rows": Wording(
-        N_("这张表有 {rows} 行，本县的「{column}」最多编到 {limit}，没有写"),
-        N_("请管理员运行 cunwu upgrade，或把 {source} 里这一列的位数放宽；也可以分成几份，各写一个份名"),
-        at_desk=N_("请分成几份，在「这张表是」的「哪一份」里依次写 2、3；或请县里放宽编号的位数"),
-        in_sheet=N_("请分成几份；或告诉县里，把编号的位数放宽"),
+        N_(
+            "This table was not written because it has {rows} rows, and this county's “{column}” can only go up to {limit}"
+        ),
+        N_(
+            "Ask the administrator to run cunwu upgrade or to allow this column more digits in {source}; or split the table and give each part a name"
+        ),
+        at_desk=N_(
+            "Split the table and number the parts 2, 3 and so on in the “Which one” field under “This table is”, or ask the county to allow longer numbers"
+        ),
+        in_sheet=N_("Split it, or ask the county to allow longer numbers"),
         example="column=序号 | limit=9999 | rows=12000 | source=schemas/finance.yaml",
     ),
     "sheet-other-wrong": Wording(
-        N_("换上这张表，已有的「{title}」就对不上了：{problem}"),
-        N_("那一张也要更正；更正以前，它的页面会写明对不上"),
+        N_("If this table is used, the existing “{title}” will no longer match it: {problem}"),
+        N_("That table also needs correcting; until then, its page will say that the two tables disagree"),
         "warning",
         example="problem=年末货币资金和财务收支的结余不同 | title=2026年 资产负债表",
     ),
@@ -254,256 +374,325 @@ CONSEQUENCES: dict[str, Wording] = {
 DOCUMENTS: dict[str, Wording] = {
     "document-unread": Wording(
         N_("{reason}"),
-        N_("Word 和 WPS 文字请另存为 docx 再导入"),
+        N_("Save the Word or WPS document as docx and import it again"),
         example="通知.doc | reason=「通知.doc」是旧格式的 Word",
     ),
     "document-item-unknown": Wording(
-        N_("看不出这份文字是什么"),
-        N_("请用 --item 写明，例如 --item 通知公告"),
-        at_desk=N_("请选它是哪一项"),
-        in_sheet=N_("请在标题里写明这是什么"),
+        N_("The type of this document could not be determined"),
+        N_("Specify the item with --item, for example --item notice"),
+        at_desk=N_("Choose which item it is"),
+        in_sheet=N_("State the type of document in the title"),
         example="无题.txt",
     ),
     "document-no-table": Wording(
-        N_("「{item}」是一张表，这份文字里没有表"),
-        N_("请核对文件和 --item"),
-        at_desk=N_("请核对文件和所选的公开项目"),
-        in_sheet=N_("请核对原件"),
+        N_("“{item}” requires a table, but this document does not contain one"),
+        N_("Check the file and --item"),
+        at_desk=N_("Check the file and the chosen item"),
+        in_sheet=N_("Check the original"),
         example="通知.docx | item=财务收支",
     ),
     "document-field-unknown": Wording(
-        N_("「{item}」里没有「{name}」这一格"),
-        N_("单子里的格子写成「表决.1.应到」；可以填的有：{names}"),
+        N_("“{item}” has no field “{name}”"),
+        N_(
+            "To refer to a field in a list, use the form “表决.1.应到” (list.row.field). The fields are: {names}"
+        ),
         example="通知.docx | item=通知公告 | name=落款 | names=标题、日期、发布、文号、截止日、举行日、变更、正文",
     ),
     "document-format": Wording(
-        N_("这一份原来存的文件格式写不下改过的内容"),
-        N_("请先 git mv {files}，再导入，然后一起提交"),
-        at_desk=N_("请管理员把这一份改存为 YAML，再来更正"),
+        N_("The corrected content cannot be stored in this record's current file format"),
+        N_("Run git mv {files}, import again, and commit both changes together"),
+        at_desk=N_("Ask the administrator to store this record as YAML, then correct it"),
         example="election/2026.csv | files=2026.csv 2026.yaml",
     ),
     "document-line-open": Wording(
-        N_("原文第 {number} 段还没有着落：{text}"),
-        N_("要公开的，用 --keep {number} 照原样收下，或用 --set 填进格子；不收的，加 --leave-out {number}"),
-        at_desk=N_("请核对原件：要公开的，填进格子或照原样收下；不收的，选不收"),
-        in_sheet=N_("请核对原件"),
+        N_("Paragraph {number} has not been assigned to a field: {text}"),
+        N_(
+            "To publish it, keep it unchanged with --keep {number} or fill a field with --set; otherwise add --leave-out {number}"
+        ),
+        at_desk=N_(
+            "Check the original. To publish the text, put it in a field or keep it unchanged; otherwise, leave it out"
+        ),
+        in_sheet=N_("Check the original"),
         example="选举结果.docx | number=7 | text=（图片）",
     ),
     "document-line-doubt": Wording(
-        N_("原文第 {number} 段：{why}"),
-        N_("请核对原件，改好再导入；确实不用收的，加 --leave-out {number}；照原样公开的，加 --keep {number}"),
-        at_desk=N_("请核对原件：要公开的，填进格子或照原样收下；不收的，选不收"),
-        in_sheet=N_("请核对原件"),
+        N_("Paragraph {number}: {why}"),
+        N_(
+            "Check and correct the original, then import it again; to leave the paragraph out, add --leave-out {number}; to publish it as it is, add --keep {number}"
+        ),
+        at_desk=N_(
+            "Check the original. To publish the text, put it in a field or keep it unchanged; otherwise, leave it out"
+        ),
+        in_sheet=N_("Check the original"),
         example="资产负债表.xlsx | number=9 | why=「流动资产合计」写的是 1500.00，按各行算是 1400.00",
     ),
     "document-line-unknown": Wording(
-        N_("原文第 {number} 段不用选收不收：它已有着落，或者没有这一段"),
-        N_("请照错误里写的段号写"),
+        N_("Paragraph {number} needs no decision: it has already been assigned or does not exist"),
+        N_("Use the paragraph numbers shown in the errors"),
         example="通知.docx | number=3",
     ),
     "document-list-absent": Wording(
-        N_("这个数要和「{part}」各行相加的数核对，原文里没有读到这张单子"),
-        N_("请这样补上：{options}；第二行把 1 换成 2。不分开列的，只写一行总数，例如「全村」"),
+        N_(
+            "This figure must be checked against the sum of the rows in “{part}”, but that list was not found in the document"
+        ),
+        N_(
+            "Add it like this: {options}. For a second row, replace 1 with 2. If there is no breakdown, give a single row with the total, such as “全村” (whole village)"
+        ),
         example="收益分配表.xlsx 份额总数 | part=各组分配 | options=--set 各组分配.1.组=… --set 各组分配.1.份额=… --set 各组分配.1.金额=…",
     ),
     "document-inferred": Wording(
         N_("{what}"),
-        N_("不对的，用 --set 改"),
+        N_("If it is wrong, change it with --set"),
         "warning",
-        at_desk=N_("不对的，请改"),
-        in_sheet=N_("请核对原件"),
+        at_desk=N_("Change it if it is wrong"),
+        in_sheet=N_("Check the original"),
         example="村规民约.docx | what=原文没有写明「通过日期」，先填了文中的 2026-10-12。请核对",
     ),
     "document-differs": Wording(
-        N_("这一份已经交过，内容不同，没有替换"),
+        N_("This document was submitted before with different content, and was not replaced"),
         N_(
-            "是更正 {path} 的，加 --replace；要求登记的县，再在公开登记簿写明「更正」；是同一天的另一份，用 --slug 起个名"
+            "To correct {path}, add --replace and, if the county requires the register, record the correction there. If this is a different document with the same date, name it with --slug"
         ),
-        at_desk=N_("请核对；确实要换的，交表时写明为什么更正"),
-        in_sheet=N_("请核对；确实要换的，交表时写明为什么更正"),
+        at_desk=N_(
+            "Check this; if you do want to replace it, give the reason for the correction when you submit"
+        ),
+        in_sheet=N_(
+            "Check this; if you do want to replace it, give the reason for the correction when you submit"
+        ),
         example="通知.docx | path=content/qingxi/qingshi/notice/2026-10-15.yaml",
     ),
 }
-_COMPARE = N_("请逐个对照照片；都对的，在填报台打勾，命令行加 --looked-at")
+_COMPARE = N_(
+    "Compare each figure with the photo. If they are all correct, tick the box at the desk, or add --looked-at on the command line"
+)
 PICTURES: dict[str, Wording] = {
     "picture-large": Wording(
-        N_("照片的像素太多，没有读"),
-        N_("请缩小到长边 4000 像素以内再放；手机直接拍的一般正好"),
+        N_("The image has too many pixels and was not read"),
+        N_("Resize it to at most 4,000 pixels on the longer side; an ordinary phone photo is usually fine"),
         example="照片.png",
     ),
     "picture-pages": Wording(
-        N_("扫描件超过 {limit} 页，没有读"), N_("请分成几个文件，一个文件一期"), example="扫描.pdf | limit=40"
+        N_("The scan has more than {limit} pages and was not read"),
+        N_("Split it into several files, one for each period"),
+        example="扫描.pdf | limit=40",
     ),
     "picture-figure": Wording(
-        N_("照片上的「{column}」读作 {read}，按结余算应当是 {fits}"),
-        N_("请对照照片：读错了的，改成照片上的数；纸上就是这样写的，请核对账目"),
+        N_("“{column}” was read from the image as {read}, but the balances imply {fits}"),
+        N_(
+            "Compare it with the photo. If it was misread, enter the figure shown in the photo; if the original shows the same figure, check the accounts"
+        ),
         example="照片.jpg 第 6 行「支出」 | column=支出 | fits=1260.00 | read=1200.00",
     ),
     "picture-unproved": Wording(
-        N_("照片上的「{column}」有 {count} 个数，没有结余或合计可以核对"),
+        N_(
+            "The image has no balance or total against which to check {count} of the amounts under “{column}”"
+        ),
         _COMPARE,
-        at_desk=N_("请对照照片上的字：不对的当场改；都对的，打勾，按「对照过了」"),
-        in_sheet=N_("请对照照片核对"),
+        at_desk=N_(
+            "Compare it with the photo and fix any mistakes here; when everything is correct, tick the box and press “Compared”"
+        ),
+        in_sheet=N_("Compare it with the photo"),
         example="照片.jpg 第 3 行「金额」 | column=金额 | count=12",
     ),
     "picture-faint": Wording(
-        N_("照片上的「{column}」看不太清，读作「{read}」"),
-        N_("请对照照片；都对的，在填报台打勾，命令行加 --looked-at"),
-        at_desk=N_("请对照照片上的字：不对的当场改；都对的，打勾，按「对照过了」"),
-        in_sheet=N_("请对照照片核对"),
+        N_("“{column}” is hard to make out in the image and was read as “{read}”"),
+        N_(
+            "Compare the table with the photo. If everything is correct, tick the box at the desk, or add --looked-at on the command line"
+        ),
+        at_desk=N_(
+            "Compare it with the photo and fix any mistakes here; when everything is correct, tick the box and press “Compared”"
+        ),
+        in_sheet=N_("Compare it with the photo"),
         example="照片.jpg 第 4 行「日期」 | column=日期 | read=2026-10-03",
     ),
 }
 PROOFS: dict[str, Wording] = {
     "sheet-row-doubt": Wording(
-        N_("这一行的 {amount} 是一笔记录，还是{what}？从表上分不出来"),
+        N_("It is unclear whether {amount} in this row is an entry or {what}"),
         N_(
-            "是记录，请加 --row {cell}=记录；不是的，加 --row {likely}（也可以写合计、期初、期末、其中、不收）"
+            "If this is an entry, add --row {cell}=entry; otherwise, add --row {likely}. The possible answers are entry, total, opening, closing, part (of the row above) and skip"
         ),
-        at_desk=N_("请点一下，它是什么"),
-        in_sheet=N_("是一笔记录的，请补上日期或凭证号；是合计、结余的，在这一行写明；无关的，删去"),
+        at_desk=N_("Choose what this row is"),
+        in_sheet=N_(
+            "If this is an entry, add its date or voucher number. If it is a total or a balance, label it as one. If it is unrelated, delete it"
+        ),
         example="表.xlsx Sheet1 D5 | amount=550.00 | what=合计或结余 | cell=Sheet1:D5 | likely=Sheet1:D5=合计",
     ),
     "sheet-figure-unplaced": Wording(
-        N_("这个数不在各行里，也不等于算出来的结余或合计，不知道是什么"),
+        N_("This figure is not part of any row and does not match any calculated balance or total"),
         N_(
-            "是上期的结余，请加 --row {cell}=期初；和这张表无关的，加 --row {cell}=不收；是本期的结余或合计的，请核对各行"
+            "If this is the opening balance, add --row {cell}=opening. If it is unrelated to this table, add --row {cell}=skip. If it is the closing balance or a total, check the rows"
         ),
-        at_desk=N_("请点一下，它是什么；是本期的结余或合计的，还要核对各行"),
-        in_sheet=N_("请在旁边写明它是什么，例如「上月结余」；和这张表无关的，删去"),
+        at_desk=N_("Choose what this row is; if it is this period's balance or total, check the rows too"),
+        in_sheet=N_("Add a label next to it, such as “上月结余”; delete it if it is unrelated"),
         example="表.xlsx Sheet1 B2 | cell=Sheet1:B2",
     ),
     "sheet-row-answer": Wording(
-        N_("不知道「{cell}」说的是哪一格"),
-        N_("请照提示写成「工作表:格子=是什么」，例如 --row Sheet1:C5=合计"),
-        at_desk=N_("请在「您答过的」里撤回这一条，再答一次"),
-        in_sheet=N_("这一处不用改表，交表时再答一次"),
+        N_("“{cell}” is not a cell in this file"),
+        N_("Use the form SHEET:CELL=TYPE, as shown in the message, for example --row Sheet1:C5=total"),
+        at_desk=N_("Withdraw it under “Your answers” and answer again"),
+        in_sheet=N_("The sheet does not need to be changed; answer the question again when you submit"),
         example="表.xlsx | cell=另一张:D5",
     ),
     "sheet-cell-unplaced": Wording(
-        N_("{cells} 有内容，既没有收进记录，也不知道是什么"),
-        N_("要公开的，请写到有表头的列里；不要的，请删去"),
+        N_("{cells} has content that was neither imported nor recognised"),
+        N_("Move anything that should be published into a column with a heading, and delete the rest"),
         example="表.xlsx Sheet1 H3 | cells=H3:H5",
     ),
     "sheet-opening-differs": Wording(
-        N_("{word}写的是 {stated}，各行是从 {counted} 算起的"),
-        N_("请核对哪一个数是对的，把另一个改正"),
+        N_("{word} is given as {stated}, but the rows start from {counted}"),
+        N_("Check which figure is right and correct the other"),
         example="表.xlsx Sheet1 A2 | word=上期结余 | stated=1200.00 | counted=1000.00",
     ),
     "sheet-households": Wording(
-        N_("这里写的是 {stated} 户，表里有 {counted} 行"),
-        N_("请核对是不是漏了行；一户写了几行的，请合成一行；这个户数说的不是这张表的，加 --row {cell}=不收"),
-        at_desk=N_("请核对是不是漏了行；这个户数说的不是这张表的，点「不收」"),
-        in_sheet=N_("请核对是不是漏了行；这个户数说的不是这张表的，删去"),
+        N_("The number of households is given as {stated}, but the row count is {counted}"),
+        N_(
+            "Check for missing rows, and merge rows that belong to the same household. If this household count does not refer to this table, add --row {cell}=skip"
+        ),
+        at_desk=N_(
+            "Check for missing rows. If this household count does not refer to this table, click to leave it out"
+        ),
+        in_sheet=N_(
+            "Check for missing rows. If this household count does not refer to this table, delete it"
+        ),
         example="表.xlsx Sheet1 A9 | stated=5 | counted=3 | cell=Sheet1:A9",
     ),
     "sheet-half": Wording(
-        N_("这张表写着还有下一页，后面的没有放进来"),
-        N_("请把各页一起放进来；确实只有这一页的，请删去这一行"),
+        N_("This sheet says that it continues on another page, which was not included"),
+        N_("Upload all pages together; if this really is the only one, delete this row"),
         example="表.xlsx 第 24 行",
     ),
     "sheet-sides-open": Wording(
-        N_("看不出借方是收入（村里的账），还是支出（银行的对账单）"),
         N_(
-            "村里的账，请加 --map {debit}=收入 --map {credit}=支出；银行的对账单，加 --map {debit}=支出 --map {credit}=收入"
+            "It is unclear whether debits are income (as in the village's ledger) or expenses (as on a bank statement)"
         ),
-        at_desk=N_("请点一下，这张表是哪一种；会记住，下月不用再选"),
-        in_sheet=N_("请把表头改成「收入」和「支出」"),
+        N_(
+            "For the village's own ledger, add --map {debit}=income --map {credit}=expense; for a bank statement, add --map {debit}=expense --map {credit}=income"
+        ),
+        at_desk=N_("Choose the type of table; your choice is remembered for next month"),
+        in_sheet=N_("Change the headings to “收入” and “支出”"),
         example="表.xlsx Sheet1 C2 | debit=借方 | credit=贷方",
     ),
     "sheet-units-differ": Wording(
-        N_("这里写的单位是{unit}，别的金额是按{other}读的"),
+        N_("The unit here is {unit}, but the other amounts are read in {other}"),
         N_(
-            "请把单位写进每一列的表头，例如「金额（万元）」，删去别处写的单位；只有这一行是这个单位的，请换算"
+            "Write the unit into each column's heading, as in “金额（万元）”, and delete it elsewhere; if only this row has that unit, convert it"
         ),
         example="表.xlsx Sheet1 A9 | unit=万元 | other=元",
     ),
     "sheet-unit-open": Wording(
-        N_("别的列写着{unit}，「{column}」这一列没有写单位"),
+        N_("Another column is in {unit}, but “{column}” has no unit"),
         N_(
-            "请在这一列的表头后面写明「（元）」或「（{unit}）」；全表都是{unit}的，在标题里写「单位：{unit}」"
+            "Add “（元）” or “（{unit}）” to this heading; if the whole table is in {unit}, write “单位：{unit}” in its title"
         ),
         example="表.xlsx Sheet1 D2 | column=合同价 | unit=万元",
     ),
     "sheet-entries": Wording(
-        N_("这里写的是{side} {stated} 笔，表里有 {counted} 笔"),
-        N_("请核对是不是漏了行，把不对的一处改正"),
+        N_("The number of {side} entries is given as {stated}, but the table has {counted}"),
+        N_("Check for missing rows, and correct either the rows or the stated figure"),
         example="表.xlsx Sheet1 A9 | side=支出 | stated=3 | counted=2",
     ),
     "sheet-unit-applied": Wording(
-        N_("表里的金额单位是{unit}，已换算成元"), N_("请核对"), "warning", example="表.xlsx | unit=万元"
+        N_("The sheet's amounts are in {unit} and were converted to yuan"),
+        N_("Check that this is correct"),
+        "warning",
+        example="表.xlsx | unit=万元",
     ),
     "sheet-names-masked": Wording(
-        N_("已遮住，公开的写法是「{text}」"),
-        N_("请核对"),
+        N_("The name was masked, so the text will be published as “{text}”"),
+        N_("Check that this is correct"),
         "warning",
         example="表.xlsx Sheet1 C5 | text=付某某低保金",
     ),
     "sheet-given-differs": Wording(
-        N_("{account}按表算出来是 {counted}，您给的数是 {given}，相差 {difference}"),
-        N_("请核对是不是漏了一笔、写错了一笔；表和存折都没有错的（未达账项），用 --outstanding 写明原因"),
-        at_desk=N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的（未达账项），写明原因"),
-        in_sheet=N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的，交表时写明原因"),
+        N_("{account}the sheet gives {counted} and your figure is {given}, a difference of {difference}"),
+        N_(
+            "Check whether an entry is missing or wrong; if the sheet and the passbook are both correct (outstanding items), give the reason with --outstanding"
+        ),
+        at_desk=N_(
+            "Check for a missing or mistyped entry; if both are right (an outstanding item), give the reason"
+        ),
+        in_sheet=N_("Check for a missing or wrong entry; if both are right, give the reason when you submit"),
         example="表.xlsx | account=村集体 银行： | counted=1,114.50 | given=1,234.50 | difference=120.00",
     ),
     "sheet-given-unused": Wording(
-        N_("程序算不出这张表可以和您给的 {given} 核对的合计或结余"),
-        N_("请去掉 --against，自己核对这个数"),
-        at_desk=N_("请删去填的数，自己核对"),
-        in_sheet=N_("这一处不用改表，交表时再答一次"),
+        N_(
+            "cunwu computes no total or balance for this table that it could compare with your figure {given}"
+        ),
+        N_("Leave out --against, and check the figure yourself"),
+        at_desk=N_("Clear the figure, and check it yourself"),
+        in_sheet=N_("The sheet does not need to be changed; answer the question again when you submit"),
         example="表.xlsx | given=1,114.50",
     ),
     "sheet-given-unplaced": Wording(
-        N_("不知道您给的 {given} 是哪张表、哪个账户的"),
-        N_("请写成 --against 银行=数目，几个名称用逗号隔开；可以核对的有：{choices}"),
-        at_desk=N_("请在这张表的数目下面再填一次"),
-        in_sheet=N_("这一处不用改表，交表时再答一次"),
+        N_("It is not clear which table or account your figure {given} belongs to"),
+        N_(
+            "If the figure covers several lists, it must equal their sum. To check a single list or account, use --against NAME=AMOUNT, where NAME is one of these semicolon-separated choices: {choices}"
+        ),
+        at_desk=N_("Enter it again below this table's totals"),
+        in_sheet=N_("The sheet does not need to be changed; answer the question again when you submit"),
         example="表.xlsx | given=1,114.50 | choices=青石村,财务收支,2026-03,村集体,银行；青石村,财务收支,2026-03,村集体,现金",
     ),
 }
 SHEETS: dict[str, Wording] = {
     # Files
     "sheet-password": Wording(
-        N_("这个工作簿设了密码，打不开"),
-        N_("请在 WPS 或 Excel 里取消密码（文件 → 文档加密），保存后再导入"),
+        N_("This workbook is password-protected and cannot be opened"),
+        N_("Remove the password in WPS or Excel (File → Encrypt document), save, then import"),
         example="表.xlsx",
     ),
     "sheet-damaged": Wording(
-        N_("这个文件损坏了，读不出来"),
-        N_("请在 WPS 或 Excel 里打开看看；打得开的，另存为 xlsx 再导入；打不开的，请用备份"),
+        N_("This file is damaged and cannot be read"),
+        N_("Try to open it in WPS or Excel; if it opens, save as xlsx and import; if not, use a backup"),
         example="表.xlsx",
     ),
     "sheet-bomb": Wording(
-        N_("这个文件解压后超过 {limit} MB，没有读"),
-        N_("正常的表不会这样大；请新建一个工作簿，只把要公开的表粘贴过去"),
+        N_("This file is larger than {limit} MB when unpacked; it was not read"),
+        N_(
+            "A normal table is never this large; create a new workbook and paste in only the table to be published"
+        ),
         example="表.xlsx | limit=128",
     ),
     "sheet-too-large": Wording(
-        N_("工作表「{sheet}」太大（超过 {limit} 格），没有读"),
-        N_("请选中最后一行数据下面、最后一列数据右面的全部空行空列，删除后保存；确实这样多的，请按期间分开"),
+        N_("Worksheet “{sheet}” is too large (more than {limit} cells); it was not read"),
+        N_(
+            "Select all empty rows below the last data row and all empty columns to the right of the last data column, delete them and save; if there really are this many, split it by period"
+        ),
         example="表.xlsx | limit=400000 | sheet=Sheet1",
     ),
     "sheet-other": Wording(
-        N_("这是{what}，读不了"),
-        N_("表格请在 WPS 或 Excel 里另存为 xlsx 再导入；村规民约、通知等文字，请放进填报台"),
+        N_("This is {what}, which cannot be read"),
+        N_(
+            "Save tables as xlsx in WPS or Excel and import them again; upload documents such as village rules and notices to the desk"
+        ),
         example="表.xlsx | what=Word 文档",
     ),
-    "sheet-et": Wording(N_("读不懂这种 et 文件"), N_("请在 WPS 表格里打开，另存为 xlsx"), example="表.et"),
+    "sheet-et": Wording(
+        N_("This type of .et file cannot be read"),
+        N_("Open it in WPS Spreadsheets and save as xlsx"),
+        example="表.et",
+    ),
     "sheet-open-mark": Wording(
-        N_("这不是表格，是表格正开着时留下的记号"),
-        N_("请不要交这个文件：先在 WPS 或 Excel 里保存并关闭，再交表格本身"),
+        N_("This is the lock file of an open workbook, not the workbook itself"),
+        N_(
+            "Do not submit this file: save and close the workbook in WPS or Excel, then submit the workbook itself"
+        ),
         example="~$账.xlsx",
     ),
     "sheet-unscrambled": Wording(
-        N_("文件里的字是乱码，已按中文读回来"),
-        N_("请核对读出来的字；以后请另存为 xlsx"),
+        N_("The text in the file was garbled and has been decoded as Chinese"),
+        N_("Check the text that was read; save as xlsx from now on"),
         "warning",
         example="账.xls",
     ),
-    "sheet-empty": Wording(N_("文件里没有内容"), N_("请检查是否选错了文件"), example="表.csv"),
+    "sheet-empty": Wording(
+        N_("The file has no content"),
+        NP_("wrong file suspected", "Check that you chose the right file"),
+        example="表.csv",
+    ),
     "sheet-image": Wording(
-        N_("工作簿里只有图片，没有表格"),
-        N_("图片里的数字读不出来；请把内容录入表格再导入"),
+        N_("The workbook contains only images and no table"),
+        N_("Figures in an image cannot be read; enter them in a table, then import it"),
         example="表.xlsx",
     ),
     **PICTURES,
@@ -511,222 +700,278 @@ SHEETS: dict[str, Wording] = {
     **CELL_MEANINGS,
     **BOOKS,
     "sheets-too-many": Wording(
-        N_("有 {count} 个工作表，超过 {limit} 个，没有读"),
-        N_("请把要导入的工作表另存为一个文件"),
+        N_("The file was not read because it has {count} worksheets; the limit is {limit}"),
+        N_("Save the worksheet to be imported as a file of its own"),
         example="表.xlsx | count=61 | limit=60",
     ),
     "sheet-encoding": Wording(
-        N_("这一行的文字编码认不出来"),
-        N_("请在 WPS 或 Excel 里打开核对，另存为 xlsx 再导入"),
+        N_("The text encoding of this row is not recognised"),
+        N_("Open and check it in WPS or Excel, save as xlsx, then import"),
         example="表.csv 第 1 行",
     ),
     "sheet-encoding-mixed": Wording(
-        N_("从这一行起换了编码：前面是 {first}，这里是 {other}"),
-        N_("多半是两个文件拼在一起的；请在 WPS 或 Excel 里把两部分分别打开，粘贴到一个新表里"),
+        N_("The encoding changes from this row on: {first} before, {other} here"),
+        N_(
+            "This is probably two files joined together; open each part separately in WPS or Excel and paste them into a new table"
+        ),
         example="表.csv 第 4 行 | first=UTF-8 | other=GB18030",
     ),
     "sheet-macro": Wording(
-        N_("工作簿里有宏，没有理会"), N_("宏不会运行，只读格子里的内容"), "warning", example="表.xlsm"
+        N_("The workbook's macros were ignored"),
+        N_("Macros are not run; only the content of the cells is read"),
+        "warning",
+        example="表.xlsm",
     ),
     "sheet-notes": Wording(
-        N_("有的格子带批注，批注没有导入"), N_("需要公开的，请写进备注一列"), "warning", example="表.xlsx"
+        N_("Some cells have comments; the comments were not imported"),
+        N_("If a comment should be published, copy it to the remarks column"),
+        "warning",
+        example="表.xlsx",
     ),
     "sheet-pictures": Wording(
-        N_("表里有图片，图片没有导入"), N_("图片里有数字的，请录入表格"), "warning", example="表.xlsx"
+        N_("The table contains images, which were not imported"),
+        N_("If an image contains figures, enter them in the table"),
+        "warning",
+        example="表.xlsx",
     ),
     "sheet-suffix": Wording(
-        N_("文件名以 {suffix} 结尾，内容其实是 {really}，按内容读"),
-        N_("请核对是否选对了文件"),
+        N_(
+            "The file name ends in {suffix} but the content is really {really}, so it was read in that format"
+        ),
+        N_("Check that you chose the right file"),
         "warning",
         example="表.xls | really=xlsx | suffix=.xls",
     ),
     # Sheets
     "sheet-absent": Wording(
-        N_("没有这个工作表"), N_("可以写的有：{names}"), example="表.xlsx | names=Sheet1"
+        N_("There is no such worksheet"), N_("Allowed: {names}"), example="表.xlsx | names=Sheet1"
     ),
     "sheet-hidden": Wording(
-        N_("这个工作表是隐藏的，没有读"),
-        N_("要读的，请取消隐藏，或用 --sheet 写明"),
+        N_("This worksheet is hidden; it was not read"),
+        N_("To import it, unhide it, or name it with --sheet"),
         "warning",
-        at_desk=N_("要读的，请在表格软件里取消隐藏，再放进来一次"),
-        in_sheet=N_("要读的，请取消隐藏"),
+        at_desk=N_("To import it, unhide it in the spreadsheet program and upload it again"),
+        in_sheet=N_("To import it, unhide it"),
         example="表.xlsx",
     ),
     "sheet-hidden-rows": Wording(
-        N_("第 {rows} 行是隐藏的，也读了"),
-        N_("请核对：不该公开的，请从表里删去"),
+        N_("Hidden rows ({rows}) were read anyway"),
+        N_("Check the table and delete anything that should not be published"),
         "warning",
         example="表.xlsx | rows=4",
     ),
     "sheet-filtered": Wording(
-        N_("表里开着筛选，被筛掉的第 {rows} 行也读了"),
-        N_("请取消筛选核对：不该公开的，请从表里删去"),
+        N_("The table has a filter applied; the filtered-out rows ({rows}) were read anyway"),
+        N_("Turn off the filter, and delete anything that should not be published"),
         "warning",
         example="表.xlsx | rows=4",
     ),
     "sheet-hidden-columns": Wording(
-        N_("{columns} 列是隐藏的，也看了"),
-        N_("请取消隐藏核对：不该公开的，请从表里删去"),
+        N_("Hidden columns ({columns}) were read anyway"),
+        N_("Unhide the cells, and delete anything that should not be published"),
         "warning",
         example="表.xlsx | columns=K",
     ),
     "sheet-item-unknown": Wording(
-        N_("看不出这是哪一项公开内容"),
-        N_("请用 --item 写明；从列名看，像是：{items}"),
-        at_desk=N_("请在「这张表是」里选公开项目；从列名看，像是：{items}"),
-        in_sheet=N_("请在第一行的标题里写明是什么表；从列名看，像是：{items}"),
+        N_("It is unclear which disclosure item this is"),
+        N_("Specify the item with --item. Judging by the column names, it may be: {items}"),
+        at_desk=N_(
+            "Under “This table is”, choose the disclosure item. Judging by the column names, it may be: {items}"
+        ),
+        in_sheet=N_("Put a title in the first row; judging by its columns, it looks like: {items}"),
         example="表.xlsx | items=财务收支、社区基金、财务收支报表",
     ),
     "sheet-item-several": Wording(
-        N_("标题里有好几项：{titles}"),
-        N_("请用 --item 写明是哪一项"),
-        at_desk=N_("请在「这张表是」里选是哪一项"),
-        in_sheet=N_("请在标题里只写这一项"),
+        N_("The title names several items: {titles}"),
+        N_("Specify the item with --item"),
+        at_desk=N_("Under “This table is”, choose the item"),
+        in_sheet=N_("Name only this item in the title"),
         example="表.xlsx | titles=承包租赁合同、财务收支、救灾救助款物",
     ),
     "sheet-item-document": Wording(
-        N_("「{item}」是一篇文书，不是一张表，不能从表格导入"),
-        N_("请打开填报台，把它放进首页的方框，会变成一张网页表单"),
-        at_desk=N_("请回到首页，把这张表单独放进来一次，会变成一张网页表单"),
-        in_sheet=N_("这一项不用表格填"),
+        N_("“{item}” is a document, not a table; it cannot be imported from a spreadsheet"),
+        N_("Open the desk and drop the file into the box on the home page; it will open as a web form"),
+        at_desk=N_("Go back to the home page and upload this table by itself; it will open as a web form"),
+        in_sheet=N_("This item cannot be entered as a table"),
         example="表.xlsx | item=通知公告",
     ),
     "sheet-village-unknown": Wording(
-        N_("没有叫「{name}」的村或社区"),
-        N_("请核对村名；本县有的村，可用 --village 写明"),
-        at_desk=N_("请核对村名；本县有的村，在「这张表是」里选"),
-        in_sheet=N_("请核对村名"),
+        N_("There is no village or community called “{name}”"),
+        N_("Check the village name, or use --village to specify one of this county's villages"),
+        at_desk=N_(
+            "Check the village name; if it is a village of this county, choose it under “This table is”"
+        ),
+        in_sheet=N_("Check the village's name"),
         example="表.xlsx | name=红旗村",
     ),
     "sheet-village-absent": Wording(
-        N_("看不出这是哪个村的表"),
-        N_("请在标题里写村名，或用 --village 写明"),
-        at_desk=N_("请在「这张表是」里选村"),
-        in_sheet=N_("请在标题里写村名"),
+        N_("It is unclear which village this table belongs to"),
+        N_("Write the village name in the title, or state it with --village"),
+        at_desk=N_("Under “This table is”, choose the village"),
+        in_sheet=N_("Put the village's name in the title"),
         example="表.xlsx",
     ),
     "sheet-village-several": Wording(
-        N_("不止一个村：{names}"),
-        N_("请用 --village 写明是哪个村"),
-        at_desk=N_("请在「这张表是」里选村"),
-        in_sheet=N_("请在标题里只写一个村"),
+        N_("More than one village is named: {names}"),
+        N_("Specify the village with --village"),
+        at_desk=N_("Under “This table is”, choose the village"),
+        in_sheet=N_("Name only one village in the title"),
         example="表.xlsx | names=青石村、竹园村",
     ),
     "sheet-village-outside": Wording(
-        N_("这是{name}的表，不归这里交"),
-        N_("村名写错了，请在原表里改正，再放一次；是别的村的，请从文件里去掉这张表，再放一次"),
+        N_("This sheet belongs to {name}, so you cannot submit it"),
+        N_(
+            "If the village's name is wrong, correct it in your file and upload it again; if the table is another village's, remove it from the file and upload again"
+        ),
         example="表.xlsx | name=竹园村",
     ),
     "sheet-village-conflict": Wording(
-        N_("一处说是{one}，另一处写的是{other}"),
-        N_("请核对是哪个村的表，把写错的一处改正"),
+        N_("One source says {one}, but another says {other}"),
+        N_("Check which village this table belongs to, and correct whichever name is wrong"),
         example="表.xlsx | one=竹园村 | other=青石村",
     ),
     "sheet-path-conflict": Wording(
-        N_("这张表读出来是「{read}」的，文件夹、文件名或标题里却写着「{name}」"),
-        N_("请改正写错的名字，或把文件挪到对的文件夹；都没有错的，单独导入这个文件"),
+        N_("This table was identified as “{read}”, but the folder name, file name or title says “{name}”"),
+        N_(
+            "Correct the wrong name or move the file to the right folder; if neither is wrong, import this file by itself"
+        ),
         example="2023/账.xlsx | name=2023 | read=2024年3月",
     ),
     "sheet-path-village": Wording(
-        N_("看不懂「{name}」是不是别的地方或单位，表里也没有写是{village}的"),
-        N_("是{village}的，请在标题里写上村名，或改掉这个名字；不是的，请挪走"),
+        N_(
+            "“{name}” may be another place or organisation, and the sheet does not say that it belongs to {village}"
+        ),
+        N_(
+            "If it belongs to {village}, name the village in the title or change this name; if not, remove it"
+        ),
         example="青石村/河口/3月.xlsx | name=河口 | village=青石村",
     ),
     "sheet-path-period": Wording(
-        N_("看不懂「{name}」说的是什么时候，表里也没有写是{period}的"),
-        N_("请在标题里写明年月，或改掉这个名字"),
+        N_(
+            "It is unclear which period “{name}” refers to, and the sheet does not state that it is for {period}"
+        ),
+        N_("State the year and month in the title, or change this name"),
         example="2023/上年12月.xlsx | name=上年12月 | period=2023年12月",
     ),
     "sheet-period-absent": Wording(
-        N_("看不出这张表是哪一期的"),
-        N_("请在标题里写明年月，或用 --period 写明，例如 {example}"),
-        at_desk=N_("请在「这张表是」里写明期间，如「{name}」"),
-        in_sheet=N_("请在标题里写明是哪一期，例如 {name}"),
+        N_("It is unclear which period this table belongs to"),
+        N_("State the year and month in the title, or with --period, for example {example}"),
+        at_desk=N_("State the period under “This table is”, such as “{name}”"),
+        in_sheet=N_("Put the period in the title, such as “{name}”"),
         example="表.xlsx | example=2026Q1",
     ),
     "sheet-period-other": Wording(
-        N_("标题写的是{stated}，「{item}」不按这样的期间公开"),
-        N_("请在标题里写明是哪一期，或用 --period 写明，例如 {example}"),
-        at_desk=N_("请选择这张表是哪一期的"),
-        in_sheet=N_("请在标题里写明是哪一期，例如 2026年第一季度"),
+        N_("The title says {stated}, but “{item}” is not published for periods of that kind"),
+        N_("State the period in the title, or with --period, such as {example}"),
+        at_desk=N_("Choose the period of this table"),
+        in_sheet=N_("State the period in the title, such as “2026年第一季度”"),
         example="表.xlsx | example=2026Q1 | item=补贴发放 | stated=2026年3月",
     ),
     "sheet-period-conflict": Wording(
-        N_("一处说是{one}，另一处写的是{other}"),
-        N_("请核对标题、工作表名和文件名，把写错的一处改正"),
-        at_desk=N_("请在「这张表是」里写是哪一期；写过了还不符，请点表里写着期间的那一格改正"),
+        N_("One source says {one}, but another says {other}"),
+        N_("Check the title, worksheet name and file name, and correct whichever is wrong"),
+        at_desk=N_(
+            'Enter the period under "This table is". If you have already done so, click the cell that states the period and correct it'
+        ),
         example="表.xlsx | one=2026年3月 | other=2026年4月",
     ),
     "sheet-title-overruled": Wording(
-        N_("标题或表名写的是别的月份；按编制人选的月份和各笔的日期收下"),
-        N_("请核对月份"),
+        N_(
+            "The title or sheet name gives a different month. The table was filed under the month that the clerk chose, which matches the dates of the entries"
+        ),
+        N_("Check the month"),
         "warning",
         example="表.xlsx",
     ),
     "sheet-period-several": Wording(
-        N_("{stated}不止一期"),
-        N_("请一期交一张表；写错了的，请改正"),
+        N_("{stated} covers more than one period"),
+        N_("Submit one table for each period, or correct the wording"),
         example="表.xlsx | stated=「2026年第三、四季度」",
     ),
     "sheet-scheme-conflict": Wording(
-        N_("这份名单要收作「{scheme}」，却有一处写的是「{other}」"),
-        N_("是{scheme}的，请把这一处改成这个名字；是另一种的，请单独导入，用 --slug 另起一个名字"),
-        at_desk=N_("请把这一处改成这种补贴的名字；是另一种的，请单独交"),
-        in_sheet=N_("请把这一处改成这种补贴的名字；是另一种的，请单独交"),
+        N_("This list would be filed as “{scheme}”, but it also mentions “{other}”"),
+        N_(
+            "If it is {scheme}, write that name there; if it is another scheme, import it alone and name it with --slug"
+        ),
+        at_desk=N_("Change this to the subsidy's name; if it is another one, submit it separately"),
+        in_sheet=N_("Change this to the subsidy's name; if it is another one, submit it separately"),
         example="高龄津贴/第一季度.xlsx | other=残疾人两项补贴 | scheme=高龄津贴",
     ),
     "sheet-scheme-unknown": Wording(
-        N_("「{name}」不是本县登记过的一种{item}（{known}），网页的标题上不会有这个名字"),
         N_(
-            "几种混在一起的，请分开导入；是登记过的一种，请照那个名字写；是新的一种，请在 {schema} 的 schemes 里"
-            "加上「代号: 名字」。名字是表里一列的，也可以加 --map 表头=备注，写在每一行上"
+            "“{name}” is not one of the county's registered schemes for {item} ({known}), so it will not appear in the page title"
+        ),
+        N_(
+            "If the table mixes several schemes, import them separately. If this is a registered scheme, use its exact name. If it is new, add “code: name” under schemes in {schema}. If the name comes from a column, you can keep it on each row with --map HEADING=remarks"
         ),
         "warning",
-        at_desk=N_("几种混在一起的，请分开交；是登记过的一种，请照那个名字写；是新的一种，请告诉县里"),
-        in_sheet=N_("几种混在一起的，请分开交；是登记过的一种，请照那个名字写；是新的一种，请告诉县里"),
+        at_desk=N_(
+            "Submit each type separately under its registered name; if it is a new type, tell the county"
+        ),
+        in_sheet=N_(
+            "Submit each type separately under its registered name; if it is a new type, tell the county"
+        ),
         example="名单.csv | item=补贴发放 | known=高龄津贴 | name=农机购置补贴 | schema=schemas/subsidy.yaml",
     ),
     "sheet-scheme-withheld": Wording(
-        N_("「{name}」只公开合计，不显示姓名：县里还没有确认这个名称不透露病情或家境"),
-        N_("可以显示姓名的，请县管理员把它加进 county.yaml 的 subsidies，名单不用重交"),
+        N_(
+            "Only totals are shown for “{name}”, because the county has not yet confirmed that the scheme's name does not reveal illness or hardship"
+        ),
+        N_(
+            "If names may be shown, ask the county administrator to add it to subsidies in county.yaml; the list need not be submitted again"
+        ),
         "warning",
-        at_desk=N_("可以显示姓名的，请县管理员在「设置」的「补贴」里添上它，名单不用重交"),
+        at_desk=N_(
+            "If names may be shown, ask the county administrator to add it under Settings, Subsidies; the list need not be submitted again"
+        ),
         example="名单.csv | name=透析补助",
     ),
     "sheet-words-unknown": Wording(
-        N_("标题、工作表名或路径里的「{words}」看不懂，不知道这是不是{village}这一期的{item}"),
-        N_("是的，加 --map 标题:{words}=照收，写着同样的字的表都照收；不是的，请挪走"),
-        at_desk=N_("是的，请删去这几个字；不是的，请不要交"),
-        in_sheet=N_("是的，请删去这几个字；不是的，请不要交"),
+        N_(
+            "“{words}” in the title, sheet name or path was not recognised, so this may not be this period's {item} for {village}"
+        ),
+        N_(
+            'If it is, add --map "title-words:{words}=accept", which applies to all sheets with these words; if not, remove it'
+        ),
+        at_desk=N_("If it is, delete these words; if not, do not submit it"),
+        in_sheet=N_("If it is, delete these words; if not, do not submit it"),
         example="表.xlsx | item=高龄津贴 | village=青石村 | words=申请",
     ),
     "sheet-words-unread": Wording(
-        N_("标题、工作表名或文件名里的「{words}」看不懂，这张表先按{village}这一期的{item}收下了"),
-        N_("不是的，请不要交；是的，可以删去这几个字，或加 --map 标题:{words}=照收"),
+        N_(
+            "“{words}” in the title, sheet name or file name was not recognised; the table was imported as this period's {item} for {village}"
+        ),
+        N_(
+            'If it is not, do not submit it; if it is, delete these words or add --map "title-words:{words}=accept"'
+        ),
         "warning",
-        at_desk=N_("是的，按「是这张表」，或删去这几个字；不是的，请不要交"),
-        in_sheet=N_("是的，请删去这几个字；不是的，请不要交"),
+        at_desk=N_("If it is, press “Yes, take it” or delete these words; if not, do not submit it"),
+        in_sheet=N_("If it is, delete these words; if not, do not submit it"),
         example="表.xlsx | item=高龄津贴 | village=青石村 | words=申请",
     ),
     "sheet-not-final": Wording(
-        N_("这张表上写着「{word}」"),
-        N_("请交定稿；这就是定稿的，请删去这几个字"),
+        N_("This sheet says “{word}”"),
+        N_("Submit the final version; if this is the final version, delete those words"),
         example="表.xlsx | word=草稿",
     ),
     "sheet-period-row": Wording(
-        N_("没有日期，分不出是哪一期的"), N_("请补上日期"), example="表.xlsx 第 4 行「日期」"
+        N_("There is no date, so the period is unclear"),
+        N_("Add the date"),
+        example="表.xlsx 第 4 行「日期」",
     ),
     "sheet-by-dates": Wording(
-        N_("按日期分期：{periods}"),
-        N_("请核对；整张表是一期的，请用 --period 写明"),
+        N_("The table was divided into periods by date: {periods}"),
+        N_("Check this; if the whole table covers one period, specify it with --period"),
         "warning",
-        at_desk=N_("请核对；整张表是一期的，在「这张表是」里写期间"),
-        in_sheet=N_("请核对"),
+        at_desk=N_(
+            "Check this; if the whole table covers one period, enter the period under “This table is”"
+        ),
+        in_sheet=N_("Check that this is correct"),
         example="表.xlsx | periods=2026年3月、2026年4月",
     ),
     "sheet-date-outside": Wording(
-        N_("日期不在标题所说的 {first} 至 {last} 之内"),
-        N_("请核对日期和标题"),
+        N_("The date is outside the range in the title, {first} to {last}"),
+        N_("Check the date and the title"),
         example="表.xlsx 第 3 行「日期」 | first=2026-04-01 | last=2026-06-30",
     ),
     **HEADINGS,
@@ -734,217 +979,265 @@ SHEETS: dict[str, Wording] = {
     **PROOFS,
     # Rows
     "sheet-cell-outside": Wording(
-        N_("这一列没有表头，但下面 {count} 行有内容"),
-        N_("请补上表头，或删去这些内容"),
+        N_("This column has no heading, but there is content in {count} of the rows below"),
+        N_("Add a heading, or delete this content"),
         example="表.csv 第 5 行 | count=1",
     ),
     "sheet-row-unplaced": Wording(
-        N_("这一行只有一格有内容，不知道是什么"),
-        N_("是分段的小标题，请删去；是说明，请以「注：」开头；是一笔记录，请补全其他各格"),
+        N_("This row could not be classified, because only one of its cells has content"),
+        N_(
+            "If it is a section heading, delete it; if it is a note, begin it with “注：”; if it is an entry, fill in the other cells"
+        ),
         example="表.xlsx 第 4 行",
     ),
     "sheet-above-heading": Wording(
-        N_("表头上面的这一行有数字，没有导入"),
-        N_("请核对：上期结余、本期合计等由程序算出，不必另填"),
+        N_("This row contains figures but is above the header row, so it was not imported"),
+        N_(
+            "Check this. Opening balances, period totals and similar figures are calculated automatically, so you do not need to enter them"
+        ),
         "warning",
         example="表.xlsx 第 2 行",
     ),
     "sheet-table-above": Wording(
-        N_("这一行在认出的表头上面，不知道是什么"),
-        N_("一个工作表里有两种表的，请把另一种移到别的工作表；表头叫法不同的，用 --map 表头=列名 写明"),
-        at_desk=N_("一个工作表里有两种表的，请把另一种移到别的工作表；表头叫法不同的，在「对上列名」里选"),
-        in_sheet=N_("一个工作表里有两种表的，请把另一种移到别的工作表"),
+        N_("This row is above the detected header row and could not be classified"),
+        N_(
+            "If a worksheet contains two kinds of table, move one of them to a separate worksheet; if the headings are worded differently, map them with --map HEADING=COLUMN"
+        ),
+        at_desk=N_(
+            "If a worksheet contains two kinds of table, move one of them to a separate worksheet; if the headings are worded differently, map them under “Match columns”"
+        ),
+        in_sheet=N_("If a worksheet contains two kinds of table, move one of them to a separate worksheet"),
         example="表.xlsx 第 2 行",
     ),
     "sheet-total-unread": Wording(
-        N_("合计行的「{column}」看不懂，没有核对"),
-        N_("请只写数字"),
+        N_("“{column}” in the total row could not be read, so it was not checked"),
+        N_("Enter digits only"),
         "warning",
         example="表.xlsx 第 6 行「支出」 | column=支出",
     ),
     "sheet-note": Wording(
-        N_("表下有一行说明，不会出现在网页上"),
-        N_("它改了表里数字的意思的，请先改表；需要公开的，请写进公开登记簿的「说明」或通知公告"),
+        N_("There is a note below the table, which will not appear on the site"),
+        N_(
+            "If the note changes the meaning of the figures, correct the sheet first. To publish the note, put it under “说明” (notes) in the register, or in a notice"
+        ),
         "warning",
         example="表.xlsx 第 6 行",
     ),
     "sheet-merged-amount": Wording(
-        N_("「{column}」与第 {first} 行合并成一格，分不出每行是多少"),
-        N_("请取消合并，每行各写各的"),
+        N_("“{column}” is in a cell merged with row {first}, so the figure for each row is unclear"),
+        N_("Unmerge the cells and enter a value in each row"),
         example="表.xlsx 第 5 行「收入」 | column=收入 | first=4",
     ),
     "sheet-total": Wording(
-        N_("{word}的「{column}」写的是 {stated}，各行加起来是 {counted}"),
-        N_("请核对是哪一行写错、漏了行，还是合计没有改"),
+        N_("{word} gives “{column}” as {stated}, but the rows add up to {counted}"),
+        N_("Check whether a row is wrong, a row was left out, or the total was not updated"),
         example="表.xlsx 第 6 行「支出」 | column=支出 | counted=120.00 | stated=130.00 | word=本月合计",
     ),
     "sheet-total-balance": Wording(
-        N_("{word}的「{column}」写的是 {stated}，按各行算出来是 {counted}"),
-        N_("请核对是哪一行写错、漏了行，还是结余没有改"),
+        N_("{word} gives “{column}” as {stated}, but the rows give {counted}"),
+        N_("Check whether a row is wrong or missing, or the balance was not updated"),
         example="表.xlsx 第 6 行「结余」 | column=结余 | counted=1114.50 | stated=2000.00 | word=本月合计",
     ),
     # Cells
     "sheet-formula-uncounted": Wording(
-        N_("这一格是公式，文件里没有存下结果"),
-        N_("请在 WPS 或 Excel 里打开文件，按 F9 重算，保存后再导入"),
+        N_("This cell contains a formula, but its result is not stored in the file"),
+        N_("Open the file in WPS or Excel, press F9 to recalculate, save, then import"),
         example="表.xls 第 4 行「结余」",
     ),
     "sheet-formula-error": Wording(
-        N_("公式出错（{value}）"),
-        N_("请改好公式，或直接写数字"),
+        N_("Formula error ({value})"),
+        N_("Fix the formula, or write the number itself"),
         example="表.xlsx 第 4 行「结余」 | value=#REF!",
     ),
     "sheet-narrow": Wording(
-        N_("这一格太窄，存下来的只有 #"),
-        N_("请在原来的表里把这一列拉宽，再存一次；或照原件写上"),
+        N_("This cell was too narrow, so only # characters were saved"),
+        N_("Widen the column in the original sheet and save again, or fill it in from the original"),
         example="账.csv I4「支出」",
     ),
     "sheet-number-lost": Wording(
-        N_("这个数太长，表格软件只留了前 15 位，后面的已经丢了"),
-        N_("请把这一格设为「文本」格式，照原件重新输入；身份证号、银行账号请整列删去，不公开"),
+        N_(
+            "This number is too long; the spreadsheet software kept only the first 15 digits and the rest are lost"
+        ),
+        N_(
+            "Set this cell's format to “Text” and type it again from the original; delete whole columns of ID or bank account numbers, which are not published"
+        ),
         example="表.xlsx 第 4 行「备注」",
     ),
     "sheet-amount": Wording(
-        N_("「{value}」不是数"),
-        N_("请只写数字{example}；没有的写 0 或留空，大写金额请改成小写"),
+        N_("“{value}” is not a number"),
+        N_(
+            "Enter digits only{example}. For no amount, enter 0 or leave the cell empty. Convert amounts written in words to figures"
+        ),
         example="表.csv 第 5 行「收入」 | example=，例如 18000.00 | value=维修养护",
     ),
     "sheet-cell-unit": Wording(
-        N_("「{value}」的单位是「{unit}」，「{column}」这一列用的是{expected}"),
-        N_("单位多半是单元格格式加上的：请核对这个数到底是多少，把格式改成「常规」，换算以后再导入"),
+        N_('"{value}" is in "{unit}", while the column "{column}" is in {expected}'),
+        N_(
+            'The cell\'s format probably adds the unit: check what the number really is, set the format to "General", convert the number, then import again'
+        ),
         example="债务.xlsx F3「期末余额」 | value=30.00万元 | unit=万元 | column=期末余额 | expected=元",
     ),
     "sheet-shown-otherwise": Wording(
-        N_("这一格显示的是「{value}」，和存着的数不一样"),
-        N_("是单元格格式把数缩小、变号或写成了别的；请把格式改成「常规」，核对以后再导入"),
+        N_('This cell shows "{value}", which differs from the stored value'),
+        N_(
+            'The cell\'s format scales the number, changes its sign or displays something else. Set the format to "General", check the number, then import again'
+        ),
         example="债务.xlsx F3「期末余额」 | value=300",
     ),
     "sheet-number-unseen": Wording(
-        N_("这一格有数，但单元格格式把它藏起来了，看不见"),
-        N_("要公开的，请把格式改成「常规」；不要的，请删去这个数"),
+        N_("This cell contains a number that is hidden by its format"),
+        N_('If it is to be published, set the format to "General"; otherwise delete the number'),
         example="债务.xlsx F3「期末余额」",
     ),
     "sheet-rounded": Wording(
         N_(
-            "「{column}」有 {count} 格显示时去掉了尾数（从这一格起）：存着的数比最小单位还细的按显示的读了，其余按存着的读了"
+            "“{column}” is displayed rounded in {count} of the cells, starting with this one. Values more precise than the smallest unit were read as displayed, and the rest as stored"
         ),
-        N_("请与打印的表核对；由公式算出的，请用 ROUND 取舍"),
+        N_("Compare with the printed sheet; use ROUND in formulas"),
         "warning",
         example="账.xlsx I4「支出」 | column=支出 | count=12",
     ),
     "sheet-struck-rows": Wording(
-        N_("第 {rows} 行是划掉的，也读了"),
-        N_("请核对：不作数的，请从表里删去；作数的，请去掉删除线"),
+        N_("Struck-out rows ({rows}) were read anyway"),
+        N_("Delete anything that no longer applies, and remove the strikethrough from the rest"),
         "warning",
         example="账.xlsx | rows=6",
     ),
     "sheet-struck-cells": Wording(
-        N_("{cells} 里有划掉的字，也读了"),
-        N_("请核对：不作数的字，请删去"),
+        N_("There is struck-out text in {cells}; it was read anyway"),
+        N_("Delete any text that no longer applies"),
         "warning",
         example="账.xlsx | cells=D6",
     ),
     "sheet-unseen-cells": Wording(
-        N_("{cells} 的字是白色的，看不见，也读了"),
-        N_("请改成黑色核对：不该公开的，请从表里删去"),
+        N_("The text in {cells} is white and cannot be seen; it was read anyway"),
+        N_("Change the text colour to black, and delete anything that should not be published"),
         "warning",
         example="账.xlsx | cells=D6",
     ),
     "sheet-struck-by-rule": Wording(
-        N_("{cells} 有会把字划掉的条件格式，划掉的也读了"),
-        N_("请核对：不作数的行，请从表里删去"),
+        N_("Conditional formatting may strike through text in {cells}; any such text was read anyway"),
+        N_("Delete any rows that no longer apply"),
         "warning",
         example="账.xlsx | cells=A3:K40",
     ),
     "sheet-decimals": Wording(
-        N_("「{value}」比最小单位 {step} 还细"),
-        N_("请写成 {step} 的整倍数；由公式算出的，请用 ROUND 取舍"),
+        N_("“{value}” is more precise than the smallest unit, {step}"),
+        N_("Enter a multiple of {step}; if it comes from a formula, use ROUND"),
         example="表.xlsx 第 4 行「收入」 | step=0.01 | value=234.505",
     ),
     "sheet-date": Wording(
-        N_("「{value}」不是日期"),
-        N_("请写成 2026-03-05 或 2026年3月5日"),
+        N_("“{value}” is not a date"),
+        N_("Use a format such as 2026-03-05 or “2026年3月5日”"),
         example="表.xlsx「日期」 | value=三月",
     ),
     "sheet-date-year": Wording(
-        N_("「{value}」没有写年份，标题里也没有"),
-        N_("请在标题里写明是哪一年，或在这一格写全"),
+        N_("Neither “{value}” nor the title includes a year"),
+        N_("State the year in the title, or write the date in full in this cell"),
         example="表.xlsx 第 3 行「日期」 | value=3月1日",
     ),
     "sheet-year-unseen": Wording(
-        N_("这一格显示的是「{value}」，存着的却是 {year} 年，标题说的是 {stated} 年"),
-        N_("请把日期连年份重新输入，例如 2026-03-05"),
+        N_('This cell shows "{value}" but holds the year {year}, while the title says {stated}'),
+        N_("Enter the date again with its year, for example 2026-03-05"),
         example="账.xlsx B4「日期」 | value=12月28日 | year=2027 | stated=2026",
     ),
     "sheet-turned-date": Wording(
-        N_("这一格被表格软件变成了日期（{value}）"),
-        N_("「{column}」应当是文字；请把这一格设为「文本」格式，重新输入"),
+        N_("The spreadsheet software turned this cell into a date ({value})"),
+        N_("“{column}” should be text; set this cell's format to “Text” and type it again"),
         example="表.xlsx 第 4 行「凭证号」 | column=凭证号 | value=2026-03-05",
     ),
     "sheet-percent": Wording(
-        N_("「{value}」是百分数，「{column}」应当是普通的数"),
-        N_("请换算成普通的数再填"),
+        N_("“{value}” is a percentage; “{column}” should be a plain number"),
+        N_("Convert it to a plain number"),
         example="表.xls 第 4 行「收入」 | column=收入 | value=234.5%",
     ),
-    "sheet-yes-no": Wording(N_("「{value}」看不出是还是否"), N_("请写「是」或「否」"), example="value=对"),
+    "sheet-yes-no": Wording(
+        N_("It is unclear whether “{value}” means yes or no"),
+        N_("Write “是” (yes) or “否” (no)"),
+        example="value=对",
+    ),
     # Writing the record
     "sheet-no-private-root": Wording(
-        N_("「{item}」列有个人，不能放进公开的文件夹，没有写"),
+        N_("“{item}” lists individuals, so it cannot be stored in the public folder and was not written"),
         N_(
-            "请先运行 cunwu sync 取来名单的仓库；取不到，请管理员建好它，设好 private_content 和 private_hosts"
+            "First run cunwu sync to fetch the private repository; if there is none, have the administrator create it and set private_content and private_hosts"
         ),
         example="账.xlsx | item=补贴发放",
-        in_sheet=N_("这一处不用改表，请告诉县里"),
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        in_sheet=N_("The table does not need to be changed; report this to the county"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
     "sheet-twice": Wording(
-        N_("{period}有两张表：这一张和{other}"),
-        N_("请只留一张；两张都要的，用 --sheet 和 --slug 分两次导入"),
-        at_desk=N_("请只留一张；两张都要的，在「这张表是」的「哪一份」里给其中一张写上 2"),
-        in_sheet=N_("请只留一张"),
+        N_("There are two tables for {period}: this one and {other}"),
+        N_("Keep only one; to keep both, import twice with --sheet and --slug"),
+        at_desk=N_(
+            "Keep only one; to keep both, enter 2 for one of them in the “Which one” field under “This table is”"
+        ),
+        in_sheet=N_("Keep only one"),
         example="账.xlsx | other=账.xlsx Sheet1 | period=2026年3月",
     ),
     "sheet-differs": Wording(
-        N_("{path} 已经有了，内容不同：多 {added} 行，少 {removed} 行，改 {changed} 行，没有写"),
-        N_("请核对下面列出的不同；确实要换的，加 --replace；要求登记的县，再在公开登记簿写明「更正」"),
-        at_desk=N_("请核对列出的不同"),
-        in_sheet=N_("请核对；确实要换的，交表时写明为什么更正"),
+        N_(
+            "{path} already exists with different content and was not overwritten (rows added: {added}, removed: {removed}, changed: {changed})"
+        ),
+        N_(
+            "Check the differences listed below; to replace it, add --replace and, if the county requires the register, record a “更正” (correction) there"
+        ),
+        at_desk=N_("Check the differences listed"),
+        in_sheet=N_(
+            "Check this; if you do want to replace it, give the reason for the correction when you submit"
+        ),
         example="finance/2026-03.csv | added=0 | changed=1 | path=content/qingxi/qingshi/finance/2026-03.csv | removed=0",
     ),
     **CONSEQUENCES,
     "sheet-receipts-alike": Wording(
-        N_("和 {key} 这一行日期、摘要、金额都一样的行多了或少了，它留着的票据可能是另一笔的"),
-        N_("请对照票据核对；不是这一笔的，用 cunwu attach --detach 去掉"),
+        N_(
+            "Rows with the same date, description and amount as row {key} were added or removed, so its receipt may belong to another row"
+        ),
+        N_(
+            "Compare the entry with the receipt; if the receipt belongs to another entry, remove it with cunwu attach --detach"
+        ),
         "warning",
-        at_desk=N_("请在「附票据」里对照着看；不是这一笔的，在那里拿掉"),
-        in_sheet=N_("请对照票据核对"),
+        at_desk=N_(
+            "Compare them under “Attach receipt”; if one does not belong to this entry, detach it there"
+        ),
+        in_sheet=N_("Compare with the receipts"),
         example="key=014",
     ),
     "sheet-receipts-gone": Wording(
-        N_("原来附了票据的一行（{key}）这张表里没有了，它的票据就不再公开"),
-        N_("请核对是否漏了这一行；确实删去的，不用管；改了编号的，用 cunwu attach 附到新的一行"),
+        N_("A row that had receipts ({key}) is not in this table; its receipts will no longer be published"),
+        N_(
+            "Check whether this row was left out by mistake. If you deleted it on purpose, no action is needed. If its number changed, attach the receipt to the new row with cunwu attach"
+        ),
         "warning",
-        at_desk=N_("请核对是否漏了这一行；改了编号的，在「附票据」里附到新的一行"),
-        in_sheet=N_("请核对是否漏了这一行"),
+        at_desk=N_(
+            "Check whether this row was left out; if its reference changed, attach the receipt to the new row under “Attach receipt”"
+        ),
+        in_sheet=N_("Check whether this row was left out by mistake"),
         example="key=014",
     ),
     "sheet-receipts-moved": Wording(
-        N_("{key} 这一行原来的票据留着，但{columns}和原来不同，可能已经不是同一笔"),
-        N_("请对照票据核对；不是这一笔的，用 cunwu attach --detach 去掉"),
+        N_(
+            "The receipts for row {key} were kept, but {columns} has changed, so it may no longer be the same entry"
+        ),
+        N_(
+            "Compare the entry with the receipt; if the receipt belongs to another entry, remove it with cunwu attach --detach"
+        ),
         "warning",
-        at_desk=N_("请在「附票据」里对照着看；不是这一笔的，在那里拿掉"),
-        in_sheet=N_("请对照票据核对"),
+        at_desk=N_(
+            "Compare them under “Attach receipt”; if one does not belong to this entry, detach it there"
+        ),
+        in_sheet=N_("Compare with the receipts"),
         example="columns=支出 | key=014",
     ),
     "sheet-receipts-unread": Wording(
-        N_("原来的表里有票据，但表读不出来，没有换"),
-        N_("请先运行 cunwu check，把原来的表改好，再导入"),
-        at_desk=N_("这一处不用改表，请告诉县里"),
-        in_sheet=N_("这一处不用改表，请告诉县里"),
+        N_("The existing table has receipts but cannot be read; it was not replaced"),
+        N_("First run cunwu check and fix the existing table, then import"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
+        in_sheet=N_("The table does not need to be changed; report this to the county"),
     ),
     "sheet-register-open": Wording(
-        N_("公开登记簿还没有这一期，表里也没有写明{missing}"),
-        N_("请在 {path} 补一行：{line}"),
+        N_("This period is not in the register yet, and the table does not state {missing}"),
+        N_("Add a row to {path}: {line}"),
         "warning",
         example="publications.csv | line=财务收支,2026-03,1,公开,,,,,,, | missing=编制、审核 | path=content/qingxi/qingshi/publications.csv",
     ),

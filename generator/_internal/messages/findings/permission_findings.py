@@ -6,86 +6,108 @@ from generator._internal.messages.translate import N_, Wording
 
 PERMISSIONS: dict[str, Wording] = {
     "setup-broken": Wording(
-        N_("设置有误：{problem}"),
-        N_("改好以后才能检查记录；不是这次改的，请告诉管理员"),
+        N_("Error in the settings: {problem}"),
+        N_(
+            "Records can be checked once this is fixed; if this change did not cause it, tell the administrator"
+        ),
         example="site_config/county.yaml | problem=缺少「title」",
     ),
     "sign-off-unenforced": Wording(
-        N_("sign_off: required 在代码托管平台上不起作用，没有第二个人签名的记录也会公开"),
-        N_("请改成 optional，在平台上规定合并请求须经批准；或改用自己的服务器"),
+        N_(
+            "sign_off: required has no effect on a code hosting platform: records are published even without a second signature"
+        ),
+        N_(
+            "Set it to optional and configure the platform to require approval of merge requests, or use your own server"
+        ),
         severity="warning",
         example="site_config/county.yaml",
     ),
     "push-unguarded": Wording(
-        N_("代码托管平台上，这项规定只在合并请求里查，直接推送的不查"),
-        N_("主分支要设成只收通过了检查的合并请求"),
+        N_("On a code hosting platform, this rule is checked only for merge requests, not for direct pushes"),
+        N_("Configure the main branch to accept only merge requests that have passed the check"),
         severity="warning",
         example="site_config/people.yaml",
     ),
     "user-unknown": Wording(
-        N_("名单里没有「{user}」"),
-        N_("请管理员把这个账号写进 site_config/people.yaml 的 editors、reviewers 或 keepers"),
+        N_("“{user}” is not listed in people.yaml"),
+        N_(
+            "Ask the administrator to add this account to editors, reviewers or keepers in site_config/people.yaml"
+        ),
         example="site_config/people.yaml | user=stranger",
     ),
     "change-outside": Wording(
-        N_("{user} 不负责这个村或单位，提交 {commit} 改了它的文件"),
-        N_("请由负责的人来改；或请管理员在 site_config/people.yaml 里加上这个地方"),
+        N_(
+            "Commit {commit} changed a file belonging to a village or organisation that {user} is not responsible for"
+        ),
+        N_(
+            "Ask the person responsible to make the change, or ask the administrator to give you access in site_config/people.yaml"
+        ),
         example="content/qingxi/zhuyuan/finance/2026-01.csv | commit=464f847 | user=qingshi",
     ),
     "change-setup": Wording(
-        N_("{user} 不能改设置，提交 {commit} 改了这个文件"),
-        N_("公开项目、设置、名单和流水线由 keepers 里的管理员来改"),
+        N_("Commit {commit} changed this file, but {user} is not allowed to change settings"),
+        N_(
+            "Disclosure items, settings, lists and the publishing process can be changed only by the administrators listed under keepers"
+        ),
         example="schemas/finance.yaml | commit=f368483 | user=zhen",
     ),
     "push-rewrites": Wording(
-        N_("这次推送改写或删去了已有的历史（{old} 不在里面）"),
-        N_("请用 git pull --rebase 接上再推送；清除泄露的内容要用 cunwu privacy purge，并带上签名的记录"),
+        N_("This push rewrites or deletes existing history (the new history does not contain {old})"),
+        N_(
+            "Run git pull --rebase, then push again; to purge leaked content use cunwu privacy purge, and include the signed record"
+        ),
         example="purges | old=de37383",
     ),
     "push-unproved": Wording(
-        N_("清除记录不能证明这次改写得到了授权：{problem}"),
+        N_("The purge record does not prove that this history rewrite was authorised: {problem}"),
         N_(
-            "请由 site_config/allowed_signers 里获准清除的人签名，再推送一次；只清除了自己还没有推送的提交的，删去这份记录"
+            "Have the purge record signed by someone who is authorised to purge in site_config/allowed_signers, then push again. If you purged only your own unpushed commits, delete the record"
         ),
         example="purges | problem=这份清除记录没有签名",
     ),
     "push-log": Wording(
-        N_("公开日志从这一行起不是这台服务器发布时写的"),
+        N_("From this line on, the publication log was not written by this server"),
         N_(
-            "请把日志改回服务器上的样子再推送。服务器刚从备份恢复的，请管理员把这份日志交给 cunwu restore --log"
+            "Restore the server's version of the log, and push again. If the server was just restored from a backup, ask the administrator to give this log to cunwu restore --log"
         ),
         example="disclosure-log.jsonl",
     ),
     "push-erased": Wording(
-        N_("提交 {commit} 带回了 {day} 已经清除的内容"),
-        N_("这份克隆或这个文件是清除以前的：请删掉它，重新克隆，再把自己的改动重新做一遍"),
+        N_("Commit {commit} restores content that was purged on {day}"),
+        N_(
+            "This clone or file dates from before the purge: delete it, clone again, and make your changes again"
+        ),
         example="commit=3f2a9c1 | day=2026-10-20",
     ),
     "commit-unsigned": Wording(
-        N_("提交 {commit} 没有签名，或签名的密钥不在名单里"),
-        N_("本县要求每个提交都签名：git commit -S，公钥写进 site_config/allowed_signers"),
+        N_("Commit {commit} has no signature, or the signing key is not on the list"),
+        N_(
+            "This county requires every commit to be signed. Use git commit -S, and add your public key to site_config/allowed_signers"
+        ),
         example="finance/2026-01.csv | commit=d8d621c",
     ),
     "sign-off-missing": Wording(
-        N_("提交 {commit} 改了公开的记录，没有第二个人签名审核"),
+        N_("Commit {commit} changed published records without a second person's signed review"),
         N_(
-            "请在填报台提交，由负责这个村的审核人用自己的密钥通过；新建村、村有变化，由 keepers 里的管理员推送"
+            "Submit the change through the desk, so that the village's reviewer can approve it with their own key. New villages and changes to villages must be pushed by an administrator listed under keepers"
         ),
         example="finance/2026-01.csv | commit=9998865",
     ),
     "sign-off-own": Wording(
-        N_("提交 {commit} 的编制和审核是同一个人"),
-        N_("编制和审核不能是同一个人，请另一位审核人通过"),
+        N_("Commit {commit} was prepared and reviewed by the same person"),
+        N_("The preparer and the reviewer cannot be the same person; ask another reviewer to approve"),
         example="finance/2026-01.csv | commit=5948ee2",
     ),
     "sign-off-outside": Wording(
-        N_("提交 {commit} 的审核人 {reviewer} 不负责这个村或单位"),
-        N_("请由负责的审核人通过；名单在 site_config/people.yaml"),
+        N_(
+            "{reviewer}, the reviewer of commit {commit}, is not responsible for this village or organisation"
+        ),
+        N_("Ask the responsible reviewer to approve it; the list is in site_config/people.yaml"),
         example="content/qingxi/zhuyuan/finance/2026-01.csv | commit=0c376f1 | reviewer=青石村监督委员会",
     ),
     "merge-changed": Wording(
-        N_("合并 {commit} 改动或丢掉了两边都没有改过的内容"),
-        N_("合并只能把两边的改动放在一起；要改内容请另做一个提交"),
+        N_("Merge {commit} changed or dropped content that neither side had changed"),
+        N_("A merge may only combine the changes from both sides; to change content, make a separate commit"),
         example="content/qingxi/zhuyuan/finance/2026-01.csv | commit=faf25e9",
     ),
 }

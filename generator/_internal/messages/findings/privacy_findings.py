@@ -2,157 +2,212 @@
 
 from __future__ import annotations
 
-from generator._internal.messages.translate import N_, Wording, _, join_texts
+from generator._internal.messages.translate import N_, Wording, _, join_texts, pgettext, translate_message
 
-_COLUMN = N_("请删去这一列；确需区分同名的人，用户主编号")
-_NUMBER = N_("请删去；公开的表上不需要它")
-_CONFIRM = N_("请删去；确需公开的，由负责人核对后写入 site_config/privacy_allow.yaml，写明理由和角色")
-_NO_NAME = N_(
-    "请把姓名写成「某某」：填报台按「遮住姓名」，导入时加 --mask-names，文件用 cunwu privacy mask 改写。"
-    "认错了或确需公开的，由负责人写入 site_config/privacy_allow.yaml"
+_COLUMN = N_(
+    "Delete this column; to distinguish people with the same name, use the household head's reference number"
 )
-_NO_NAME_AT_DESK = N_("请把姓名写成「某某」；认错了或确需公开的，请告诉县里")
-_MASK = N_("请整列改用同一种写法，或删去这一列")
+_NUMBER = N_("Delete it; a published table does not need it")
+_CONFIRM = N_(
+    "Delete it. If it really must be published, the person responsible should check it and add it to site_config/privacy_allow.yaml, with the reason and their role"
+)
+_NO_NAME = N_(
+    "Replace the name with “某某” (a placeholder): press “Mask the names” at the desk, import with --mask-names, or run cunwu privacy mask on the file. If this is not a name, or it must be public, the person responsible should add it to site_config/privacy_allow.yaml"
+)
+_NO_NAME_AT_DESK = N_(
+    "Replace the name with “某某”; if this is not a name, or it must be public, tell the county"
+)
+_MASK = N_("Use the same format for the whole column, or delete the column")
 MOVE_LIST = N_(
-    "请运行 cunwu import --display 这个文件：名单会移到不公开的仓库，写好承诺和公示期，再提交即可。"
-    "是补贴汇总的，要有户数或人数，不写姓名，只用数据字典里的列。"
-    "已经推送出去的，请管理员用 cunwu privacy purge --file 清除历史"
+    "Run cunwu import --display FILE to move the list to the private repository, write its commitment and register its display period, then commit. If this is a subsidy summary, it must have a household or person count, no names, and only the columns in the data dictionary. If the file has already been pushed, ask the administrator to run cunwu privacy purge --file"
 )
 MOVE_NAMED_LIST = N_(
-    "请运行 cunwu import --display {file} ：名单会移到不公开的仓库，写好承诺和公示期，再提交即可。"
-    "是补贴汇总的，要有户数或人数，不写姓名，只用数据字典里的列。"
-    "已经推送出去的，请管理员用 cunwu privacy purge --file 清除历史"
+    "Run cunwu import --display {file} to move the list to the private repository, write its commitment and register its display period, then commit. If this is a subsidy summary, it must have a household or person count, no names, and only the columns in the data dictionary. If the file has already been pushed, ask the administrator to run cunwu privacy purge --file"
 )
 
 # Every kind of leak: what it is, what to do. Its finding is called private-<kind>.
 KINDS: dict[str, Wording] = {
-    "citizen-id": Wording(N_("有身份证号"), _COLUMN),
-    "citizen-id-15": Wording(N_("有 15 位的旧身份证号"), _COLUMN),
-    "residence-permit": Wording(N_("有港澳台居民居住证或外国人永久居留证的号码"), _COLUMN),
-    "passport": Wording(N_("有护照或其他证件的号码"), _COLUMN),
-    "social-card": Wording(N_("有社会保障卡号"), _COLUMN),
-    "bank-card": Wording(N_("有银行卡号"), N_("请删去这一列；发放情况只写金额")),
-    "account": Wording(N_("有存折、一卡通或其他账号"), N_("请删去这一列；发放情况只写金额")),
+    "citizen-id": Wording(N_("Contains an ID number"), _COLUMN),
+    "citizen-id-15": Wording(N_("Contains an old 15-digit ID number"), _COLUMN),
+    "residence-permit": Wording(
+        N_(
+            "Contains the number of a residence permit for Hong Kong, Macao or Taiwan residents or of a foreigner's permanent residence permit"
+        ),
+        _COLUMN,
+    ),
+    "passport": Wording(N_("Contains a passport or other document number"), _COLUMN),
+    "social-card": Wording(N_("Contains a social security card number"), _COLUMN),
+    "bank-card": Wording(
+        N_("Contains a bank card number"), N_("Delete this column; for payments, give only the amounts")
+    ),
+    "account": Wording(
+        N_("Contains a passbook, all-in-one card or other account number"),
+        N_("Delete this column; for payments, give only the amounts"),
+    ),
     "mobile": Wording(
-        N_("有手机号码"),
-        N_("请删去；要公布电话的，只写办公电话，并写在 village.yaml 的 contacts 里"),
-        at_desk=N_("请删去；要公布办公电话的，请到「登记电话」填写"),
+        N_("Contains a mobile number"),
+        N_(
+            "Delete it; to publish a phone number, give only an office number, under contacts in village.yaml"
+        ),
+        at_desk=N_("Delete it; to publish an office phone number, enter it under “List a number”"),
     ),
     "landline": Wording(
-        N_("有固定电话，不是已公布的办公电话"),
-        N_("是住宅电话的请删去；是办公电话的，请写进 village.yaml 的 contacts"),
-        "warning",
-        at_desk=N_("是住宅电话的请删去；是办公电话的，请到「登记电话」填写"),
-    ),
-    "plate": Wording(N_("有车牌号码"), _NUMBER),
-    "masked-id": Wording(N_("有只遮住一部分的身份证号"), N_("请删去这一列；遮住一部分仍能认出是谁")),
-    "masked-thin": Wording(N_("号码遮住的太少"), _NUMBER),
-    "masked-mixed": Wording(N_("遮盖的写法与别处不同，几处合起来可能看出全部"), _MASK),
-    "masked-recombined": Wording(N_("同一人的号码在几处遮住的位置不同，合起来能看出更多"), _MASK),
-    "address": Wording(
-        N_("可能是住家的门牌地址"),
+        N_("Contains a landline number that is not a published office number"),
         N_(
-            "住址请只写到村民小组；确需公开的，由负责人核对后写入 site_config/privacy_allow.yaml，写明理由和角色"
+            "If it is a home number, delete it; if it is an office number, add it under contacts in village.yaml"
         ),
         "warning",
-        at_desk=N_("住址请只写到村民小组；确需公开的，请告诉县里"),
+        at_desk=N_(
+            "If it is a home number, delete it; if it is an office number, enter it under “List a number”"
+        ),
     ),
-    "health": Wording(N_("可能写明了某人的疾病或残疾"), _NO_NAME, "warning", at_desk=_NO_NAME_AT_DESK),
-    "welfare": Wording(N_("可能写明了谁在领低保、特困等救助"), _NO_NAME, "warning", at_desk=_NO_NAME_AT_DESK),
-    "minor": Wording(N_("可能写明了某个未成年人"), _NO_NAME, "warning", at_desk=_NO_NAME_AT_DESK),
+    "plate": Wording(N_("Contains a licence plate number"), _NUMBER),
+    "masked-id": Wording(
+        N_("Contains an ID number that is only partly masked"),
+        N_("Delete this column; even when partly masked, it can identify a person"),
+    ),
+    "masked-thin": Wording(N_("Too little of the number is masked"), _NUMBER),
+    "masked-mixed": Wording(
+        N_("This is masked differently elsewhere, so combining the versions may reveal the whole value"),
+        _MASK,
+    ),
+    "masked-recombined": Wording(
+        N_(
+            "The same person's number is masked differently in different places, so combining them reveals more of it"
+        ),
+        _MASK,
+    ),
+    "address": Wording(
+        N_("May be a home street address"),
+        N_(
+            "Give only the villagers' group. If the address must be published, the person responsible should check it and add it to site_config/privacy_allow.yaml, with a reason and their role"
+        ),
+        "warning",
+        at_desk=N_(
+            "Give only the villagers' group, not the full address; if the full address must be public, tell the county"
+        ),
+    ),
+    "health": Wording(
+        N_("May mention someone's illness or disability"), _NO_NAME, "warning", at_desk=_NO_NAME_AT_DESK
+    ),
+    "welfare": Wording(
+        N_("May say who receives the minimum living allowance or other relief"),
+        _NO_NAME,
+        "warning",
+        at_desk=_NO_NAME_AT_DESK,
+    ),
+    "minor": Wording(N_("May identify a minor"), _NO_NAME, "warning", at_desk=_NO_NAME_AT_DESK),
     "doubtful-name": Wording(
-        N_("有几个字像姓名，又和疾病、救助或孩子写在一起"),
-        N_("是姓名的请写成「某某」；不是的不用改"),
+        N_("May contain a name next to a mention of illness, welfare or a child"),
+        N_("If it is a name, replace it with “某某” (a placeholder); otherwise, no change is needed"),
         "warning",
     ),
     "listed-name": Wording(
-        N_("说明里有名单上的姓名"),
-        N_("名单到期就撤下，说明会一直公开。请不要写是谁，例如改成「一户姓名写错，一户停发」"),
+        N_("The note names a person on the list"),
+        N_(
+            "A list is removed when it expires, but the note stays public. Do not name anyone; for example, write “one household's name was misspelt, and payments to another have stopped”"
+        ),
         "warning",
     ),
     "person-list": Wording(
-        N_("是列有个人的名单，不能进公开的仓库：历史里的姓名到期撤不下"),
+        N_(
+            "This is a list of people. It cannot be committed to the public repository, because the names would stay in the history after the list expires"
+        ),
         MOVE_LIST,
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
     "party-column": Wording(
-        N_("有「收款人」「对方」这样写着个人的列，不能进公开的仓库：历史里的姓名撤不下"),
         N_(
-            "请删去这一列，或把文件移出仓库，用 cunwu import 导入。已经推送出去的，请管理员用 cunwu privacy purge 清除历史"
+            "A column that names private individuals, such as payees, cannot be committed to the public repository, because names cannot be removed from its history"
         ),
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        N_(
+            "Delete the column, or move the file out of the repository and use cunwu import. If it was pushed, have the administrator run cunwu privacy purge"
+        ),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
     "birth-date": Wording(
-        N_("可能是某人的出生日期"), _CONFIRM, "warning", at_desk=N_("请删去；确需公开的，请告诉县里")
+        N_("May be someone's date of birth"),
+        _CONFIRM,
+        "warning",
+        at_desk=N_("Delete it; if it must be public, tell the county"),
     ),
     "gps": Wording(
-        N_("照片里记有拍摄地点"), N_("请去掉照片的位置信息后再放入（手机相册的分享选项里可以去掉）")
+        N_("The photo records where it was taken"),
+        N_(
+            "Remove the location data from the photo before adding it (the sharing options in your phone's photo app can do this)"
+        ),
     ),
     "unreadable": Wording(
-        N_("无法检查"), N_("没有读到的内容不能算没有问题，请人工核对，或换成能读的文件"), "warning"
+        N_("This content cannot be checked"),
+        N_(
+            "Content that could not be read cannot be assumed safe; check it yourself, or use a readable file"
+        ),
+        "warning",
     ),
-    "allowance-unused": Wording(N_("这一条放行没有用到"), N_("请核对后删去"), "warning"),
+    "allowance-unused": Wording(N_("This exception is not used"), N_("Check it, then delete it"), "warning"),
 }
 
 # Why a file, or a part of it, could not be checked.
 REASONS: dict[str, str] = {
-    "damaged": N_("文件损坏或打不开"),
-    "encoding": N_("有读不出的字，编码混乱"),
-    "encrypted": N_("文件有密码"),
-    "format": N_("不认识的文件格式"),
-    "symlink": N_("是一个链接，没有跟随"),
-    "no-text": N_("是扫描的图片，没有文字"),
-    "too-large": N_("太大，或解压后太大，没有读完"),
-    "too-many-rows": N_("行数超过上限（请按期间分开）"),
-    "unclear": N_("图上有看不清的字"),
-    "unread-code": N_("有一个二维码读不出来"),
-    "no-code-reader": N_("这台电脑不会读图上的二维码和条形码（请重新安装 cunwu[ocr]）"),
+    "damaged": N_("the file is damaged or cannot be opened"),
+    "encoding": N_("unreadable characters; the encoding is broken"),
+    "encrypted": N_("the file is password-protected"),
+    "format": N_("file format not recognised"),
+    "symlink": N_("is a link, which was not followed"),
+    "no-text": N_("is a scanned image without text"),
+    "too-large": N_("too large (or too large when unpacked) to be read in full"),
+    "too-many-rows": N_("too many rows (split the table by period)"),
+    "unclear": N_("some of the text in the picture is too faint to read"),
+    "unread-code": N_("a QR code could not be read"),
+    "no-code-reader": N_(
+        "this computer cannot read QR codes and barcodes in pictures (install cunwu[ocr] again)"
+    ),
 }
 
 # Places in a file other than a line or a cell.
 PLACES: dict[str, str] = {
-    "filename": N_("文件名"),
-    "comment": N_("批注或注释"),
-    "commit-message": N_("提交说明"),
-    "ref-name": N_("分支或标签的名称与说明"),
-    "sheet-name": N_("工作表名"),
-    "header-footer": N_("页眉页脚"),
-    "deleted-text": N_("已删去但仍留在文件里的文字"),
-    "defined-name": N_("名称管理器"),
-    "formula": N_("公式或有效性设置"),
-    "key": N_("键名"),
-    "raw": N_("文件内部"),
-    "member": N_("压缩包里"),
-    "member-name": N_("压缩包里的文件名"),
-    "link": N_("链接"),
-    "table": N_("表格"),
-    "header": N_("页眉"),
-    "footer": N_("页脚"),
-    "footnotes": N_("脚注"),
-    "endnotes": N_("尾注"),
-    "form-field": N_("表单"),
-    "bookmark": N_("书签"),
-    "property": N_("文件属性的名称"),
-    "code": N_("二维码或条形码里"),
-    "tag": N_("网页标签内"),
+    "filename": N_("file name"),
+    "comment": N_("comment or note"),
+    "commit-message": N_("commit message"),
+    "ref-name": N_("name and description of a branch or tag"),
+    "sheet-name": N_("worksheet name"),
+    "header-footer": N_("header or footer"),
+    "deleted-text": N_("deleted text that is still stored in the file"),
+    "defined-name": N_("defined names"),
+    "formula": N_("formula or validation setting"),
+    "key": N_("key name"),
+    "raw": N_("inside the file"),
+    "member": N_("in an archive"),
+    "member-name": N_("name of a file in an archive"),
+    "link": N_("link"),
+    "table": N_("table"),
+    "header": N_("header"),
+    "footer": N_("footer"),
+    "footnotes": N_("footnote"),
+    "endnotes": N_("endnote"),
+    "form-field": N_("form"),
+    "bookmark": N_("bookmark"),
+    "property": N_("name of a file property"),
+    "code": N_("in a QR code or barcode"),
+    "tag": N_("inside a web page tag"),
 }
 
 # Places that have a name of their own.
 PREFIXES: dict[str, str] = {
-    "property": N_("文件属性「{name}」"),
-    "attribute": N_("标签属性「{name}」"),
-    "page": N_("第 {name} 页"),
-    "commit": N_("提交 {name}"),
-    "ref": N_("提交 {name}"),
-    "member": N_("压缩包里的「{name}」"),
-    "part": N_("文件内的「{name}」"),
-    "entry": N_("第 {name} 条"),
-    "across": N_("图上从左 {name}%"),
-    "down": N_("从上 {name}% 处"),
+    "property": N_("file property “{name}”"),
+    "attribute": N_("tag attribute “{name}”"),
+    "page": N_("page {name}"),
+    "commit": N_("commit {name}"),
+    "ref": N_("commit {name}"),
+    "member": N_("“{name}” in the archive"),
+    "part": N_("“{name}” in the file"),
+    "entry": N_("entry {name}"),
+    "across": N_("in the picture, {name}% from the left"),
+    "down": N_("{name}% from the top"),
 }
 
 IN_PICTURE = N_(
-    "请遮住再放：填报台附票据时可以涂黑，命令行用 cunwu attach --redact；PDF 里涂不掉的，请把这一页存成图片再附"
+    "Black it out first, either at the desk when you attach the receipt or with cunwu attach --redact. If it cannot be blacked out in a PDF, save that page as an image and attach the image"
 )
 
 
@@ -166,13 +221,13 @@ PRIVACY: dict[str, Wording] = {f"private-{kind}": wording for kind, wording in K
 
 def describe_location(sheet: str | None, where: str | None) -> str:
     """Return a description of a place in a file beyond its line and column, or ""."""
-    words = [_("工作表「{sheet}」").format(sheet=sheet)] if sheet else []
+    words = [_("worksheet “{sheet}”").format(sheet=sheet)] if sheet else []
     for part in (where or "").split(";"):
         kind, _colon, name = part.partition(":")
         if name and kind in PREFIXES:
-            words.append(_(PREFIXES[kind]).format(name=name))
+            words.append(translate_message(PREFIXES[kind]).format(name=name))
         elif part in REASONS:
-            words.append(_(REASONS[part]) + _("，"))
+            words.append(translate_message(REASONS[part]) + pgettext("clauses", ", "))
         elif part:
-            words.append(_(PLACES.get(part, part)))
+            words.append(translate_message(PLACES.get(part, part)))
     return join_texts(" ", words)

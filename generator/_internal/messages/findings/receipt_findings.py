@@ -6,206 +6,260 @@ from generator._internal.messages.translate import N_, Wording
 
 RECEIPTS: dict[str, Wording] = {
     "receipt-form": Wording(
-        N_("票据这一格不是规定的写法"),
+        N_("This receipt cell is not in the required format"),
         N_(
-            "请用 cunwu attach 附票据，不要手写；规定的写法是：电费发票 sha256:（64 位小写字母和数字），几张之间用「；」隔开，不重复"
+            "Attach receipts with cunwu attach instead of editing the cell. The format is a caption, such as “电费发票”, followed by sha256: and 64 lower-case letters and digits. Separate receipts with “；”, and do not repeat any"
         ),
-        at_desk=N_("票据请在「附票据」里附，不要手写；写乱了的按「还原」"),
-        in_sheet=N_("票据不写在表里，请删去这一格"),
+        at_desk=N_(
+            "Attach receipts under “Attach receipt”, not by hand; if the cell is garbled, press “Restore”"
+        ),
+        in_sheet=N_("Receipts cannot be typed into the table; clear this cell"),
         example="finance/2026-02.csv 第 4 行「票据」",
     ),
     "receipt-refused": Wording(
-        N_("这一期不能附票据：{why}"),
-        N_("请删去登记簿这一行的票据"),
+        N_("No receipts can be attached to this period: {why}"),
+        N_("Delete the receipt from this row of the register"),
         example="publications.csv 第 2 行「票据」 | why=这一项列着个人的姓名，图上的遮不住",
     ),
     "receipt-missing": Wording(
-        N_("找不到票据的图像，网页上写「票据图像暂缺」"),
+        N_("A receipt image cannot be found, so the page shows it as missing"),
         N_(
-            "请在附票据的电脑和这里各运行一次 cunwu sync；找不到的，用 cunwu attach 重新附上，并用 --detach {digest} 去掉旧的"
+            "Run cunwu sync on the computer where the receipt was attached, and on this one. If the image is still missing, attach it again with cunwu attach, and remove the old one with --detach {digest}"
         ),
         "warning",
-        at_desk=N_("请在「附票据」里拿掉这一张，重新附上"),
+        at_desk=N_("Remove it under “Attach receipt” and attach it again"),
         example="finance/2026-02.csv 第 4 行「票据」 | digest=1f1f1f1f",
     ),
     "receipt-changed": Wording(
-        N_("票据的图像附上以后被改过或已损坏，没有展示"),
-        N_("请用备份恢复这张图像（校验值以 {digest} 开头），或把原来的票据重新附一次；查明是谁改的"),
+        N_("The image of a receipt was changed or damaged after it was attached, and is not shown"),
+        N_(
+            "Restore this image (its checksum begins with {digest}) from a backup, or attach the original receipt again; find out who changed it"
+        ),
         "warning",
         example="finance/2026-02.csv 第 5 行「票据」 | digest=edeb1255",
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
 }
 
 ATTACHING: dict[str, Wording] = {
-    "attach-empty": Wording(N_("这个文件是空的"), N_("请检查是否选错了文件，或重新拍照"), example="a.jpg"),
+    "attach-empty": Wording(
+        N_("This file is empty"),
+        N_("Check that you chose the right file, or take the photo again"),
+        example="a.jpg",
+    ),
     "attach-too-large": Wording(
-        N_("这个文件超过 {limit} MB，没有收"),
-        N_("请用手机相机的普通清晰度拍照，或把 PDF 导出为小一些的文件"),
+        N_("This file is larger than {limit} MB; it was not accepted"),
+        N_("Take the photo at your phone's normal quality, or export a smaller PDF"),
         example="a.jpg | limit=32",
     ),
     "attach-pixels": Wording(
-        N_("这张图超过 8900 万像素，没有收"),
-        N_("请用普通清晰度重新拍照"),
+        N_("This image was rejected because it has more than 89 million pixels"),
+        N_("Take the photo again at normal quality"),
         example="a.png",
     ),
     "attach-damaged": Wording(
-        N_("这个文件损坏了，打不开"),
-        N_("请在电脑或手机上打开看看；打不开的，请重新拍照或扫描"),
+        N_("This file is damaged and cannot be opened"),
+        N_("Try to open it on a computer or phone; if it does not open, photograph or scan it again"),
         example="a.jpg",
     ),
-    "attach-encrypted": Wording(N_("这个 PDF 设了密码"), N_("请去掉密码后另存，再附上"), example="a.pdf"),
+    "attach-encrypted": Wording(
+        N_("This PDF is password-protected"),
+        N_("Remove the password, save it again, then attach it"),
+        example="a.pdf",
+    ),
     "attach-pages": Wording(
-        N_("这个 PDF 有 {count} 页，超过 {limit} 页"),
-        N_("请只留下票据那几页"),
+        N_("This PDF has {count} pages, more than {limit}"),
+        N_("Keep only the pages with the receipt"),
         example="a.pdf | count=21 | limit=20",
     ),
     "attach-mark": Wording(
-        N_("这个 PDF 第 {page} 页上后加的文字或图章画不出来，它盖住的内容会露出来，没有收"),
-        N_("请打开它，打印成新的 PDF 或者截图，再附上"),
+        N_(
+            "This PDF was rejected because an annotation or stamp on page {page} cannot be rendered, which would expose the content beneath it"
+        ),
+        N_("Open it, print it to a new PDF or take a screenshot, and attach that"),
         example="a.pdf | page=1",
     ),
     "attach-font": Wording(
-        N_("这个 PDF 有印章或遮盖，要转成图片才能公开，可是这台电脑缺少第 {page} 页用的字体"),
-        N_("请截图再附上，或者请管理员装上中文字体（fonts-noto-cjk）"),
+        N_(
+            "This PDF has a seal or a redaction, so it must be converted to images for publication, but a font used on page {page} is not installed on this computer"
+        ),
+        N_("Attach a screenshot, or ask the administrator to install a Chinese font (fonts-noto-cjk)"),
         example="a.pdf | page=1",
-        at_desk=N_("请截图再附上"),
+        at_desk=N_("Take a screenshot and attach that"),
     ),
     "attach-heic": Wording(
-        N_("这是 HEIC 照片，很多手机和电脑看不了"),
+        N_("This is a HEIC photo, which many phones and computers cannot show"),
         N_(
-            "苹果手机：设置 → 相机 → 格式，选「兼容性最佳」再拍；已经拍好的，用微信发给自己再存下来，就是 JPEG"
+            "On an iPhone, go to Settings → Camera → Formats and choose “Most Compatible” before taking the photo. To convert an existing photo to JPEG, send it to yourself on WeChat and save it"
         ),
         example="IMG_1.HEIC",
     ),
     "attach-svg": Wording(
-        N_("这是 SVG 图，里面可以藏程序，不收"), N_("请截图，存成 PNG 或 JPEG"), example="a.svg"
+        N_("This is an SVG image, which is not accepted because it can contain scripts"),
+        N_("Take a screenshot and save it as PNG or JPEG"),
+        example="a.svg",
     ),
     "attach-type": Wording(
-        N_("认不出这是什么文件"),
-        N_("只收照片（JPEG、PNG、WebP、GIF）和 PDF；Word、Excel 的请另存为 PDF"),
+        N_("The type of this file is not recognised"),
+        N_("Only photos (JPEG, PNG, WebP, GIF) and PDF are accepted; save Word or Excel files as PDF"),
         example="a.xlsx",
     ),
     "attach-suffix": Wording(
-        N_("文件名以 {suffix} 结尾，内容其实是 {really}，按内容收"),
-        N_("请核对是否选对了文件"),
+        N_(
+            "The file name ends in {suffix} but the content is really {really}, so it was accepted in that format"
+        ),
+        N_("Check that you chose the right file"),
         "warning",
         example="a.jpg | really=PNG | suffix=.jpg",
     ),
     "attach-caption": Wording(
-        N_("说明写得不对"),
-        N_("请用一句话说明是什么票据，例如 电费发票：最多 {limit} 个字，不写「；」，不以 = + @ 开头"),
+        N_("The caption is not valid"),
+        N_(
+            "Describe the receipt in a few words, for example “电费发票” (electricity invoice). The caption can have at most {limit} characters, must not contain “；”, and must not start with =, + or @"
+        ),
         example="finance/2026-02.csv 第 5 行「票据」 | limit=40",
     ),
     "attach-unlooked": Wording(
-        N_("图上的字，程序看不出来"),
+        N_("Text in images cannot be read automatically"),
         N_(
-            "请把每张图放大看一遍，没有身份证号、银行卡号、手机号的，加上 --looked-at（勾选「我已看过」）再附"
+            "Zoom in and check each image. If none shows an ID, bank card or mobile number, attach them with --looked-at (or tick “I have looked”)"
         ),
-        at_desk=N_("请把每张图放大看一遍，没有这些号码的，在「我已看过」前打勾再附"),
+        at_desk=N_(
+            "Zoom in and check each image. If none shows any of these numbers, tick “I have looked” and attach them"
+        ),
         example="finance/2026-02.csv 第 5 行「票据」",
     ),
     "attach-row": Wording(
-        N_("这张表里没有{column}是「{key}」的一行"),
-        N_("请照表里的写法写，例如 {example}"),
-        at_desk=N_("请回到「附票据」，从列出的行里选；同一个编号有两行的，先在「整理」里改好"),
+        N_("This table has no row with {column} “{key}”"),
+        N_("Enter the value exactly as it appears in the table, for example {example}"),
+        at_desk=N_(
+            "Go back to “Attach receipt” and choose from the rows listed; if two rows have the same reference, fix that first under “Check”"
+        ),
         example="finance/2026-02.csv | column=序号 | example=001 | key=4",
     ),
     "attach-no-column": Wording(
-        N_("「{item}」不能把票据附在某一行"),
-        N_("请不写 --row，附在整期上；要附在行上的，请县里在表格规定里加一列票据"),
-        at_desk=N_("请附在整期上；要附在某一行的，请告诉县里"),
+        N_("“{item}” cannot have receipts attached to a row"),
+        N_(
+            "Leave out --row to attach it to the whole period; to attach it to a row, ask the county to add a receipt column to the schema"
+        ),
+        at_desk=N_("Attach it to the whole period; to attach it to a row, tell the county"),
         example="notice/2026-02-20.csv | item=通知公告",
     ),
     "attach-no-table": Wording(
-        N_("还没有这张表"), N_("请先导入或填好这一期的表，再附票据"), example="finance/2026-03.csv"
+        N_("There is no such table yet"),
+        N_("First import or fill in the table for this period, then attach receipts"),
+        example="finance/2026-03.csv",
     ),
     "attach-broken-table": Wording(
-        N_("这张表读不出来"),
-        N_("请先运行 cunwu check，照提示改好，再附票据"),
-        at_desk=N_("请先在「整理」里把标红的改好，再附票据"),
+        N_("This table cannot be read"),
+        N_("First run cunwu check and fix the errors, then attach receipts"),
+        at_desk=N_("First fix the errors marked in red under “Check”, then attach receipts"),
         example="finance/2026-02.csv",
     ),
     "attach-unregistered": Wording(
-        N_("公开登记簿里还没有这一期"),
-        N_("请先在公开登记簿登记这一期（谁编制、谁审核），再附整期的票据"),
+        N_("This period is not in the register yet"),
+        N_(
+            "First enter this period in the register (who prepared it, who reviewed it), then attach receipts to the whole period"
+        ),
         example="publications.csv",
     ),
     "attach-refused": Wording(
-        N_("这里不能附票据：{why}"),
-        N_("请把票据留在纸质档案里，需要时当面查阅"),
+        N_("No receipts can be attached here: {why}"),
+        N_("Keep the receipt in the paper files, where it can be inspected in person when needed"),
         example="publications.csv | why=这一项列着个人的姓名，图上的遮不住",
     ),
     "attach-erased": Wording(
-        N_("这一张是县里销毁过的，不能再附。销毁的原因：{reason}"),
-        N_("请把不该公开的地方遮住再附，或者留在纸质档案里"),
+        N_("The county has permanently deleted this image, so it cannot be attached again. Reason: {reason}"),
+        N_(
+            "Black out anything that must not be published and attach the edited image, or keep the receipt in the paper files only"
+        ),
         example="收据.jpg | reason=拍到了身份证",
     ),
     "attach-too-many": Wording(
-        N_("这里一共要附 {count} 张票据，一格写不下；一处最多四十到六十张，说明越短越多"),
-        N_("请把票据分别附在各自的那一行上，或者把几张合成一个 PDF"),
+        N_(
+            "{count} receipts would be attached here, which is more than one cell can hold. The limit is about 40 to 60, depending on the length of the captions"
+        ),
+        N_("Attach each receipt to its own row, or combine several into one PDF"),
         example="publications.csv 第 2 行「票据」 | count=70",
     ),
     "invoice-xml-large": Wording(
-        N_("这个 {form} 的内容超过 {limit} MB，不会是一张发票，没有读"),
-        N_("请重新下载这张发票"),
+        N_("This {form} is larger than {limit} MB, so it cannot be an invoice and was not read"),
+        N_("Download this invoice again"),
         example="a.xml | form=XML | limit=2",
     ),
     "invoice-xml-dtd": Wording(
-        N_("这个 XML 带着发票不会有的声明（DTD），没有读"), N_("请重新下载这张发票"), example="a.xml"
+        N_("This XML file was not read because it contains a DTD, which invoices never have"),
+        N_("Download this invoice again"),
+        example="a.xml",
     ),
     "invoice-xml-broken": Wording(
-        N_("这个 {form} 不完整或损坏了"), N_("请重新下载这张发票"), example="a.ofd | form=OFD"
+        N_("This {form} is incomplete or damaged"),
+        N_("Download this invoice again"),
+        example="a.ofd | form=OFD",
     ),
     "invoice-xml-foreign": Wording(
-        N_("这个 {form} 里没有读到发票"), N_("请改用发票的 PDF 或照片"), example="a.xml | form=XML"
+        N_("No invoice was found in this {form} file"),
+        N_("Use the invoice's PDF or a photograph"),
+        example="a.xml | form=XML",
     ),
-    "invoice-packed": Wording(N_("压缩包不收"), N_("请先解开，再选里面的发票"), example="a.zip"),
+    "invoice-packed": Wording(
+        N_("Archives are not accepted"),
+        N_("Unpack the archive, then choose the invoices inside"),
+        example="a.zip",
+    ),
     "invoice-download-code": Wording(
-        N_("上面的二维码是下载发票用的，谁扫都能看到整张发票"),
-        N_("请扫码下载这张发票的 PDF、OFD 或 XML，再附下载的文件"),
+        N_("The QR code in this file is a download link, so anyone who scans it can see the whole invoice"),
+        N_("Scan the code, download the invoice as PDF, OFD or XML, and attach that file"),
         example="a.jpg",
     ),
     "invoice-of-person": Wording(
-        N_("这张发票的销售方或购买方是个人，不能原样公开"),
-        N_("只公开号码、日期和金额的摘录，请加 --yes 再运行"),
-        at_desk=N_("请单独放这一张，看过摘录再附"),
+        N_("The seller or buyer on this invoice is a private person, so it cannot be published as it is"),
+        N_("To publish only an excerpt with the number, date and amount, run the command again with --yes"),
+        at_desk=N_("Upload this invoice on its own, check the excerpt, then attach it"),
         example="a.pdf",
     ),
     "invoice-excerpt": Wording(
-        N_("公开的是这张发票的摘录：号码、日期和金额"),
-        N_("原件上的账号、电话、姓名不公开，原件请自己存好"),
+        N_("Only an excerpt of this invoice is published: its number, date and amount"),
+        N_(
+            "Account numbers, phone numbers and names on the original are not published; keep the original yourself"
+        ),
         "warning",
         example="a.pdf",
     ),
     "invoice-red": Wording(
-        N_("这是红字发票，是冲销用的，不能证明一笔支出"),
-        N_("请附重开的发票；退了款的，把它附在退款或冲销的那一笔上"),
+        N_("This is a red invoice (credit note); it cancels another invoice and is not proof of payment"),
+        N_(
+            "Attach the reissued invoice; if the payment was refunded, attach this one to the refund or reversal"
+        ),
         example="a.pdf",
     ),
     "invoice-other-code": Wording(
-        N_("上面的二维码不是发票的"), N_("是别的票据的，请选好是哪一笔再附"), example="a.jpg"
+        N_("The QR code in this file is not an invoice QR code"),
+        N_("If it is another kind of receipt, select the payment first, then attach the file to it"),
+        example="a.jpg",
     ),
     "invoice-unread": Wording(
-        N_("没有读到发票的二维码或文字"),
-        N_("请把二维码拍清楚；是别的票据的，请选好是哪一笔再附"),
+        N_("No invoice QR code or text was found"),
+        N_(
+            "Photograph the QR code clearly; if it is another kind of receipt, select the payment first, then attach the file to it"
+        ),
         example="a.jpg",
     ),
     "invoice-no-reader": Wording(
-        N_("没有读到发票的文字，这台电脑又不会读二维码"),
-        N_("请改用发票的 PDF 或 XML，或者选好是哪一笔再附"),
+        N_("No invoice text was found, and this computer cannot read QR codes"),
+        N_("Use the invoice's PDF or XML, or select the payment first, then attach this file to it"),
         example="a.jpg",
     ),
     "invoice-in-doubt": Wording(
-        N_("这张发票的二维码、文字或 XML 里，{fields}不一样"),
-        N_("请在税务机关的发票查验平台上查一查哪个对"),
+        N_("This invoice's QR code, text and XML do not agree on the {fields}"),
+        N_("Look up the invoice on the tax authority's verification site to see which value is correct"),
         "warning",
         example="a.pdf | fields=价税合计",
     ),
     "attach-detached": Wording(
-        N_("这里没有要拿掉的那张票据"),
-        N_("没有校验值以 {digest} 开头的；运行 cunwu attach --list 看看有哪些"),
-        at_desk=N_("可能已经拿掉了，请刷新这一页看看"),
+        N_("The receipt to be removed is not here"),
+        N_("No checksum begins with {digest}; run cunwu attach --list to list the receipts"),
+        at_desk=N_("It may already have been detached; refresh this page to check"),
         example="finance/2026-02.csv 第 5 行「票据」 | digest=00000000",
     ),
 }

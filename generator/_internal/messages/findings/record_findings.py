@@ -6,794 +6,976 @@ from generator._internal.messages.findings.privacy_findings import MOVE_LIST
 from generator._internal.messages.translate import N_, Wording
 
 RENEW_COMMITMENT = N_(
-    "请核对名单，在填报台按「去更正」，没有错就原样再交，由审核人签字；"
-    "不要求签字的县，也可以运行 cunwu import --display 名单，或 cunwu privacy seal"
+    "Check the list, then start a correction at the desk. If the list is correct, submit it unchanged and have a reviewer sign it. If the county does not require sign-off, you can instead run cunwu import --display FILE or cunwu privacy seal"
 )
 
 RECORDS: dict[str, Wording] = {
     # Files and folders
     "file-unreadable": Wording(
-        N_("这个文件或文件夹打不开"), N_("请检查是否损坏、是否有读取权限"), example="finance/2026-02.csv"
+        N_("This file or folder cannot be opened"),
+        N_("Check that it is not damaged and that you have permission to read it"),
+        example="finance/2026-02.csv",
     ),
     "file-link": Wording(
-        N_("这是一个链接，不是文件本身"),
-        N_("请放入文件本身；链接可能指向文件夹之外，一律不读"),
+        N_("This is a link, not the file itself"),
+        N_(
+            "Replace the link with the file itself; links are never read, because they may point outside the folder"
+        ),
         example="content/qingxi/he/village.yaml",
     ),
     "file-encoding": Wording(
-        N_("从这一行起认不出文字的编码：不是 UTF-8、GB18030 或 UTF-16，或者几种混在一起"),
-        N_("表格请在 WPS 或 Excel 里另存为「CSV UTF-8（逗号分隔）」；文本请在记事本里另存，编码选 UTF-8"),
+        N_(
+            "The text encoding cannot be detected from this line onwards: it is not UTF-8, GB18030 or UTF-16, or it mixes several encodings"
+        ),
+        N_(
+            "In WPS or Excel, save tables as “CSV UTF-8 (Comma delimited)”; in Notepad, save text with the encoding UTF-8"
+        ),
         example="finance/2026-02.csv 第 1 行",
     ),
     "file-nul": Wording(
-        N_("文件里有空字节（NUL），不是文本"),
-        N_("这多半不是 CSV 文件，只是改了名字；请在 WPS 或 Excel 里打开，另存为「CSV UTF-8（逗号分隔）」"),
+        N_("The file contains NUL bytes and is not text"),
+        N_(
+            "This is probably another type of file renamed to .csv; open it in WPS or Excel and save as “CSV UTF-8 (Comma delimited)”"
+        ),
         example="finance/2026-02.csv 第 3 行",
     ),
     "file-too-large": Wording(
-        N_("文件有 {size} MB，超过 {limit} MB，没有读"),
-        N_("请检查是否放错了文件；确实这样大的，请按期间分开"),
+        N_("The file was not read because it is {size} MB; the limit is {limit} MB"),
+        N_("Check whether this is the wrong file; if it really is this large, split it by period"),
         example="finance/2026-02.csv | limit=32 | size=40",
     ),
     "file-empty": Wording(
-        N_("文件是空的"),
-        N_("第一行写表头：{header}，下面写数据；本期没有的，请删去本文件，并在公开登记簿写「本期无」"),
+        N_("The file is empty"),
+        N_(
+            "Put the header in the first row ({header}) and the data below it. If there is nothing to report, delete this file and enter “Nothing this period” in the register"
+        ),
         example="finance/2026-02.csv | header=序号，日期，凭证号，摘要，主体，账户，类别，收入，支出，结余，备注",
     ),
     "file-type": Wording(
-        N_("「{item}」的文件应以 .{suffix} 结尾"),
-        N_("这个文件没有读。{advice}"),
+        N_("Files for “{item}” must end in .{suffix}"),
+        N_("The file was not read. {advice}"),
         example="notice/2026-03-01.txt | item=通知公告 | suffix=yaml | advice=请导入它，再把它移出仓库："
         "cunwu import ……",
     ),
     "file-income-statement": Wording(
-        N_("这是收益及收益分配表，不用改写，但要先导入"),
-        N_("请导入它，再把它移出仓库：{command}"),
-        at_desk=N_("请把原来的表在这里重新交一次"),
+        N_("This is the statutory income statement. You do not need to rewrite it, but it must be imported"),
+        N_("Import it, then move it out of the repository: {command}"),
+        at_desk=N_("Submit the original sheet here again"),
         example="finance/2026.csv | command=cunwu import …… --item interim_income",
     ),
     "file-suffix": Wording(
-        N_("文件名应以小写的 .{suffix} 结尾，这个文件没有读"),
-        N_("请改名为 {name}，内容不用动"),
+        N_("The file name must end in .{suffix}, in lower case; this file was not read"),
+        N_("Rename it to {name}; its content can stay as it is"),
         example="publications.CSV | name=publications.csv | suffix=csv",
     ),
     "file-unexpected": Wording(
-        N_("不知道这个文件属于哪一项，没有读它"),
-        N_("请移走，或放进对应项目的文件夹"),
+        N_("This file was not read, because it is unclear which item it belongs to"),
+        N_("Remove it, or move it into its item's folder"),
         "warning",
         example="content/readme.md",
     ),
     "folder-not-village": Wording(
-        N_("这个文件夹里没有 village.yaml，不是一个村，里面的文件没有读"),
-        N_("请补上 village.yaml（可运行 cunwu new-village），或移走这个文件夹"),
+        N_("There is no village.yaml in this folder, so it is not a village; its files were not read"),
+        N_("Add village.yaml (you can run cunwu new-village), or move this folder elsewhere"),
         example="content/qingxi/he",
     ),
     "folder-not-township": Wording(
-        N_("这个文件夹里没有 township.yaml，不是一个乡镇，里面的文件没有读"),
-        N_("请补上 township.yaml，写明 name 和 code；或移走这个文件夹"),
+        N_("There is no township.yaml in this folder, so it is not a township; its files were not read"),
+        N_("Add a township.yaml with name and code, or move this folder elsewhere"),
         example="content/nan",
     ),
     "folder-name": Wording(
-        N_("「{name}」不能用作网址"),
+        N_("“{name}” cannot be used in a URL"),
         N_(
-            "只用小写字母、数字和短横，最多 40 个字符；county、assets、dictionary、villages、search、404 另有用处，也不能用"
+            "Use only lower-case letters, digits and hyphens, at most 40 characters; county, assets, dictionary, villages, search and 404 are reserved"
         ),
         example="content/qingxi/he/village.yaml 第 1 行「slug」 | name=河村",
     ),
     "slug-duplicate": Wording(
-        N_("网址名「{slug}」已被 {other} 使用，本村没有生成"),
-        N_("请改用另一个 slug；已公开过的网址名不要改"),
+        N_("The slug “{slug}” is already used by {other}; this village was not built"),
+        N_("Use a different slug, but do not change one that has already been published"),
         example="content/qingxi/yi/village.yaml | other=content/qingxi/qingshi | slug=xi",
     ),
     "village-file": Wording(
         N_("{problem}"),
-        N_("请改正；改好以前，照它上一个读得了的版本办，没有这样的版本就不读这里的记录"),
+        N_(
+            "Correct the file. Until then, its last readable version is used; if there is none, the records here are not read"
+        ),
         example="content/qingxi/he/village.yaml 第 3 行「code」 | problem=应当是 12 位数字，写在引号里",
     ),
     "item-unknown": Wording(
-        N_("没有「{item}」这个公开项目，文件夹里的文件没有读"),
-        N_("请照 cunwu items 列出的代号改文件夹名；新项目要先写 schemas/{item}.yaml"),
+        N_("There is no disclosure item “{item}”; the files in this folder were not read"),
+        N_(
+            "Rename the folder to one of the codes listed by cunwu items; for a new item, create schemas/{item}.yaml first"
+        ),
         example="fishpond | item=fishpond",
     ),
     "item-must-be-private": Wording(
-        N_("「{item}」列有个人姓名，不能放在公开的文件夹里，没有读"),
+        N_("“{item}” was not read, because it lists people's names and is not allowed in the public folder"),
         MOVE_LIST,
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
         example="subsidy | item=补贴发放",
     ),
     "item-must-be-public": Wording(
-        N_("「{item}」是公开项目，放错在不公开的文件夹里，没有读"),
-        N_("请移到 content 文件夹"),
+        N_("“{item}” is a public item but is in the private folder, so it was not read"),
+        N_("Move it to the content folder"),
         example="notice | item=通知公告",
     ),
     "mark-unreadable": Wording(
-        N_("这里读不出来，网页上不写它记的「已与银行对账」"),
-        N_("这个文件是程序写的，不要改；请恢复它，或请乡镇重新对一次账"),
+        N_("This cannot be read, so it is not used to mark any page as “reconciled with the bank”"),
+        N_(
+            "The program writes this file, so do not edit it; restore it, or ask the township to reconcile again"
+        ),
         "warning",
         example="reconciled.csv 第 2 行",
     ),
     "parties-cell": Wording(
-        N_("这一格空着或者读不出来，这一行的对方、经办人、审批人没有用"),
-        N_("请照账上抄：日期写成 2026-02-03，金额写成 1200.50"),
+        N_(
+            "This cell is empty or cannot be read, so the payee, handler and approver in this row are not used"
+        ),
+        N_("Copy it from the ledger, writing dates as 2026-02-03 and amounts as 1200.50"),
         "warning",
         example="finance/2026-02.parties.csv 第 2 行「日期」",
     ),
     "parties-unfit": Wording(
-        N_("这一行的对方、经办人、审批人对不上账上的哪一笔，没有用"),
-        N_("请照同一期的账改好序号、日期、摘要和金额；那一笔已经没有的，请删去这一行"),
+        N_("This row's payee, handler and approver do not match any ledger entry and were not used"),
+        N_(
+            "Copy the number, date, description and amount from that period's ledger; if the entry no longer exists, delete this row"
+        ),
         "warning",
         example="finance/2026-02.parties.csv 第 2 行",
     ),
     "parties-unreadable": Wording(
-        N_("找不到表头，里面的对方、经办人、审批人没有用"),
-        N_("请存成 CSV，表头写：序号,日期,摘要,金额,对方,经办人,审批人"),
+        N_("No header row was found, so the file's payees, handlers and approvers were not used"),
+        N_("Save it as CSV, with the headings “序号,日期,摘要,金额,对方,经办人,审批人”"),
         "warning",
         example="finance/2026-02.parties.csv",
     ),
     "links-unread": Wording(
-        N_("补记的这一行读不出来，没有用上"),
-        N_("各列依次是{columns}；日期写成 2026-09-03，金额只写数字"),
+        N_("This row of links cannot be read and was not used"),
+        N_("The columns are {columns}; write dates as 2026-09-03 and amounts in figures only"),
         "warning",
         example="links.csv 第 2 行 | columns=序号、日期、金额、关联、决议、填写人、填写日",
     ),
     "changed-record-missing": Wording(
-        N_("「{column}」写的那一份，本村的记录里没有"),
-        N_("请写被改的那一份的文件夹和文件名，如 notice/2026-08-03--water"),
+        N_("The record named in “{column}” is not among this village's records"),
+        N_("Write the folder and file name of the record being amended, such as notice/2026-08-03--water"),
         "warning",
-        at_desk=N_("请在单子里选被改的那一份"),
+        at_desk=N_("Choose the record being amended from the list"),
         example="notice/2026-02-20.yaml 第 4 行「变更」 | column=变更",
     ),
     "item-not-applicable": Wording(
-        N_("{village}不公开「{item}」这一项，没有读"),
-        N_("请检查文件是否放错了地方"),
+        N_("{village} does not publish “{item}”; this file was not read"),
+        N_("Check whether the file is in the wrong place"),
         example="content/qingxi/_township/finance/2026-01.csv | item=财务收支 | village=清溪镇",
     ),
     "schema-not-valid": Wording(
-        N_("「{item}」在{period}还没有或不再有表格规定，没有读"),
-        N_("请检查文件名里的期间是否写错；没有写错的，请县里补写当时的规定（schemas 文件夹）"),
+        N_("“{item}” has no schema that is valid in {period}, so this file was not read"),
+        N_(
+            "Check whether the period in the file name is wrong; if not, ask the county to add the schema for that period (schemas folder)"
+        ),
         example="well/2025.csv | item=水井 | period=2025年",
-        at_desk=N_("请核对期间；没有写错的，请告诉县里"),
+        at_desk=N_("Check the period; if it is right, tell the county"),
     ),
     "period-unknown": Wording(
-        N_("「{name}」不是一个期间"),
-        N_("这个文件没有读。{advice}"),
+        N_("“{name}” is not a period"),
+        N_("The file was not read. {advice}"),
         example="finance/2026-13.csv | name=2026-13.csv | advice=照里面的日期，请改名：git mv ……",
     ),
     "period-kind": Wording(
-        N_("「{item}」的期间不应写成「{name}」"),
-        N_("请照这样写：{example}"),
+        N_("“{name}” is not a valid period for “{item}”"),
+        N_("Write it like this: {example}"),
         example="finance/2026-03-05.csv | example=2026-03.csv | item=财务收支 | name=2026-03-05.csv",
-        at_desk=N_("请在「这张表是」里改正期间"),
+        at_desk=N_("Correct the period under “This table is”"),
     ),
     "period-duplicate": Wording(
-        N_("同一期间已有 {other}"),
-        N_("这个文件没有读。{advice}"),
+        N_("There is already a file for this period: {other}"),
+        N_("The file was not read. {advice}"),
         example="finance/2026年2月.csv | other=content/qingxi/qingshi/finance/2026-02.csv"
         " | advice=要更正，请改那一个，删去这一个；是同一期的另一份，请在文件名末尾加上 --2",
     ),
     "period-overlap": Wording(
-        N_("已有{other}的账，和{period}的日子重叠，这一份没有收"),
-        N_("同一天的收支只能记在一份账里：请并成一份，或只留下不重叠的各期"),
+        N_("This ledger was not accepted because {period} overlaps the existing ledger for {other}"),
+        N_(
+            "Each date must belong to only one ledger; merge the ledgers, or keep only periods that do not overlap"
+        ),
         example="finance/2026Q1.csv | other=2026年1月 | period=2026年第一季度",
     ),
     # The shape of a table
     "csv-syntax": Wording(
-        N_("从这一行起英文引号不成对，读不下去"),
-        N_("请检查这一行：内容里的英文引号要写成两个，外面再加一对引号；也可改用中文引号"),
+        N_(
+            'There is an unmatched quotation mark (") in or after this row, so the rest of the file cannot be read'
+        ),
+        N_(
+            "Check this row. If a cell contains straight quotation marks, double each one and enclose the whole cell in another pair, or use Chinese quotation marks instead"
+        ),
         example="finance/2026-02.csv 第 5 行",
     ),
     "row-swallowed": Wording(
-        N_("英文引号把下面的行并进了这一行的一格里，并进去的行没有算上"),
-        N_("请用记事本打开，删去这一行和下面行里的英文引号；表示和上一行相同的，请写「同上」"),
+        N_(
+            "Quotation marks have merged the following rows into a cell of this row, so those rows are not counted"
+        ),
+        N_(
+            "Open the file in a text editor and delete the quotation marks in this row and the following ones; to repeat the cell above, write its text again"
+        ),
         example="finance/2026-02.csv 第 5 行",
     ),
     "amount-split": Wording(
-        N_("一个数像是被逗号分成了两格"),
+        N_("A comma seems to have split an amount into two cells"),
         N_(
-            "请去掉数里的逗号，如 {typed} 写成 {amount}，后面的空格子用逗号补齐；确实是两格的，请给前一格的数加上 .00"
+            "Remove the comma, for example by writing {amount} for {typed}, and add a comma for each empty cell after it; if they really are two cells, add .00 to the first number"
         ),
         example="finance/2026-02.csv 第 5 行 | typed=8,000 | amount=8000",
     ),
     "title-village": Wording(
-        N_("标题写的是别的村，文件却放在{village}的文件夹里"),
-        N_("请把文件放回那个村；确实是{village}的，请改正标题"),
+        N_("The title names another village, but the file is in the folder of {village}"),
+        N_("Move the file to that village; if it does belong to {village}, correct the title"),
         example="finance/2026-02.csv 第 1 行 | village=溪口村",
     ),
     "title-period": Wording(
-        N_("标题写的是「{stated}」，文件名却是{period}"),
-        N_("请核对是哪一期，改正文件名或标题"),
+        N_("The title says “{stated}”, but the file name says {period}"),
+        N_("Check which period it is, and correct the file name or the title"),
         example="finance/2026-02.csv 第 1 行 | period=2026年2月 | stated=2026年1月",
     ),
     "period-dates": Wording(
-        N_("各笔的日期都不在{period}里，像是{meant}的账"),
-        N_("是日期写错或补记以前的，请写本期入账的日期；是{meant}的账，请改名：{command}"),
-        at_desk=N_("是日期写错或补记以前的，请写本期入账的日期；是{meant}的账，请按那一期重新交"),
-        in_sheet=N_("是日期写错或补记以前的，请写本期入账的日期；是{meant}的账，请按那一期重新交"),
+        N_("No entry is dated in {period}; this looks like the ledger for {meant}"),
+        N_(
+            "If the dates are wrong or the entries were booked late, enter the dates on which they were booked; if this is the ledger for {meant}, rename it: {command}"
+        ),
+        at_desk=N_(
+            "If the dates are wrong or the entries were booked late, enter the dates on which they were booked; if this is the ledger for {meant}, submit it for that period"
+        ),
+        in_sheet=N_(
+            "If the dates are wrong or the entries were booked late, enter the dates on which they were booked; if this is the ledger for {meant}, submit it for that period"
+        ),
         example="finance/2026-03.csv | period=2026年3月 | meant=2026年4月 | command=git mv ……",
     ),
     "period-early": Wording(
-        N_("期初的 {opening} 元正是{later}的期末结余，像是{meant}的账"),
-        N_("确实是以前的账，请连同下一期一起交；是{meant}的账，请改正各行的日期，再改名：{command}"),
-        at_desk=N_("确实是以前的账，请连同下一期一起交；是{meant}的账，请改正标题和各行的日期"),
-        in_sheet=N_("确实是以前的账，请连同下一期一起交；是{meant}的账，请改正标题和各行的日期"),
+        N_(
+            "The opening balance of {opening} yuan is the closing balance of {later}; this looks like the ledger for {meant}"
+        ),
+        N_(
+            "If this really is an earlier ledger, submit it together with the next period; if it is the ledger for {meant}, fix its dates and rename it: {command}"
+        ),
+        at_desk=N_(
+            "If this really is an earlier ledger, submit it together with the next period; if it is the ledger for {meant}, fix its title and dates"
+        ),
+        in_sheet=N_(
+            "If this really is an earlier ledger, submit it together with the next period; if it is the ledger for {meant}, fix its title and dates"
+        ),
         example="finance/2026-01.csv | opening=56,800.00 | later=2026年12月 | meant=2027年1月 | command=git mv ……",
     ),
     "period-split": Wording(
-        N_("期初的 {opening} 元正是本期另一张表的期末结余，两张表的结余相加，这笔钱会算两遍"),
-        N_("是同一本账，请合成一张表；是两本账，请写明各自的「账户」或「主体」"),
+        N_(
+            "The opening balance of {opening} yuan is the closing balance of another table for this period. Adding their balances counts this money twice"
+        ),
+        N_(
+            "If they are one ledger, merge them into one table. If they are separate ledgers, give each its own account or entity"
+        ),
         example="finance/2026-02--2.csv | opening=29,300.00",
     ),
     "unit-doubt": Wording(
-        N_("照表上的单位「{unit}」算，本期进账或出账有 {amount} 元，而此前的结余只有 {balance} 元"),
         N_(
-            "金额是按元写的，请把「{unit}」改成「元」；确实是{unit}的，请在最后加一行「本月结余」，照存折按{unit}写上结余"
+            "If the amounts are in the table's stated unit, “{unit}”, the money received or paid comes to {amount} yuan, but the previous balance was only {balance} yuan"
+        ),
+        N_(
+            "If the amounts are in yuan, change “{unit}” to “yuan”; if {unit} is right, add a last row “closing balance” with the passbook's balance in {unit}"
         ),
         example="finance/2026-12.csv | unit=万元 | amount=210,000,000.00 | balance=56,800.00",
     ),
     "header-absent": Wording(
-        N_("找不到表头"),
-        N_("请在数据上面写一行表头：{columns}；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
-        at_desk=N_("请把原来的表在这里重新交一次"),
+        N_("No header row was found"),
+        N_(
+            "Add a header row above the data: {columns}. If the table uses a different layout, move the file out of the repository and use cunwu import"
+        ),
+        at_desk=N_("Submit the original sheet here again"),
         example="finance/2026-02.csv 第 1 行 | columns=序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
     ),
     "header-missing": Wording(
-        N_("表头缺少「{column}」"),
-        N_("请补上「{column}」；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
-        at_desk=N_("请把原来的表在这里重新交一次"),
+        N_("The header has no “{column}” column"),
+        N_(
+            "Add “{column}”. If the table uses a different layout, move the file out of the repository and use cunwu import"
+        ),
+        at_desk=N_("Submit the original sheet here again"),
         example="finance/2026-02.csv 第 1 行「日期」 | column=日期",
     ),
     "header-unit": Wording(
-        N_("「{column}」这一列不按「{unit}」公开"),
-        N_("请照数据字典里的单位改好列名和数字"),
+        N_("“{unit}” is not the unit used to publish the column “{column}”"),
+        N_("Use the unit from the data dictionary in both the heading and the figures"),
         example="finance/2026-02.csv 第 1 行「收入」 | column=收入 | unit=亩",
     ),
     "header-duplicate": Wording(
-        N_("表头里「{column}」不止一次"),
-        N_("请只保留一列；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
-        at_desk=N_("请把原来的表在这里重新交一次"),
+        N_("“{column}” appears more than once in the header row"),
+        N_(
+            "Keep only one. If the table uses a different layout, move the file out of the repository and use cunwu import"
+        ),
+        at_desk=N_("Submit the original sheet here again"),
         example="finance/2026-02.csv 第 1 行「摘要」 | column=摘要",
     ),
     "header-unknown": Wording(
-        N_("不认识的「{column}」里像是{holds}，略去它，公开的数可能不对"),
         N_(
-            "请把它的意思写进本表的列，再删去它：{columns}；和数无关的，请县里把它写进 schemas/ 里这一项的 unshown"
+            "The column “{column}” is not recognised, and the figures may be wrong without it. It appears to contain: {holds}"
         ),
-        at_desk=N_("请把原来的表在这里重新交一次"),
+        N_(
+            "Move its content into the standard columns ({columns}), then delete the column. If it does not affect any figure, ask the county to add it to unshown in this item's file in schemas/"
+        ),
+        at_desk=N_("Submit the original sheet here again"),
         example="finance/2026-02.csv 第 1 行「手续费」 | column=手续费 | holds=金额 | columns=序号、日期、凭证号、摘要、主体、账户、类别、收入、支出、结余、备注",
     ),
     "counter-account-unused": Wording(
-        N_("「{column}」不上网站，也没有当作类别：这些钱只算进账、出账"),
-        N_("要分出收入、支出和借款，请加一列「类别」；或用 cunwu import 导入，它照科目填类别"),
+        N_(
+            "“{column}” is neither published nor used as the category, so these amounts count only as money in and money out"
+        ),
+        N_(
+            "To separate income, expense and loans, add a category column, or use cunwu import, which derives categories from the accounts"
+        ),
         "warning",
-        at_desk=N_("请把原来的表在这里重新交一次"),
+        at_desk=N_("Submit the original sheet here again"),
         example="finance/2026-02.csv 第 1 行「对方科目」 | column=对方科目",
     ),
     "extra-unshown": Wording(
-        N_("「{names}」不上网站，其余照常公开"),
-        N_("请县里改 schemas/ 里的这一项：要公开，添进 fields；不想再提醒，写进 unshown"),
+        N_("“{names}” is left off the site; the rest is published"),
+        N_(
+            "In this item's file in schemas/, add it to fields to publish it, or to unshown to silence this warning"
+        ),
         "warning",
         at_desk=N_(
-            "不想再提醒，请县管理员在「设置」的「类别用词」里添上这一列；要公开它，请找县里的技术人员"
+            "To stop this warning, ask the county administrator to add the column under Settings, Category words; to publish it, ask the county's technician"
         ),
         example="finance/2026-02.csv 第 1 行「部门」 | names=部门",
     ),
     "header-personal": Wording(
-        N_("「{column}」是个人信息，不能放在这里"),
-        N_("请把这一整列从表里删掉再提交；已经提交过的，历史里还有，请告诉县里用 cunwu privacy purge 清除"),
-        at_desk=N_("请把这一整列从表里删掉，再放一次；以前交过的，请告诉县里"),
+        N_("“{column}” contains personal data and is not allowed here"),
+        N_(
+            "Delete this whole column from the table before submitting; if it was submitted before, it is still in the history: ask the county to purge it with cunwu privacy purge"
+        ),
+        at_desk=N_("Delete this whole column and upload again; if it was submitted before, tell the county"),
         example="finance/2026-02.csv 第 1 行「身份证号」 | column=身份证号",
     ),
     "rows-missing": Wording(
-        N_("只有表头，没有数据"),
-        N_("请补上数据；本期没有的，请删去本文件，并在公开登记簿写「本期无」"),
+        N_("The table has a header row but no data"),
+        N_(
+            "Add the data; if there is nothing this period, delete this file and write “Nothing this period” in the register"
+        ),
         example="finance_summary/2025Q4.csv 第 1 行",
     ),
     "columns-too-many": Wording(
-        N_("超过 {limit} 列，没有读下去"),
-        N_("请删去表格右面多余的列；一条记录写一行"),
+        N_("The table has more than {limit} columns, so it was not read"),
+        N_("Delete the extra columns on the right, and write one record in each row"),
         example="finance/2026-02.csv 第 1 行 | limit=256",
     ),
     "rows-too-many": Wording(
-        N_("超过 {limit} 行，没有读下去"),
-        N_("请检查表尾是否多出了空行；确实这样多的，请按期间分开"),
+        N_("The table has more than {limit} rows, so the rest were not read"),
+        N_("Check for extra empty rows at the end; if there really are this many, split it by period"),
         example="finance/2026-02.csv 第 100001 行 | limit=100000",
     ),
     "row-unread": Wording(
-        N_("这一行不是一条完整的记录，也不是能核对的合计"),
-        N_("请补全或删去这一行；是分段或别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
-        at_desk=N_("请把原来的表在这里重新交一次"),
+        N_("This row is neither a complete record nor a total that can be checked"),
+        N_(
+            "Complete or delete this row. If the table has sections or uses a different layout, move the file out of the repository and use cunwu import"
+        ),
+        at_desk=N_("Submit the original sheet here again"),
         example="finance/2026-02.csv 第 4 行",
     ),
     "statement-row": Wording(
-        N_("看不出这一行是收入、支出，还是合计或结余"),
+        N_("It is unclear whether this row is income, an expense, a total or a balance"),
         N_(
-            "请把各项写在「收入」「支出」的小标题下面，并写上「收入合计」「支出合计」；结余写成「期初余额」「期末余额」"
+            "List the items under Income and Expenses, with Total income and Total expenses; call the balances Opening balance and Closing balance"
         ),
         example="finance_summary/2025Q4.csv 第 2 行「金额」",
     ),
     "line-unread": Wording(
-        N_("表格外面的这一行写有金额，没有核对，也不会公开"),
-        N_("要公开的，请写进表里的一行或它的备注"),
+        N_("This line outside the table states an amount, which is neither checked nor published"),
+        N_("To publish it, put it in a row of the table or in that row's remark"),
         "warning",
         example="finance/2026-02.csv 第 7 行",
     ),
     "row-doubt": Wording(
-        N_("看不出这一行是一笔记录，还是{what}"),
-        N_("是{what}的，{remedy}；是一笔记录的，{answer}"),
+        N_("This row may be an entry or something else ({what})"),
+        N_("If it is something else ({what}), {remedy}. If it is an entry, {answer}"),
         example="finance/2026-02.csv 第 5 行 | what=结余 | remedy=请把它的名称写成「本月结余」 | answer=请写上它的「类别」或「余额」，没有这一列的加一列。例如表头是 日期,摘要,收入,支出,类别，这一行写 2026-02-28,……,5500,,它的类别",
     ),
     "total-wrong": Wording(
-        N_("这一行的数和按各行算出的相差 {gap}"),
-        N_("请核对是漏了一行、写错了金额，还是合计没有跟着改"),
+        N_("This figure differs by {gap} from the value calculated from the rows"),
+        N_("Check for a missing row, a wrong amount, or a total that was not updated"),
         example="finance/2026-02.csv 第 7 行「收入」 | gap=100.00",
     ),
     "accounts-mixed": Wording(
-        N_("现金和银行并排写在一张表里，看不出每个数是哪个账户的"),
         N_(
-            "请给每个账户各写三列：现金收入、现金支出、现金余额、银行收入、银行支出、银行余额；或者只留一组收入、支出、余额，加一列「账户」"
+            "The table has cash and bank columns side by side, and it is unclear which account each amount belongs to"
+        ),
+        N_(
+            "Give each account its own columns for income, expense and balance, or keep one set of them and add an “account” column"
         ),
         example="finance/2026-02.csv 第 1 行",
     ),
     "accounts-total": Wording(
-        N_("这一行的合计和现金、银行两栏加起来相差 {gap}"),
-        N_("请核对这一行，改正写错的数"),
+        N_("The total in this row differs from cash plus bank by {gap}"),
+        N_("Check this row and fix the wrong figure"),
         example="finance/2026-02.csv 第 3 行 | gap=100",
     ),
     "transfer-doubt": Wording(
-        N_("一个账户付出、另一个账户收进同样多的钱，看不出是两笔收支，还是存取款"),
-        N_("请写上这一行和{other}的「类别」，没有这一列的加一列。存取款的两行都写「{category}」，不算收支"),
+        N_(
+            "One account paid out the same amount that another received, so it is unclear whether these are two separate transactions or a deposit or withdrawal"
+        ),
+        N_(
+            "Enter the “category” for this row and for {other}, adding the column if necessary. For a deposit or withdrawal, give both rows the category {category}, which is neither income nor expense"
+        ),
         example="finance/2026-02.csv 第 5 行 | other=第 4 行 | category=内部转账",
     ),
     "row-no-money": Wording(
-        N_("「{name}」是账面上的结转、计提或全年的合计，没有钱进出"),
-        N_("请删去这一行；确实收了或付了钱的，请在摘要里写明是什么钱"),
+        N_("“{name}” is a closing entry, a provision or an annual total, not money received or paid"),
+        N_("Delete this row; if money really was received or paid, say in the description what it was for"),
         example="finance/2026-12.csv 第 6 行 | name=提取公积公益金",
     ),
     "row-copied": Wording(
-        N_("这一笔和{period}的第 {line} 行日期、摘要、金额都相同，会算两遍"),
-        N_("是从那张表抄来的，请删去；是另外一笔的，请改正日期，或在摘要里写明区别"),
+        N_(
+            "This entry has the same date, description and amount as row {line} of {period}, and would be counted twice"
+        ),
+        N_(
+            "If it was copied from that table, delete it; if it is another entry, correct its date or say in the description how it differs"
+        ),
         example="finance/2026-02.csv 第 2 行 | period=2026年1月 | line=3",
     ),
     "shown-withdrawn": Wording(
-        N_("原来公开的那一版不能留在网站上：{why}"),
-        N_("带着错误发布，整张表会撤下，请先改好"),
+        N_("The published version cannot stay on the site: {why}"),
+        N_("If it is published with this error, the whole table will be withdrawn; fix the error first"),
         "warning",
         example="finance/2026-02.csv | why=这次还删改了文字或票据，可能是要去掉姓名",
     ),
     "book-unnamed": Wording(
-        N_("上一期有几本账（{books}），看不出这张表记的是哪一本"),
-        N_("请加上「{columns}」，每行写明是哪一本"),
+        N_(
+            "The previous period has several ledgers ({books}), and it is unclear which one this table continues"
+        ),
+        N_("Add “{columns}” and name the ledger in every row"),
         example="finance/2026-02.csv | books=村集体 银行、村集体 现金 | columns=主体、账户",
     ),
     "opening-as-income": Wording(
-        N_("第一笔收入和上一期的结余相同或相近，看不出是结转还是收入"),
-        N_("是结转的，请把摘要写成「上月结转」，或删去这一行；是收入的，请加上「类别」写明"),
+        N_(
+            "The first income entry equals or is close to the previous period's closing balance, so it may be the balance brought forward"
+        ),
+        N_(
+            "If this is the balance brought forward, change its description to “Opening balance” or delete the row; if it is income, enter its “category”"
+        ),
         example="finance/2026-02.csv 第 2 行「收入」",
     ),
     "opening-missing": Wording(
-        N_("不知道期初有多少钱，算不出结余"),
+        N_("The opening balance is unknown, so no balance can be computed"),
         N_(
-            "请在最上面加一行，摘要写「上月结转」，写上期初的钱数（没有写 0）；前一期的账缺了或有错的，请先补好"
+            "Add an “Opening balance” row at the top with the amount (0 if there is none); if the previous period's ledger is missing or wrong, fix that first"
         ),
         example="finance/2026-02.csv 第 2 行",
     ),
     "balance-gap": Wording(
-        N_("{period}的账缺了或有错，从这一期起算不出结余，只公开收支"),
         N_(
-            "请补好那一期的账；那一期没有收支的，用 cunwu register --nothing 登记；也可以在这一期最上面加一行「上月结转」，写上钱数"
+            "The ledger for {period} is missing or wrong; from this period on, income and spending are shown without a balance"
+        ),
+        N_(
+            "Commit or fix that ledger. If there were no transactions, declare this with cunwu register --nothing. Alternatively, add an “Opening balance” row with the amount at the top of this ledger"
         ),
         "warning",
-        at_desk=N_("请补好那一期的账，或登记「本期无」；也可以在这一期最上面加一行「上月结转」，写上钱数"),
+        at_desk=N_(
+            "Submit that ledger, or declare “Nothing this period”. Alternatively, add an “Opening balance” row with the amount at the top of this ledger"
+        ),
         example="finance/2026-01.csv | period=2025年12月",
     ),
     "expenses-negative": Wording(
-        N_("支出全是负数，照这样算，结余会越花越多"),
-        N_("请去掉负号；确实都是退款或冲销的，请加上「余额」一列"),
+        N_("Every expense is negative, so the balance would grow with each payment"),
+        N_("Remove the minus signs; if they are all refunds or reversals, add a column “余额”"),
         example="finance/2026-02.csv 第 1 行「支出」",
     ),
     "date-ambiguous": Wording(
-        N_("这一列的日期定不下是哪一天：分不清年、月、日，或者 9.3 这样的可能是 9.30"),
-        N_("请把这一列写成年在前的样子，例如 2026-03-04 或 2026/3/4"),
+        N_(
+            "The dates in this column are ambiguous: either the order of year, month and day is unclear, or a date such as 9.3 could mean 9.30"
+        ),
+        N_("Write this column with the year first, such as 2026-03-04 or 2026/3/4"),
         example="finance/2026-02.csv 第 4 行「日期」",
     ),
     "number-ambiguous": Wording(
-        N_("文件用分号分列，分不清这个数里的点或逗号是小数点还是千分位"),
-        N_("请去掉千分位，写成 1234 或 1.23 这样；或另存为逗号分隔的 CSV"),
+        N_(
+            "The file is semicolon-separated, so the point or comma in this number could be either a decimal or a thousands separator"
+        ),
+        N_(
+            "Remove the thousands separators (write 1234 or 1.23, for example), or save the file as comma-separated CSV"
+        ),
         example="finance/2026-02.csv 第 4 行「收入」",
     ),
     "row-cells": Wording(
-        N_("这一行有 {cells} 格，表头有 {columns} 列"),
+        N_("This row has {cells} cells, but the header has {columns} columns"),
         N_(
-            "请检查是否多了或少了逗号：金额 8,000 要写成 8000；内容里有英文逗号的，要用英文引号括起来，或改用中文逗号"
+            "Check for an extra or missing comma: write the amount 8,000 as 8000; put content with commas in straight quotation marks, or use Chinese commas"
         ),
         example="finance/2026-02.csv 第 5 行 | cells=12 | columns=11",
     ),
     "row-unmerged": Wording(
-        N_("这一行是 git 留下的标记：两个人改了同一处，还没有合并完"),
         N_(
-            "请留下对的那几行，删去标记，再 git add 和 git rebase --continue；不合并了，用 git rebase --abort"
+            "This line is a git conflict marker: two people changed the same place, and the merge is not finished"
+        ),
+        N_(
+            "Keep the lines that are right and delete the conflict markers, then run git add and git rebase --continue; to cancel, run git rebase --abort"
         ),
         example="finance/2026-02.csv 第 5 行",
     ),
     # Cells
     "cell-type": Wording(
-        N_("「{value}」不是{expected}"),
-        N_("请只写{expected}{example}"),
+        N_("“{value}” is not {expected}"),
+        N_("Write only {expected}{example}"),
         example="finance/2026-02.csv 第 4 行「收入」 | value=三千 | expected=数字 | example=，例如 18000.00",
     ),
     "cell-required": Wording(
-        N_("这一格必须填写"),
-        N_("请补上{example}"),
+        N_("This cell must be filled in"),
+        N_("Fill it in{example}"),
         example="finance/2026-02.csv 第 5 行「摘要」 | example=，例如 收二组鱼塘承包费",
     ),
     "cell-derived": Wording(
-        N_("这一格空着，也算不出来：不知道前面是多少"),
-        N_("请先补上前面缺的，或改好前面有错的那一期；从这里开始的，写上这一格{example}"),
+        N_("This cell is empty and cannot be calculated, because the previous value is unknown"),
+        N_(
+            "Add the missing earlier period, or fix the incorrect one; if the account starts here, fill in this cell{example}"
+        ),
         example="finance_summary/2025Q4.csv 第 3 行「金额」 | example=，例如 18000.00",
     ),
     "cell-enum": Wording(
-        N_("「{value}」不在可选的内容里"),
-        N_("只能写：{allowed}"),
+        N_("“{value}” is not one of the allowed values"),
+        N_("Only these are allowed: {allowed}"),
         example="finance/2026-02.csv 第 6 行「账户」 | allowed=现金、银行 | value=微信",
     ),
     "cell-minimum": Wording(
-        N_("「{value}」小于 {minimum}"),
-        N_("请核对，不能小于 {minimum}{reversal}"),
+        N_("“{value}” is less than {minimum}"),
+        N_("Enter a value no less than {minimum}{reversal}"),
         example="operating_funds/2025Q4.csv 第 2 行「计划拨付」 | minimum=0 | reversal=；冲销和退款在财务收支里写成负数 | value=-13500.00",
     ),
     "cell-maximum": Wording(
-        N_("「{value}」大于 {maximum}"),
-        N_("请核对，不能大于 {maximum}"),
+        N_("“{value}” is greater than {maximum}"),
+        N_("Enter a value no greater than {maximum}"),
         example="well/2026.csv 第 3 行「深度」 | maximum=30 | value=30.1",
     ),
     "cell-length": Wording(
-        N_("有 {length} 个字，应当{limit}"),
-        N_("请改写到合要求的字数"),
+        N_("The length is {length}, but it should be {limit}"),
+        N_("Change it to the required length"),
         example="finance/2026-02.csv 第 6 行「摘要」 | length=201 | limit=最多 200 个字",
     ),
     "cell-pattern": Wording(
-        N_("「{value}」的写法不合要求"),
-        N_("请按规定的样子写{example}"),
+        N_("“{value}” is not in the required format"),
+        N_("Use the required format{example}"),
         example="finance/2026-02.csv 第 2 行「序号」 | example=，例如 001 | value=甲",
     ),
     "cell-number-form": Wording(
-        N_("「{value}」不是普通的数字写法"),
-        N_("请只写数字和小数点：不加千分位逗号、空格、正号和开头多余的 0，不用全角数字和科学计数法{example}"),
+        N_("“{value}” is not a plain number"),
+        N_(
+            "Write only digits and a decimal point: no thousands separators, spaces, plus sign or leading zeros, no full-width digits or scientific notation{example}"
+        ),
         example="finance/2026-02.csv 第 4 行「收入」 | example=，例如 18000.00 | value=1_800.00",
     ),
     "cell-step": Wording(
-        N_("「{value}」比最小单位 {step} 还细"),
-        N_("请写成 {step} 的整倍数{example}"),
+        N_("“{value}” is more precise than the smallest unit, {step}"),
+        N_("Enter a multiple of {step}{example}"),
         example="finance/2026-02.csv 第 5 行「支出」 | example=，例如 1234.50 | step=0.01 | value=320.505",
     ),
     "cell-formula": Wording(
-        N_("内容以「{start}」开头，表格软件会把它看成公式"),
-        N_("请去掉开头的这个符号"),
+        N_("The content begins with “{start}”, which spreadsheet software treats as a formula"),
+        N_("Remove this character from the start"),
         example="finance/2026-02.csv 第 6 行「摘要」 | start=@",
     ),
     "cell-unseen": Wording(
-        N_("内容里有看不见的字符（{character}）"),
-        N_("多半是从网页或聊天里粘贴来的，请删去这一格的内容，重新打字"),
+        N_("The value contains invisible characters ({character})"),
+        N_(
+            "This was probably pasted from a web page or chat; delete the content of this cell and type it again"
+        ),
         example="finance/2026-02.csv 第 5 行「摘要」 | character=U+200B",
     ),
     "cell-turned-date": Wording(
-        N_("「{value}」像是被表格软件变成了日期"),
-        N_("「{column}」多半原来写的是 3-1 这样的号；请对照原件改过来"),
+        N_('"{value}" seems to have been turned into a date by a spreadsheet program'),
+        N_(
+            '"{column}" probably originally contained a reference number such as 3-1; correct it from the original'
+        ),
         "warning",
         example="finance/2026-02.csv 第 5 行「凭证号」 | value=3月1日 | column=凭证号",
     ),
     "cell-formula-error": Wording(
-        N_("「{value}」是表格软件的公式出错"),
-        N_("请照原件写上应有的内容"),
+        N_('"{value}" is a spreadsheet formula error'),
+        N_("Enter the correct value from the original"),
         "warning",
         example="finance/2026-02.csv 第 5 行「备注」 | value=#REF!",
     ),
     "cell-narrow": Wording(
-        N_("原来的格子太窄，存下来的只有 #"),
-        N_("请照原件写上应有的内容"),
+        N_("The cell was too narrow, so only # characters were saved"),
+        N_("Enter the correct value from the original"),
         "warning",
         example="finance/2026-02.csv 第 5 行「备注」",
     ),
     "cell-number-cut": Wording(
-        N_("这个数太长，表格软件只留了前 15 位，后面的已经丢了"),
-        N_("请对照原件重新输入"),
+        N_(
+            "This number is too long; the spreadsheet software kept only the first 15 digits and the rest are lost"
+        ),
+        N_("Enter it again from the original"),
         "warning",
         example="finance/2026-02.csv 第 5 行「凭证号」",
     ),
     "cell-characters-lost": Wording(
-        N_("这一格里有字丢了，成了问号、方块或乱码"),
+        N_("Some characters in this cell were lost and replaced by question marks, boxes or garbled text"),
         N_(
-            "请对照原件重新打字；从表格软件另存为 CSV 时丢的，请直接交原来的 xlsx；确实是问句的，请用中文问号"
+            "Type it again from the original; if it was lost when saving as CSV, submit the original xlsx; if it is a real question, use a Chinese question mark"
         ),
         "warning",
         example="finance/2026-02.csv 第 5 行「摘要」",
     ),
     "cell-too-long": Wording(
-        N_("这一格超过 {limit} 个字"),
-        N_("请检查是否粘错了内容，或者少了一个英文引号"),
+        N_("This cell has more than {limit} characters"),
+        N_("Check whether the wrong text was pasted, or a straight quotation mark is missing"),
         example="finance/2026-01.csv 第 5 行「摘要」 | limit=5000",
     ),
     "frictionless-table": Wording(
-        N_("这里没有通过 Frictionless 的验证（{kind}）"),
-        N_("请对照 schemas 里对这一列的规定；算出来的格子也要合规定。看不出哪里不对的，请告诉管理员"),
+        N_("This failed Frictionless validation ({kind})"),
+        N_(
+            "Check the value against this column's rules in schemas/, which also apply to calculated cells. If you cannot find the problem, tell the administrator"
+        ),
         example="finance/2026-02.csv 第 5 行「结余」 | kind=constraint-error",
     ),
     "frictionless-schema": Wording(
-        N_("Frictionless 不认这个表格定义，没法验证它的表：{note}"),
-        N_("请管理员照这句话改正这个文件"),
+        N_("Frictionless does not accept this schema, so its tables cannot be validated: {note}"),
+        N_("Ask the administrator to fix the reported problem in this file"),
         example="schemas/finance.yaml | note=example value is not valid",
     ),
     "key-duplicate": Wording(
-        N_("「{key}」与第 {line} 行重复"),
-        N_("每行的「{key}」都要不同；重复录入的，请删去一行"),
+        N_("This row has the same “{key}” as row {line}"),
+        N_("Each row must have a different “{key}”; if a row was entered twice, delete the duplicate"),
         example="finance/2026-02.csv 第 5 行「序号」 | key=序号 | line=4",
     ),
     # Documents
     "yaml-syntax": Wording(
-        N_("写法有误，从这里读不下去"),
+        N_("There is a syntax error here, so the rest of the file cannot be read"),
         N_(
-            "请检查这一行和上一行：缩进、冒号后的空格、成对的引号和括号；内容里有冒号或 # 的，以 * & ! % 开头的，请加引号"
+            "Check this line and the previous one for wrong indentation, a missing space after a colon, and unmatched quotation marks or brackets. Quote any value that contains a colon or #, or begins with *, &, ! or %"
         ),
         example="notice/2026-02-20.yaml 第 4 行",
     ),
     "yaml-colon": Wording(
-        N_("「{key}」{what}"),
-        N_("请改成英文冒号，后面空一格，再写内容：「{key}: 」"),
+        N_('"{key}" {what}'),
+        N_('Use an ASCII colon followed by a space: "{key}: "'),
         example="notice/2026-02-20.yaml 第 3 行 | key=发布 | what=后面是中文冒号「：」",
     ),
     "yaml-dash": Wording(
-        N_("这一条开头的短横写法不对"),
-        N_("请写成英文短横加一个空格：「- 」；同一条的其他各行，和短横后面的第一个字对齐"),
+        N_("The hyphen at the beginning of this entry is not formatted correctly"),
+        N_(
+            'Use a plain hyphen and a space: "- "; align the entry\'s other lines with the first character after the hyphen'
+        ),
         example="village_rules/2026.yaml 第 4 行",
     ),
     "yaml-indent": Wording(
-        N_("这一行前面的空白{what}"),
-        N_("请删去，改用英文空格：同一层的各行对齐，下一层多空两格；一段文字的各行也要对齐"),
+        N_("The space before this line {what}"),
+        N_(
+            "Replace it with ordinary spaces. Align lines at the same level, including the lines of a paragraph, and indent each nested level by two more spaces"
+        ),
         example="notice/2026-02-20.yaml 第 4 行 | what=是制表符",
     ),
     "yaml-quotes": Wording(
-        N_("这一行要加引号：{what}"),
-        N_("请把冒号后面的全部内容放进一对英文单引号，里面不再用英文单引号"),
+        N_("This line needs quotation marks: {what}"),
+        N_("Put everything after the colon between single quotes ('), with no single quote inside"),
         example="notice/2026-02-20.yaml 第 4 行 | what=内容里还有一个冒号加空格",
     ),
     "yaml-comma": Wording(
-        N_("方括号或花括号里用了中文的逗号或冒号"),
-        N_("请改成英文的逗号和冒号，后面各空一格"),
+        N_("There is a Chinese comma or colon inside brackets or braces"),
+        N_("Use ASCII commas and colons, each followed by a space"),
         example="village_rules/2026.yaml 第 4 行",
     ),
     "yaml-comment": Wording(
-        N_("「{text}」以 # 开头，被看成备注，不会公开"),
-        N_("是正文的，请把这一项的全部内容放进一对英文单引号；确实是备注的，请另起一行，写成「# 备注」"),
+        N_('"{text}" begins with # and is treated as a comment; it will not be published'),
+        N_(
+            'If it belongs to the text, put the whole text between single quotes (\'); if it is a comment, write it on a line of its own as "# comment"'
+        ),
         "warning",
         example="notice/2026-02-20.yaml 第 4 行 | text=#2 水泵。",
     ),
     "numbering-unclear": Wording(
-        N_("程序没能按编号分出各条，网页照原文逐段显示，不写共几条"),
-        N_("请核对这一行的编号；从头编号的，请在前面加一行章名或附件名。原文就是这样的，不用改"),
+        N_(
+            "The program could not divide the text into numbered articles, so the page shows the paragraphs as written, without a count"
+        ),
+        N_(
+            "Check the number on this line. If the numbering restarts, add a chapter or annex heading above it. If the adopted text is numbered like this, leave it"
+        ),
         "warning",
         example="village_rules/2026.md 第 9 行",
     ),
     "comment-unclosed": Wording(
-        N_("从这一行起的注释没有结束，分不清后面的条文算不算数"),
-        N_("请在注释的末尾写 -->；不是注释的，请删去 <!--"),
+        N_(
+            "The comment that starts on this line is never closed, so it is unclear whether the articles below it apply"
+        ),
+        N_("End the comment with -->, or delete <!-- if it is not a comment"),
         example="village_rules/2026.md 第 9 行",
     ),
     "yaml-folded": Wording(
-        N_("从这里起的 {count} 行会连成一段"),
-        N_("要分段的，请在冒号后面只写 |，各段另起一行，前面多空两格；本来是一段的，请写在一行里"),
+        N_("The lines from here on ({count} in total) will be joined into one paragraph"),
+        N_(
+            "For paragraphs, write only | after the colon and begin each paragraph on a new line, indented by two more spaces; if it is one paragraph, write it on one line"
+        ),
         "warning",
         example="notice/2026-02-20.yaml 第 5 行 | count=2",
     ),
     "yaml-duplicate-key": Wording(
-        N_("「{key}」写了两次"), N_("请只保留一处"), example="notice/2026-02-20.yaml 第 3 行 | key=标题"
+        N_("“{key}” appears twice"),
+        N_("Keep only one of them"),
+        example="notice/2026-02-20.yaml 第 3 行 | key=标题",
     ),
     "yaml-anchor": Wording(
-        N_("不能使用 & 和 * 引用"),
-        N_("请把内容直接写出来；内容以 & 或 * 开头的，请加引号"),
+        N_("YAML anchors and aliases (& and *) are not allowed"),
+        N_("Write out the content; put content beginning with & or * in quotation marks"),
         example="notice/2026-02-20.yaml 第 3 行",
     ),
     "yaml-documents": Wording(
-        N_("单独一行的 --- 或 ... 把文件分成了两份"),
-        N_("是正文里的，请和正文一样缩进；确实是两份内容的，请分成两个文件"),
+        N_("A line that holds only --- or ... splits the file in two"),
+        N_(
+            "If it is part of the text, indent it to match; if these are two records, split them into two files"
+        ),
         example="notice/2026-02-20.yaml 第 3 行",
     ),
     "yaml-tag": Wording(
-        N_("不能使用 ! 开头的标记"),
-        N_("请删去；内容以 ! 开头的，请加引号"),
+        N_("YAML tags (beginning with !) are not allowed"),
+        N_("Delete it; put content beginning with ! in quotation marks"),
         example="notice/2026-02-20.yaml 第 3 行",
     ),
-    "yaml-depth": Wording(N_("层次太深"), N_("请检查缩进"), example="notice/2026-02-20.yaml 第 4 行"),
+    "yaml-depth": Wording(
+        N_("The content is nested too deeply"),
+        N_("Check the indentation"),
+        example="notice/2026-02-20.yaml 第 4 行",
+    ),
     "yaml-key": Wording(
-        N_("名称应当是文字"), N_("请写成「名称: 内容」"), example="notice/2026-02-20.yaml 第 4 行"
+        N_("The field name must be text"),
+        N_("Write it as “name: value”"),
+        example="notice/2026-02-20.yaml 第 4 行",
     ),
     "document-empty": Wording(
-        N_("没有内容，或不是「名称: 内容」的写法"),
-        N_("应当写有：{fields}"),
+        N_("The content is empty or is not in the form “name: value”"),
+        N_("It should contain: {fields}"),
         example="notice/2026-02-20.yaml | fields=标题、日期、发布、文号、截止日、举行日、变更、正文",
     ),
     "key-unknown": Wording(
-        N_("不认识「{key}」"),
-        N_("请检查是否写错；可以写的有：{known}"),
+        N_("“{key}” is not recognised"),
+        N_("Check the spelling. The allowed values are: {known}"),
         example="election/2026-02-08.yaml 第 8 行「应先」 | key=应先 | known=应选",
     ),
     "key-absent": Wording(
-        N_("「{part}」都没有写「{key}」"),
-        N_("请补上；用了别的叫法的，请改成「{key}」"),
+        N_("None of the entries in “{part}” has “{key}”"),
+        N_("Add it; if it is there under another name, rename it to “{key}”"),
         example="election/2026-02-09.csv 第 2 行「得票」 | part=候选人 | key=得票",
     ),
     "candidate-or-count": Wording(
-        N_("这一行票数最多，又没有写结果，看不出是候选人，还是合计一类的数"),
-        N_("是候选人，请在「结果」里写明当选或未当选；不是的，请把名称写成「合计」「参加投票」等"),
+        N_(
+            "This row has the most votes but no result, so it could be a candidate or a count such as a total"
+        ),
+        N_(
+            "If it is a candidate, write elected or not elected as the result. Otherwise, give it a label such as total or voted"
+        ),
         example="election/2026-02-09.csv 第 4 行",
     ),
     "candidate-repeated": Wording(
-        N_("同一个姓名写了两行，得票不同"),
-        N_("是同名的两个人，请加一列「组」，或写成「王某甲（一组）」；是两轮投票，请写明「轮次」"),
+        N_("The same name appears in two rows with different vote counts"),
+        N_(
+            "If these are two people with the same name, add a “group” column. If they are two rounds of voting, add a “round” column"
+        ),
         example="election/2026-02-09.csv 第 3 行",
     ),
     "winner-unmatched": Wording(
-        N_("从这里看不准哪位候选人当选"),
-        N_("请核对姓名和职务，并在每位候选人的「结果」里写明当选或未当选"),
+        N_("It is unclear which candidate was elected"),
+        N_("Check the names and posts, and give each candidate a result: elected or not elected"),
         example="election/2026-02-09.csv 第 4 行",
     ),
     "value-varies": Wording(
-        N_("看不出这一轮的「{key}」是多少，这一项不上网站"),
-        N_("请把它写成一列，同一轮的各行写同一个数"),
+        N_("“{key}” does not have a single clear value for this round, so it is not shown on the site"),
+        N_("Write it as a column, with the same figure in every row of a round"),
         "warning",
         example="election/2026-02-09.csv 第 3 行 | key=有效票",
     ),
     "value-shape": Wording(
-        N_("这里应当只写一个值"),
-        N_("请写成「名称: 内容」，不要再分条列出"),
+        N_("Only one value should be written here"),
+        N_("Write it as “name: value”, not as a list of entries"),
         example="election/2026-02-08.yaml 第 11 行「姓名」",
     ),
     "part-shape": Wording(
-        N_("「{part}」应当是一组条目"),
-        N_("每条以「- 」开头，里面写「名称: 内容」"),
+        N_("“{part}” should be a list of entries"),
+        N_("Begin each entry with “- ”, and write its fields as “name: value”"),
         example="election/2026-02-08.yaml 第 7 行「职数」 | part=职数",
     ),
     # Conflicts between villages
     "code-duplicate": Wording(
-        N_("代码 {number} 与{other}相同"),
-        N_("请核对 12 位区划代码；合并、改名的，旧村请写 valid_to"),
+        N_("The code {number} is also used by {other}"),
+        N_("Check the 12-digit division code; for a merged or renamed village, give the old one a valid_to"),
         example="content/qingxi/yi/village.yaml「code」 | number=999901201000 | other=溪口村",
     ),
     "period-outside": Wording(
-        N_("{period}不在本村的起止日期（{span}）里"),
-        N_("请撤回这一份，交到那时的村名下；起止日期写错了的，请改 village.yaml"),
+        N_("{period} is outside the dates when this village existed ({span})"),
+        N_(
+            "Revert this record and file it under the village that existed at the time; if the dates are wrong, change village.yaml"
+        ),
         "warning",
         example="finance/2026-02.csv | period=2026年2月 | span=2001-01-01 ~ 2026-01-31",
-        at_desk=N_("请核对村名和期间；本村的起止日期登记错了的，请告诉县里"),
+        at_desk=N_("Check the village and the period; if the village's dates are wrong, tell the county"),
     ),
     "successor-unknown": Wording(
-        N_("successors 里的「{slug}」不是本县的村"),
-        N_("请写接续的村的 slug；还没有建的，请先建"),
+        N_("“{slug}” in successors is not a village of this county"),
+        N_("Give the slug of the successor village; if it does not exist yet, create it first"),
         example="village.yaml「successors」 | slug=nowhere",
     ),
     # Lists of persons
     "rule-unused": Wording(
-        N_("表格规定里有一条规则要查「{column}」是「{word}」的行，这一列写不出这样的值"),
-        N_("请县里改正或删去 {schema} 里的这个词；这张表不用改"),
+        N_(
+            "A rule in the schema selects rows where “{column}” is “{word}”, but that value is not allowed in this column"
+        ),
+        N_("The county should correct or delete this word in {schema}; this table needs no change"),
         "warning",
         example="well/2026.csv | column=已交 | schema=schemas/well.yaml | word=交了",
     ),
     "privacy-unused": Wording(
-        N_("表格规定写了要遮住这一列，但它不是名单，网页和下载的表照原样显示"),
         N_(
-            '要遮住的，请县里在 schemas 里给这一项写 private: "true"，把表移到名单的文件夹；不用遮的，删去 privacy 里的这一列'
+            "The schema says to mask this column, but the item is not a private list, so pages and downloads show it unmasked"
+        ),
+        N_(
+            'To mask it, the county must give the item private: "true" in schemas and move the table to the private folder; otherwise remove the column from privacy'
         ),
         "warning",
         example="well/2026.csv「编号」",
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
     "seal-missing": Wording(
-        N_("名单还没有写承诺：公示期满、名单删除以后，就无从证明合计和户数"),
-        N_("请运行 cunwu privacy seal；导入时加 --display，承诺和公示期一次写好"),
+        N_(
+            "The list has no commitment (a public hash of its contents) yet. Without one, its totals and number of households cannot be verified after the display period ends and the list is deleted"
+        ),
+        N_(
+            "Run cunwu privacy seal, or import the list with --display, which writes its commitment and registers its display period in one step"
+        ),
         "warning",
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
         example="subsidy/2025Q4--elderly.csv",
     ),
     "list-missing": Wording(
-        N_("这份名单要公示到 {day}，这台机器上却只有它的承诺，网页上显示不了姓名"),
-        N_("请在导入名单的电脑上运行 cunwu sync。流水线靠 CUNWU_PRIVATE 取名单，别的电脑靠 cunwu sync"),
+        N_(
+            "This list is on display until {day}, but only its commitment is available on this machine, so the page cannot show names"
+        ),
+        N_(
+            "Run cunwu sync on the computer that imported the list. Then, to fetch the list, set CUNWU_PRIVATE in a pipeline or run cunwu sync on any other computer"
+        ),
         "warning",
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
         example="subsidy/2025Q4--elderly.sealed.yaml | day=2026-01-25",
     ),
     "seal-stale": Wording(
-        N_("名单和写下的承诺不符：名单后来改过，或承诺被人改过"),
+        N_(
+            "The list does not match its commitment: either the list or the commitment was changed afterwards"
+        ),
         RENEW_COMMITMENT,
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
         example="subsidy/2025Q4--elderly.csv",
     ),
     "seal-form": Wording(
-        N_("读不懂这份名单承诺"),
-        N_("这个文件由程序写出，请不要手改；请运行 cunwu privacy seal 重写"),
-        at_desk=N_("这一处不用改表，请告诉县里"),
+        N_("This list commitment cannot be parsed"),
+        N_("This file is written by the program; do not edit it. Run cunwu privacy seal to regenerate it"),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
         example="subsidy/2025Q3--elderly.sealed.yaml",
     ),
     # Tables against the ledger. These are for the clerk, and no page shows them.
     "link-unknown": Wording(
-        N_("已公开的记录里没有「{link}」"),
-        N_("请核对编号，写法如「合同 2024-03」「凭证 2026-07 记-008」；那张表还没有交的，请补交"),
+        N_('No published record matches "{link}"'),
+        N_(
+            "Check the reference, which should look like “合同 2024-03” (contract) or “凭证 2026-07 记-008” (voucher). If that table has not been submitted yet, submit it"
+        ),
         "warning",
         example="finance/2026-07.csv 第 3 行「关联」 | link=合同 2024-30",
     ),
     "link-ambiguous": Wording(
-        N_("编号「{link}」不止一个，看不出是哪一个"),
-        N_("请在编号前写明是合同还是项目；同类里编号重复的，请改成不同的编号"),
+        N_('More than one record has the number "{link}"'),
+        N_(
+            "Prefix the number with its type (contract or project), and give records of one kind different numbers"
+        ),
         "warning",
         example="finance/2026-07.csv 第 3 行「关联」 | link=2026-02",
     ),
     "link-no-meeting": Wording(
-        N_("已公开的会议记录里没有「{link}」"),
-        N_("请写开会的日期，如 2026-03-28；会议记录还没有交的，请补交"),
+        N_('No published meeting minutes match "{link}"'),
+        N_("Write the date of the meeting, such as 2026-03-28, or submit its minutes"),
         "warning",
         example="finance/2026-07.csv 第 3 行「决议」 | link=2026-03-29",
     ),
     "ledger-differs": Wording(
-        N_("{thing} 在{item}里「{column}」是 {stated}，财务收支里写了这个编号的合计是 {booked}"),
-        N_("请核对两张表：漏记的补上，写错的改正；账上的摘要或备注里写「（{thing}）」才对得上"),
+        N_(
+            "For {thing}, “{column}” in {item} is {stated}, but the ledger's entries that cite it total {booked}"
+        ),
+        N_(
+            "Compare the two tables, and add or correct entries as needed. A ledger entry is matched only if its description or remarks contain “（{thing}）”"
+        ),
         "warning",
         example="contracts/2026.csv 第 2 行「已收」 | booked=1,800.00 | column=已收 | item=承包租赁合同 | stated=2,000.00 | thing=合同 2026-01",
     ),
     "closing-includes": Wording(
-        N_("报表的 {stated} 元含有{period}逐笔的账没有列出的账户，账上列出的是 {booked} 元"),
-        N_("请在逐笔的账里给这些账户各补一行「上月结转」"),
+        N_(
+            "The statement's figure of {stated} yuan includes accounts that are missing from the ledger for {period}; the accounts in the ledger total {booked} yuan"
+        ),
+        N_("Add a row “上月结转” (brought forward) to the ledger for each of these accounts"),
         "warning",
         example="finance_summary/2026-01.csv | stated=12,250.00 | period=2026年1月 | booked=10,250.00",
     ),
     "closing-differs": Wording(
-        N_("报表的期末结余是 {stated} 元，{period}逐笔的账期末是 {booked} 元"),
-        N_("请核对两张表，改正写错的一张；记的不是同一本账的，两张表都写明「主体」"),
+        N_(
+            "The statement's closing balance is {stated} yuan, but the ledger for {period} closes at {booked} yuan"
+        ),
+        N_(
+            "Compare the two tables and fix the wrong one. If they cover different sets of accounts, specify the “entity” in both"
+        ),
         "warning",
         example="finance_summary/2026-01.csv | stated=2,050.00 | period=2026年1月 | booked=10,250.00",
     ),
     "statement-differs": Wording(
-        N_("本表的{side}合计是 {stated}，同期逐笔的账加起来是 {booked}"),
-        N_("请核对两张表，改正写错的一张"),
+        N_(
+            "This table's {side} total is {stated}, but the ledger entries for the same period add up to {booked}"
+        ),
+        N_("Compare the two tables and correct the one that is wrong"),
         "warning",
         example="finance_summary/2026-01.csv | side=支出 | stated=500.00 | booked=50.00",
     ),
     "word-doubt": Wording(
-        N_("这个类别像是「{likely}」，那样就不算收入或支出"),
+        N_("This category looks like “{likely}”, which is neither income nor expense"),
         N_(
-            "是的话，把这一格改成「{likely}」。要留着本村的叫法，在本村的 words.csv（表头 项目,列,写法,算作）"
-            "加一行 {item},{column},这个叫法,算哪一类；导入时用 --map {column}:这个叫法=算哪一类"
+            'If so, write “{likely}” or its English name in this cell. To keep your own term, add the line {item},{column},WORD,CATEGORY to the village\'s words.csv (header “项目,列,写法,算作”), or import with --map "{column}:WORD=CATEGORY"'
         ),
-        at_desk=N_("请选它算哪一类；会记住，下月不再问"),
-        in_sheet=N_("是的话，把这一格改成「{likely}」；不是的，请换一个叫法"),
+        at_desk=N_("Choose its category; your answer is remembered for next month"),
+        in_sheet=N_("If so, write “{likely}” in this cell; if not, use a different term"),
         example="finance/2026-10.csv 第 3 行「类别」 | likely=内部转账 | item=finance | column=类别",
     ),
     "words-unread": Wording(
-        N_("这一行没有用上"),
+        N_("This row was not used"),
         N_(
-            "表头是 {columns}，一行如 finance,类别,环卫费,环境卫生。「写法」是本村的叫法，「算作」是数据字典里的词，不能是结转"
+            "The header is {columns}, and a typical row is “finance,类别,环卫费,环境卫生”. The third value is the village's own term, and the fourth is the data dictionary term that it stands for, which cannot be the opening balance"
         ),
         "warning",
         example="words.csv 第 2 行 | columns=项目,列,写法,算作",
     ),
     "category-unstated": Wording(
-        N_("这一笔像是「{category}」，但类别没有这样写，收支可能算错"),
-        N_("请在「类别」一列写上它的类别；借款、押金、代收代付不算收支"),
+        N_(
+            "This entry looks like “{category}”, but its category does not say so; income or expense may be wrong"
+        ),
+        N_(
+            "Enter its category in the “category” column; loans, deposits and money collected or paid on behalf of others are neither income nor expenses"
+        ),
         "warning",
         example="finance/2026-10.csv 第 3 行「类别」 | category=租赁收入",
     ),
     # The register
     "register-item": Wording(
-        N_("没有叫「{value}」的公开项目"),
-        N_("请写项目的名称：{titles}"),
+        N_("There is no disclosure item called “{value}”"),
+        N_("Write the name of the item: {titles}"),
         example="publications.csv 第 7 行「项目」 | value=通知 | titles=财务收支、补贴发放、通知公告……",
     ),
     "register-stray": Wording(
-        N_("登记了{item} {period}，但没有这份文件"),
-        N_("请检查期间是否与文件名一致；本期没有的，类型请写「本期无」"),
+        N_("{item} {period} is registered, but there is no such file"),
+        N_(
+            "Check that the period agrees with the file name; if there is nothing this period, write the type as “Nothing this period”"
+        ),
         "warning",
         example="publications.csv 第 7 行「期间」 | item=通知公告 | period=2026-02-20--water",
     ),
     "register-contradiction": Wording(
-        N_("登记为「本期无」，但有 {file} 这份文件"),
-        N_("这一期确实有的，请在登记簿加一行「更正」，写明原因；没有的，请移走文件"),
+        N_("This period is registered as “Nothing this period”, but the file {file} exists"),
+        N_(
+            "If there was something to report, add a “更正” (correction) row with the reason to the register; if not, remove the file"
+        ),
         example="publications.csv 第 8 行「期间」 | file=content/qingxi/qingshi/finance/2026-02.csv",
     ),
 }

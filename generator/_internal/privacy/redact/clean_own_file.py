@@ -6,7 +6,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from generator._internal.formats.text_piece import Limits
-from generator._internal.messages import WORDING, _, join_texts
+from generator._internal.messages import N_, WORDING, join_texts, translate_message
 from generator._internal.model.finding import SetupError
 from generator._internal.privacy.redact.receipt_format import PDF, ReceiptRejectedError, form_of
 
@@ -26,7 +26,8 @@ def shown_content(path: Path) -> bytes:
     except ReceiptRejectedError as error:
         wording = WORDING[error.code]
         problem = join_texts(
-            "。", (_(text).format_map(error.facts) for text in (wording.message, wording.hint))
+            N_(". "),
+            (translate_message(text).format_map(error.facts) for text in (wording.message, wording.hint)),
         )
         raise SetupError(problem, file=path.name) from None
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.own_site.mkdocs_file import FILE, THEME, MkDocsFile
 from generator._internal.formats.ocr.reader import use_models
-from generator._internal.messages import WORDING, _
+from generator._internal.messages import WORDING, translate_message
 from generator._internal.messages.findings.privacy_findings import (
     IN_PICTURE,
     describe_location,
@@ -206,9 +206,9 @@ def finding_of(leak: Leak) -> Finding:
     """Return a leak as a finding: its location, its kind, what to do; never the value."""
     wording = WORDING[f"private-{leak.kind}"]
     place = Place(leak.file, leak.line, leak.cell or leak.column)
-    message = describe_location(leak.sheet, leak.where) + _(wording.message)
+    message = describe_location(leak.sheet, leak.where) + translate_message(wording.message)
     hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
-    return Finding(f"private-{leak.kind}", place, message, _(hint), leak.severity)
+    return Finding(f"private-{leak.kind}", place, message, translate_message(hint), leak.severity)
 
 
 def _links_to(contact: Contact) -> tuple[bytes, bytes]:

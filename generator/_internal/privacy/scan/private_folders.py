@@ -47,8 +47,12 @@ def _require_git_ignored(repo_root: Path, private: Path) -> None:
     if tracked:
         raise SetupError(
             ngettext(
-                "不公开的名单和公开的内容在同一个 git 仓库里，已有 {count} 个文件进了历史，推送后就收不回来。"
-                "请移到另一个仓库或文件夹，并用 cunwu privacy purge --file 清除历史里的",
+                "The private lists are in the same git repository as the public content, and {count} file "
+                "is already in the history; this cannot be undone once it is pushed. Move them to another "
+                "repository or folder, and purge them from the history with cunwu privacy purge --file",
+                "The private lists are in the same git repository as the public content, and {count} files "
+                "are already in the history; this cannot be undone once it is pushed. Move them to another "
+                "repository or folder, and purge them from the history with cunwu privacy purge --file",
                 tracked,
             ).format(count=tracked),
             file=_FILE,
@@ -56,7 +60,10 @@ def _require_git_ignored(repo_root: Path, private: Path) -> None:
         )
     if not is_ignored(repo_root, private):
         raise SetupError(
-            _("不公开的名单放在公开内容的 git 仓库里，随时可能被提交。请移到仓库外面，或写进 .gitignore"),
+            _(
+                "The private lists are inside the public git repository and could be committed by accident. "
+                "Move them out of the repository, or add them to .gitignore"
+            ),
             file=_FILE,
             key=_CONTENT,
         )
@@ -75,7 +82,8 @@ def require_known_hosts(repo_root: Path, hosts: tuple[str, ...]) -> None:
         if remote.host is None:
             raise SetupError(
                 _(
-                    "不公开的名单的仓库有一个看不懂的远端地址（{name}），不知道会送到哪里。请核对后改正或删去"
+                    "The private repository has a remote ({name}) whose URL cannot be parsed, "
+                    "so its destination is unknown. Correct or remove the remote"
                 ).format(name=remote.name),
                 file=_FILE,
                 key=_HOSTS,
@@ -83,8 +91,9 @@ def require_known_hosts(repo_root: Path, hosts: tuple[str, ...]) -> None:
         if remote.host and not is_allowed_host(remote.host, hosts):
             raise SetupError(
                 _(
-                    "不公开的名单的仓库连着 {host}（远端 {name}），它不在本县允许的主机名单里。"
-                    "请删去这个远端（git remote remove），或经负责人同意后写进 {key}"
+                    "The private repository is connected to {host} (remote {name}), "
+                    "which is not on this county's list of allowed hosts. Delete this remote (git remote "
+                    "remove), or add the host to {key} with the consent of the person in charge"
                 ).format(host=remote.host, name=remote.name, key=_HOSTS),
                 file=_FILE,
                 key=_HOSTS,
@@ -101,13 +110,15 @@ def require_receipt_store(config: CountyConfig, *, is_needed: bool = False) -> N
         return
     folder = settings.receipts.resolve()
     if folder.exists() and not folder.is_dir():
-        raise SetupError(_("这不是文件夹"), file=_FILE, key=_RECEIPTS)
+        raise SetupError(_("This is not a folder"), file=_FILE, key=_RECEIPTS)
     for root in (settings.content, settings.private_content):
         if root is not None and (
             folder.is_relative_to(root.resolve()) or root.resolve().is_relative_to(folder)
         ):
             raise SetupError(
-                _("票据图像不能和公开的记录放在同一个文件夹里，请另写一个文件夹"), file=_FILE, key=_RECEIPTS
+                _("Receipt images cannot be in the same folder as the public records; give another folder"),
+                file=_FILE,
+                key=_RECEIPTS,
             )
     if not folder.exists() and not is_needed:
         return
@@ -120,12 +131,19 @@ def require_receipt_store(config: CountyConfig, *, is_needed: bool = False) -> N
     tracked = count_tracked(repo_root, folder)
     if tracked:
         problem = ngettext(
-            "票据图像已有 {count} 个文件进了 git，以后删不干净。请移到仓库外面，并从 git 里去掉", tracked
+            "{count} receipt image is already in git and cannot be fully deleted later. "
+            "Move it out of the repository and remove it from git",
+            "{count} receipt images are already in git and cannot be fully deleted later. "
+            "Move them out of the repository and remove them from git",
+            tracked,
         )
         raise SetupError(problem.format(count=tracked), file=_FILE, key=_RECEIPTS)
     if not is_ignored(repo_root, folder):
         raise SetupError(
-            _("票据图像放在 git 仓库里，随时可能被提交。请移到仓库外面，或写进 .gitignore"),
+            _(
+                "Receipt images are in a git repository and could be committed by accident. "
+                "Move them out of the repository, or add them to .gitignore"
+            ),
             file=_FILE,
             key=_RECEIPTS,
         )

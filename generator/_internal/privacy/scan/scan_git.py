@@ -109,7 +109,7 @@ def scan_range(
         return
     tip = resolve_commit(root, new or "HEAD")
     if tip is None:
-        raise SetupError(_("这个仓库里没有提交「{name}」").format(name=new))
+        raise SetupError(_("There is no commit “{name}” in this repository").format(name=new))
     base = resolve_commit(root, old) if separator and old.strip("0.") else None
     excluded = [base] if base else refs_without(root, tip)
     revisions = [tip, *(f"^{commit}" for commit in excluded)]

@@ -67,10 +67,15 @@ class Bucket:
         parts = urlsplit(address)
         if parts.scheme != "s3" or not parts.netloc or parts.fragment:
             raise SetupError(
-                _("存储桶的地址写成 s3://名字 或 s3://名字/文件夹：{address}").format(address=address)
+                _("Write the bucket's address as s3://NAME or s3://NAME/FOLDER: {address}").format(
+                    address=address
+                )
             )
         if parts.query and (parts.query not in _STYLES or not endpoint):
-            message = _("s3://名字 后面只能加 ?style=host、?style=path 或 ?style=domain，并且要写 --endpoint")
+            message = _(
+                "Only ?style=host, ?style=path or ?style=domain may follow s3://NAME, "
+                "and only with --endpoint"
+            )
             raise SetupError(message, file=address)
         self.address = address
         self._attempts = attempts
@@ -117,8 +122,9 @@ class Bucket:
         # kept when they are replaced.
         if response.get("Status") == "Enabled" or (response.get("Status") and self._has_versions()):
             message = _(
-                "这个存储桶会保留旧版本，撤下的名单还能被取到：请换一个从没开过版本控制的桶；"
-                "或者暂停版本控制，再把带版本号的文件全部彻底删除，连同现在的那一版"
+                "This bucket keeps old versions, so withdrawn lists could still be fetched. "
+                "Use a bucket that never had versioning; or suspend versioning "
+                "and permanently delete every file that has a version id, the current version included"
             )
             raise SetupError(message, file=self.address)
 
@@ -188,7 +194,9 @@ class Bucket:
                 )
             for failed in response.get("Errors", ()):
                 raise SetupError(
-                    _("{key} 没有删掉：{problem}").format(key=failed["Key"], problem=failed.get("Code", ""))
+                    _("{key} was not deleted: {problem}").format(
+                        key=failed["Key"], problem=failed.get("Code", "")
+                    )
                 )
 
     @contextmanager
@@ -207,34 +215,43 @@ class Bucket:
         code = str(response.get("Error", {}).get("Code", ""))
         status = response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0)
         if code == "NoSuchBucket":
-            problem = _("没有这个存储桶")
+            problem = _("There is no such bucket")
         elif code == "RequestTimeTooSkewed":
-            problem = _("这台机器的时钟和存储服务的差得太多：请先校准时间，再运行一次")
+            problem = _(
+                "This machine's clock differs too much from the storage service's. "
+                "Correct the clock, then run the command again"
+            )
         elif code in _NAME_IN_PATH:
-            problem = _("这家存储服务要把桶名写在域名里：请在桶的地址后面加 ?style=host")
+            problem = _(
+                "This storage service requires the bucket name in the host name; "
+                "add ?style=host to the bucket's address"
+            )
         elif code == "PublicEndpointForbidden":
             problem = _(
-                "这个账号不能用公共的服务地址：请给桶绑定自己的域名，写在 --endpoint 里，"
-                "并在桶的地址后面加 ?style=domain"
+                "This account may not use the public endpoint. Bind a domain of your own to the bucket, "
+                "give it as --endpoint, and add ?style=domain to the bucket's address"
             )
         elif type(error).__name__ in _NO_KEYS_ERRORS:
-            problem = _("没有密钥：请设好 AWS_ACCESS_KEY_ID 和 AWS_SECRET_ACCESS_KEY")
+            problem = _("No keys were found. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
         elif status in (401, 403) or code in _BAD_KEYS:
             problem = _(
-                "没有读写的权限（{code}），请检查密钥（AWS_ACCESS_KEY_ID、AWS_SECRET_ACCESS_KEY）、"
-                "地域（AWS_DEFAULT_REGION）和桶的授权"
+                "No permission to read and write ({code}). Check the key (AWS_ACCESS_KEY_ID, "
+                "AWS_SECRET_ACCESS_KEY), the region (AWS_DEFAULT_REGION) and the bucket's permissions"
             ).format(code=code or status)
         elif type(error).__name__ in _NO_ANSWER_ERRORS:
             problem = _(
-                "存储服务不回答，等了 {attempts} 次，已经停下；桶里的网页每一页都是完整的。"
-                "看看网络和服务的地址，过一会儿再运行一次，会接着传"
+                "the storage service did not respond after {attempts} attempts. Every page in the bucket is "
+                "intact. Check the network and the endpoint, then run the command again to resume"
             ).format(attempts=self._attempts)
         elif status >= 500:
-            problem = _("存储服务出错（{status}），过一会儿再运行一次，会接着传").format(status=status)
-        else:
-            problem = _("连不上存储服务或者被拒绝（{code}），改好以后再运行一次，会接着传").format(
-                code=code or type(error).__name__
+            problem = _("The storage service failed ({status}); run it again later to resume").format(
+                status=status
             )
+        else:
+            problem = _(
+                "The storage service is unreachable or rejected the request ({code}); "
+                "fix that, then run the command again to resume"
+            ).format(code=code or type(error).__name__)
         return SetupError(problem, file=self.address)
 
 
@@ -252,7 +269,7 @@ def _new_session() -> Iterator[Any]:
         from botocore.exceptions import BotoCoreError
         from botocore.session import Session
     except ImportError as error:
-        raise SetupError(_("要发布到存储桶，请先安装：pip install 'cunwu-….whl[bucket]'")) from error
+        raise SetupError(_("To publish to a bucket, install: pip install 'cunwu-….whl[bucket]'")) from error
     try:
         session = Session()
         for name in _METADATA_PROVIDERS:
@@ -261,8 +278,13 @@ def _new_session() -> Iterator[Any]:
     except (BotoCoreError, ValueError) as error:
         # The error's own text may quote a secret that was put into the wrong variable.
         if type(error).__name__ in _NO_KEYS_ERRORS:
-            raise SetupError(_("没有密钥：请设好 AWS_ACCESS_KEY_ID 和 AWS_SECRET_ACCESS_KEY")) from None
-        message = _("存储服务的地址（要从 https:// 写起）、地域或 ~/.aws 里的设置不对（{code}）")
+            raise SetupError(
+                _("No keys were found. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
+            ) from None
+        message = _(
+            "The endpoint (which must begin with https://), "
+            "the region or a setting in ~/.aws is invalid ({code})"
+        )
         raise SetupError(message.format(code=type(error).__name__)) from None
 
 

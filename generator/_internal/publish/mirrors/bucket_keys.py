@@ -71,13 +71,15 @@ def _read(root: Path) -> dict[str, BucketKeys]:
     try:
         return {name: BucketKeys(**fields) for name, fields in json.loads(path.read_bytes()).items()}
     except (ValueError, TypeError, AttributeError):
-        raise SetupError(_("存下的密钥读不懂：请删去这个文件，再存一次"), file=str(path)) from None
+        raise SetupError(
+            _("The stored keys cannot be read. Delete this file and store them again"), file=str(path)
+        ) from None
 
 
 def _write(root: Path, entries: Mapping[str, BucketKeys]) -> None:
     path = _keys_file(root)
     if path is None:
-        raise SetupError(_("密钥要存在发布用的仓库里：请用 --root 指明它"))
+        raise SetupError(_("Keys are stored in the clone that you publish from; specify it with --root"))
     path.parent.mkdir(mode=0o700, exist_ok=True)
     content = json.dumps({name: asdict(keys) for name, keys in entries.items()})
     write_atomic(path, content.encode(), mode=0o600)

@@ -62,7 +62,10 @@ class BucketObject:
         """Return the bytes to upload; raises SetupError where the file does not match its digest."""
         content = self.source.read_bytes()
         if hashlib.sha256(content).hexdigest() != self.digest:
-            raise SetupError(_("文件和清单里写的不一样，没有放进存储桶：请重新生成、发布"), file=self.key)
+            raise SetupError(
+                _("the file does not match the manifest and was not uploaded; build and publish again"),
+                file=self.key,
+            )
         return gzipped(content) if self.is_packed else content
 
 

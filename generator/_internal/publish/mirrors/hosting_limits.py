@@ -25,11 +25,16 @@ def exceeded_limits(release: Path) -> Iterator[str]:
     sizes = {path: (release / path).stat().st_size / MB for path in paths}
     total = sum(sizes.values())
     if total > _GITHUB_SITE:
-        yield _("网站有 {size:.0f} MB，GitHub Pages 最多 1 GB：请改用自己的服务器").format(size=total)
+        yield _(
+            "The site is {size:.0f} MB, and GitHub Pages allows at most 1 GB: use a server of your own"
+        ).format(size=total)
     elif total > _GITLAB_SITE:
-        yield _("网站有 {size:.0f} MB：放在 GitLab Pages 的，默认最多 100 MB，请那里的管理员放宽").format(
-            size=total
-        )
+        yield _(
+            "The site is {size:.0f} MB. GitLab Pages allows at most 100 MB by default: "
+            "if you host it there, ask the GitLab administrator to raise the limit"
+        ).format(size=total)
     for path, size in sizes.items():
         if size > _GITHUB_FILE:
-            yield _("{path} 有 {size:.0f} MB：GitHub 不收 100 MB 以上的文件").format(path=path, size=size)
+            yield _("{path} is {size:.0f} MB, but GitHub does not accept files over 100 MB").format(
+                path=path, size=size
+            )

@@ -80,7 +80,9 @@ def known_mirrors(target: Path) -> dict[KnownMirror, int]:
             for note in notes
         }
     except (ValueError, KeyError, TypeError):
-        raise SetupError(_("副本的清单读不懂：请删去写坏的那一行"), file=str(path)) from None
+        raise SetupError(
+            _("The list of copies cannot be read: remove the damaged line"), file=str(path)
+        ) from None
 
 
 def find_mirror(target: Path, mirror: KnownMirror) -> KnownMirror | None:
@@ -152,4 +154,6 @@ def _targets_in(note: Path | None) -> list[Path]:
     try:
         return [Path(json.loads(line)) for line in lines if line.strip()]
     except (ValueError, TypeError):
-        raise SetupError(_("副本的清单读不懂：请删去写坏的那一行"), file=str(note)) from None
+        raise SetupError(
+            _("The list of copies cannot be read: remove the damaged line"), file=str(note)
+        ) from None

@@ -223,7 +223,9 @@ def _mirror_village(
     bucket = uploader.bucket
     manifest = part_at(folder / part)
     if manifest is None or manifest.root != digest:
-        raise SetupError(_("文件和清单里写的不一样，没有放进存储桶：请重新生成、发布"), file=part)
+        raise SetupError(
+            _("the file does not match the manifest and was not uploaded; build and publish again"), file=part
+        )
     digests = {**manifest.files, part: hashlib.sha256((folder / part).read_bytes()).hexdigest()}
     wanted = objects_of(folder, digests, digests, headers)
     indexed = _indexed_digests(bucket, bucket_index, part)

@@ -42,7 +42,7 @@ class StagingUploader:
             content = (site / path).read_bytes()
             digests = read_manifest(content).files
         except (OSError, ManifestError) as error:
-            raise SetupError(_("没有生成好的网站，请先运行 cunwu build"), file=path) from error
+            raise SetupError(_("There is no built site; first run cunwu build"), file=path) from error
         published = bucket.read(path)
         if published == content:
             return 0

@@ -103,7 +103,12 @@ def plan_release(
     held = still_held(change.config, target, was_held) if was_held and keeps_rollback and may_keep else set()
     unreached = list(change.unreached())
     if unreached and change.served is None and _may_stay(log, change.records, registers, day):
-        raise HaltError(_("取不到名单的仓库，新的网站会缺名单或票据。没有名单要撤下，所以等取得到再发布"))
+        raise HaltError(
+            _(
+                "Without the private repository, the new site would lack lists or receipts. "
+                "No list is due for removal, so publication is postponed until the repository is available"
+            )
+        )
     wanted = {village.slug: village for village in (*unreached, *change.losses())}
     for folder in sorted(held & change.slugs.keys()):
         wanted[change.slugs[folder]] = KeptVillage(change.slugs[folder], folder, KeepReason.ROLLBACK)

@@ -188,7 +188,7 @@ def publish_site(
         manifest = replace(manifest, facts={**manifest.facts, RULES: options.rules_digest})
     open_target(target)
     with file_lock(target / LOCK, options.waiting):
-        log_step(_("比较记录和公开日志"))
+        log_step(_("Comparing the records with the publication log"))
         served = current_release(target)
         if served and options.stricter_digest:
             carry_scans(served, options.stricter_digest, options.rules_digest)
@@ -222,7 +222,7 @@ def publish_site(
         logged = logged_manifest(config, plan.manifest, log.entries[-1]) if is_empty else None
         line = log.entries[-1] if logged else entry
         name = name_of(line.number, line.site)
-        log_step(_("复制有变化的文件"))
+        log_step(_("Copying the files that changed"))
         with stage(
             site,
             logged or plan.manifest,
@@ -231,7 +231,7 @@ def publish_site(
             is_whole=options.is_whole,
             carried=plan.carried,
         ) as staged:
-            log_step(_("核对网页，查个人信息"))
+            log_step(_("Verifying the pages and scanning for personal data"))
             passed = options.passed or frozenset()
             rules = ReleaseRules(
                 config, county, options.scan, options.rules_digest, entry.as_of, passed, options.movable
@@ -246,7 +246,7 @@ def publish_site(
                 log.write(config.root)
                 result = UnchangedSite(staged.former, len(log.entries))
             elif logged:
-                log_step(_("记入公开日志，切换"))
+                log_step(_("Writing the log entry and switching to the new site"))
                 precompress_portal(staged)
                 result = UnchangedSite(_switch_to(config, staged, log, entry.as_of, options)[0], line.number)
             elif usage and usage.is_refused and not is_removal:
@@ -377,9 +377,9 @@ def built_manifest(site: Path) -> Manifest:
     """Return the manifest of the built ``site``; raises SetupError where there is none."""
     manifest = part_at(site / MANIFEST)
     if manifest is None:
-        raise SetupError(_("没有生成好的网站，请先运行 cunwu build"), file=f"{site.name}/{MANIFEST}")
+        raise SetupError(_("There is no built site; first run cunwu build"), file=f"{site.name}/{MANIFEST}")
     if not {"as_of", "engine"} <= set(manifest.facts):
-        raise SetupError(_("清单不完整，请重新运行 cunwu build"), file=MANIFEST)
+        raise SetupError(_("The manifest is incomplete; run cunwu build again"), file=MANIFEST)
     return manifest
 
 
@@ -405,8 +405,8 @@ def require_due_lists(
             item = config.catalogue.governing(name, read_stem(file_stem)[0])
             if item is not None and item.is_private and today <= last and not first <= built_for <= last:
                 message = _(
-                    "没有发布：网站是按 {day} 生成的，缺少{village}今天正在公示的名单。"
-                    "请不加 --as-of 重新运行 cunwu build"
+                    "Not published: the site was built for {day} and lacks a list of {village} "
+                    "that is on display today. Run cunwu build again without --as-of"
                 )
                 raise SetupError(message.format(day=built_for, village=village.name))
 
@@ -460,4 +460,4 @@ def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:
     if (problem := stale_lists_problem(log.entries, known_purges, redone)) and any(
         private.rglob("*.[cC][sS][vV]")
     ):
-        raise SetupError(_("没有发布：{problem}").format(problem=problem))
+        raise SetupError(_("Not published: {problem}").format(problem=problem))

@@ -111,15 +111,19 @@ def require_replaced_versions(
     if former.facts.get("commit") and not manifest.facts.get("commit"):
         raise SetupError(
             _(
-                "正在公开的网站有更正记录，这一个没有：生成它的文件夹没有版本历史（.git）。没有发布："
-                "请在克隆出来的仓库里运行 cunwu build 和 cunwu publish"
+                "The live site lists corrections and this one does not: "
+                "the folder it was built in has no history (.git). "
+                "Nothing was published: run cunwu build and cunwu publish in a clone of the repository"
             )
         )
     require_settled(content)
     if not is_shallow(content):
         if manifest.facts.get(HISTORY) == SHALLOW:
             raise SetupError(
-                _("这个网站是在浅克隆里生成的，更早的更正不在上面。请重新运行 cunwu build，再发布")
+                _(
+                    "This site was built in a shallow clone and lacks earlier corrections. "
+                    "Run cunwu build again, then publish"
+                )
             )
         return
     replaced = {
@@ -138,7 +142,8 @@ def require_replaced_versions(
     if any(digest not in versions.get(path, ()) for path, digest in replaced):
         raise SetupError(
             _(
-                "这份克隆只有最近一段历史（浅克隆），公开过的更正会从网站上消失。没有发布："
-                "请运行 git fetch --unshallow 取回全部历史，再运行 cunwu build 和 cunwu publish"
+                "This clone has only recent history (it is shallow), "
+                "and published corrections would vanish from the site. Nothing was published: "
+                "fetch the whole history with git fetch --unshallow, then run cunwu build and cunwu publish"
             )
         )

@@ -190,13 +190,19 @@ def plain_notice(end: date, day: date, language: Language | None, *, is_early: b
 
     with use_language(language):
         why = (
-            _("这一页原定公示到{end}；按现在读到的登记簿，它已经不在公示期，名单不再显示。")
+            _(
+                "This page was to be displayed until {end}; according to the current register, "
+                "its display period has ended, so the list is no longer shown."
+            )
             if is_early
-            else _("公示期已满（到{end}为止），名单不再显示。")
+            else _("The display ended on {end}; the list is no longer shown.")
         ).format(end=in_words(end))
-        when = _("这一页是以前生成的，{day}换成了不在公示期时的样子。").format(day=in_words(day))
+        when = _(
+            "This page was built earlier, "
+            "and was updated on {day} because the list is outside its display period."
+        ).format(day=in_words(day))
         return _NOTICE.format(
-            why=html.escape(why), when=html.escape(when), home=html.escape(_("首页"))
+            why=html.escape(why), when=html.escape(when), home=html.escape(_("Home"))
         ).encode()
 
 
@@ -269,7 +275,7 @@ def _package_without(
 def language_of(path: str, config: CountyConfig) -> Language | None:
     """Return a page's language from its top folder, defaulting to the county's first language.
 
-    None stands for the source language, Chinese, as in ``use_language``.
+    None stands for Chinese, as in ``use_language``.
     """
     from generator._internal.site.localised_sites import language_argument
 

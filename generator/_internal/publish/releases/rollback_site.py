@@ -135,7 +135,7 @@ def _serve_again(
     with file_lock(target / LOCK, options.waiting):
         served = current_release(target)
         if served is None:
-            raise SetupError(_("{folder} 里还没有发布过网站").format(folder=target))
+            raise SetupError(_("no site was ever published in {folder}").format(folder=target))
         log = open_log(config.root, served)
         chosen = choose(served, log)
         for location in (RELEASES, TREES):
@@ -182,22 +182,27 @@ def _choose_release(
         is_same = site_comparison(config)
         older = (folder for folder in others if log_line_number(folder) < origin)
         others = list(islice((folder for folder in older if not is_same(folder, served)), 1))
-    available = _("、").join(str(log_line_number(folder)) for folder in others)
+    available = _(", ").join(str(log_line_number(folder)) for folder in others)
     chosen = next((f for f in others if wanted is None or log_line_number(f) == wanted), None)
     if chosen is None and available:
         raise SetupError(
-            _("没有留着第 {wanted} 次公开的网站，可以退回到：{kept}").format(wanted=wanted, kept=available)
+            _("the site of publication {wanted} was not kept; you can roll back to: {kept}").format(
+                wanted=wanted, kept=available
+            )
         )
     if chosen is None:
         raise SetupError(
             _(
-                "没有留着以前的网站（和现在不同的），不能退回，网站保持原样。"
-                "要改回记录，请用 git revert；cunwu publish --keep 可以多留几次"
+                "No earlier version of the site that differs from the current one was kept, "
+                "so it cannot be rolled back and is unchanged. To undo changes to records, use git revert. "
+                "To keep more versions, use cunwu publish --keep"
             )
         )
     if log_line_number(chosen) <= log.last_purge:
         raise SetupError(
-            _("第 {wanted} 次公开以后清除过个人信息，不能退回到那以前").format(wanted=log_line_number(chosen))
+            _("personal data was purged after publication {wanted}, so you cannot roll back to it").format(
+                wanted=log_line_number(chosen)
+            )
         )
     return chosen
 
@@ -266,11 +271,11 @@ def _pages(
         with use_language(language_of(path, config)):
             titles = dict.fromkeys(shown_subject(record, config).title for record in records)
             notice = _(
-                "{day}，网站退回到了第 {number} 次公开时的样子。"
-                "那以后新公布或改动过、这一页还没有列出的：{titles}。公开日志里都有记录"
-            ).format(day=in_words(skipped.day), number=skipped.number, titles=_("、").join(titles))
+                "On {day} the site was rolled back to publication {number}. Published or changed after that "
+                "publication, and not yet listed on this page: {titles}. The publication log records them all"
+            ).format(day=in_words(skipped.day), number=skipped.number, titles=_(", ").join(titles))
             # Remove the sentence "no corrections". The second wording is that of releases built by cunwu 0.3.
-            denials = (_("暂无更正"), _("没有公开以后又改过的。"))
+            denials = (_("No corrections so far"), _("Nothing was changed after publication."))
         page = (tree.files / path).read_text("utf-8")
         for denial in denials:
             page = page.replace(f"<p>{html.escape(denial)}</p>", "")

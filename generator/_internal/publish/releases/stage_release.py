@@ -132,7 +132,7 @@ def stage(
     (folder / MANIFEST).write_bytes(manifest.content())
     for path, digest in manifest.files.items():
         if any(above in tops for above in _parent_folders(path)):
-            raise SetupError(_("清单不完整，请重新运行 cunwu build"), file=path)
+            raise SetupError(_("The manifest is incomplete; run cunwu build again"), file=path)
         is_unchanged = not is_whole and former is not None and old.files.get(path) == digest
         if former is not None and (
             path in carried or (is_unchanged and _has_same_bytes(site / path, former / path))

@@ -29,12 +29,13 @@ _NAME = re.compile(r"(?P<number>[0-9]{6,})-[0-9a-f]{12}")
 def require_target(target: Path) -> None:
     """Raise SetupError unless ``target`` is missing, empty, or marked as a folder of releases."""
     if target.exists() and not target.is_dir():
-        raise SetupError(_("{folder} 不是文件夹").format(folder=target))
+        raise SetupError(_("{folder} is not a folder").format(folder=target))
     if target.is_dir() and any(target.iterdir()) and not (target / _MARKER_FILE).is_file():
         raise SetupError(
-            _("{folder} 里有别的东西。请给一个空文件夹，或以前用 cunwu publish 发布过的").format(
-                folder=target
-            )
+            _(
+                "{folder} contains other files. "
+                "Give an empty folder, or one that cunwu publish has published to before"
+            ).format(folder=target)
         )
 
 
@@ -85,7 +86,7 @@ def place_release(target: Path, folder: Path, rules: str) -> Path:
     placed = folder.with_name(folder.name.removeprefix(UNFINISHED))
     if placed.exists():
         if current_release(target) == placed.resolve():
-            raise SetupError(_("{folder} 正在使用").format(folder=placed))
+            raise SetupError(_("{folder} is in use").format(folder=placed))
         shutil.rmtree(placed)
     rules_file(placed).write_text(rules, encoding="ascii")
     folder.rename(placed)

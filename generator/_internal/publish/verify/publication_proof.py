@@ -63,44 +63,65 @@ def publication_proof(
     _remember_outcome(root, address, outcome, len(entries), has_sent=has_sent)
     is_server = is_own_server(root, address)
     advice = (
-        _("请管理员在服务器上运行 cunwu doctor")
+        _("Ask the administrator to run cunwu doctor on the server")
         if is_server
-        else _("代码托管平台请等流水线做完，再运行一次 cunwu sync；自己的服务器请运行 cunwu doctor")
+        else _(
+            "On a code host, wait for the pipeline and run cunwu sync again; "
+            "on your own server, run cunwu doctor"
+        )
     )
     if outcome is Outcome.UNLOGGED:
-        message = _("已送到，也发布了，但服务器没有把公开日志登记好。{advice}")
+        message = _("Pushed and published, but the server has not committed the publication log. {advice}")
         return PublicationProof(message.format(advice=advice), has_failed=True)
     target = _local_target(address)
     if target and entries and _lacks_site(Path(target)):
-        message = _("已送到，但 {folder} 里没有网站。{advice}")
+        message = _("Pushed, but there is no site in {folder}. {advice}")
         return PublicationProof(message.format(folder=target, advice=advice), has_failed=True)
     shown = _logged_aspects(entries)
     stopped = sorted(path for path, aspects in shown.items() if WAITS in aspects)
     unlogged = [path for path in _unlogged(root, settings, entries) if path not in stopped]
     is_waiting = git_output(root, "config", _WAITING) == str(len(entries))
     if not is_waiting and _is_rolled_back(entries, unlogged):
-        return PublicationProof(_("已送到，但网站停在管理员退回以后的样子，不是仓库里现在的"))
+        return PublicationProof(
+            _(
+                "Pushed, but an administrator has rolled the site back, "
+                "so it does not reflect the current repository"
+            )
+        )
     if unlogged:
-        message = _("已送到，但公开日志里还没有 {count} 个文件现在的样子，不算发布：{paths}。{advice}")
+        message = _("Pushed, but these files are not published yet ({count} in all): {paths}. {advice}")
         return PublicationProof(message.format(advice=advice, **_count_and_paths(root, unlogged)), is_server)
     if is_waiting:
-        message = _("已送到，但不知道发布了没有：远端没有说已发布，公开日志也没有新的一条。{advice}")
+        message = _(
+            "Pushed, but publication could not be confirmed: "
+            "the remote did not report it, and the publication log has no new entry. {advice}"
+        )
         return PublicationProof(message.format(advice=advice), is_server)
     if git_output(root, "config", _KEPT) == str(len(entries)):
-        message = _("已送到，但服务器上一次说，有的网页因为出错还是以前的样子。{advice}")
+        message = _(
+            "Pushed, but the server's last report says that some pages were not updated "
+            "because of an error. {advice}"
+        )
         return PublicationProof(message.format(advice=advice), has_failed=True)
     if not _is_config_published(root):
-        message = _("已送到，记录都已发布；那以后改的设置，不知道网站用上没有。{advice}")
+        message = _(
+            "Pushed, and all records are published, "
+            "but it could not be confirmed that the site uses the settings that changed since then. {advice}"
+        )
         return PublicationProof(message.format(advice=advice))
     if stopped:
         message = _(
-            "已送到，但 {count} 份记录的改动有错误，网页上仍是原来公开的：{paths}。请运行 cunwu check"
+            "Pushed, but the changes to {count} of the records have errors, "
+            "so the site keeps their published versions: {paths}. Run cunwu check"
         )
         return PublicationProof(message.format(**_count_and_paths(root, stopped)))
     if hidden := sorted(path for path, aspects in shown.items() if aspects.get("state") in _HIDDEN):
-        message = _("已送到，也发布了，但 {count} 份记录有错误或缺名单，不显示：{paths}。请运行 cunwu check")
+        message = _(
+            "Pushed and published, but errors or missing lists keep {count} of the records off the site: "
+            "{paths}. Run cunwu check"
+        )
         return PublicationProof(message.format(**_count_and_paths(root, hidden)))
-    return PublicationProof(_("已同步"))
+    return PublicationProof(_("Synchronised"))
 
 
 def _remember_outcome(
@@ -127,9 +148,9 @@ def _logged_aspects(entries: Sequence[LogEntry]) -> dict[str, dict[str, str]]:
 
 
 def _count_and_paths(root: Path, paths: Sequence[str]) -> dict[str, object]:
-    listed = _("、").join(path_on_disk(root, path) for path in paths[:_MAX_PATHS_LISTED])
+    listed = _(", ").join(path_on_disk(root, path) for path in paths[:_MAX_PATHS_LISTED])
     if len(paths) > _MAX_PATHS_LISTED:
-        listed = _("{paths}……").format(paths=listed)
+        listed = _("{paths} and others").format(paths=listed)
     return {"count": len(paths), "paths": listed}
 
 

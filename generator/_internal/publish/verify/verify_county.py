@@ -101,7 +101,7 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
     skipped: list[str] = []
     unread = 0
     if site:
-        notes.append(_("网站：{site}").format(site=site))
+        notes.append(_("Site: {site}").format(site=site))
         if is_county:
             # A demonstration has a fixed date.
             today = load_settings(root).as_of or today
@@ -117,7 +117,7 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
     manifest = manifest_of_site(read) if site else None
     manifest_metadata = manifest.facts if manifest is not None else None
     if log is None and is_county and manifest is not None and _is_unpublished_demo(root, manifest):
-        skipped.append(_("演示网站没有发布过，所以没有公开日志可以核对"))
+        skipped.append(_("The demo site has never been published, so there is no publication log to check"))
     else:
         findings += verify_log(log, manifest.root if manifest is not None else None, facts=manifest_metadata)
     if log is not None:
@@ -141,7 +141,9 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
     else:
         findings += with_lag_told_once([*of_clone, *_check_history(root, entries, notes, skipped)], entries)
         if options.skips_lists:
-            skipped.append(_("这一步不逐行核对名单；要核对，请运行 cunwu verify，不加 --no-lists"))
+            skipped.append(
+                _("This step does not check the rows of lists; cunwu verify does, unless you pass --no-lists")
+            )
         else:
             lists = _check_lists(root, notes, skipped, reads_all=reads_all)
             findings += lists.findings
@@ -149,7 +151,11 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
     if unread:
         skipped.append(
             ngettext(
-                "其中 {count} 个文件核对过，以后没有改动，这次没有重读（全部重读：--all）", unread
+                "Of these, {count} file is unchanged since the last check "
+                "and was not read again (use --all to read everything)",
+                "Of these, {count} files are unchanged since the last check "
+                "and were not read again (use --all to read everything)",
+                unread,
             ).format(count=unread)
         )
     return Verification(findings, notes, skipped)
@@ -206,9 +212,9 @@ def _check_files(
 
 def _log_note(entries: list[LogEntry], options: VerifyOptions) -> str:
     note = (
-        ngettext("日志 {count} 条，校验值 {head}", len(entries))
+        ngettext("{count} log entry, checksum {head}", "{count} log entries, checksum {head}", len(entries))
         if options.notes_head
-        else ngettext("日志 {count} 条", len(entries))
+        else ngettext("The log has {count} entry", "The log has {count} entries", len(entries))
     )
     return note.format(count=len(entries), head=entries[-1].digest if entries else "-")
 
@@ -236,7 +242,11 @@ def _check_signatures(
     if content and (root / ALLOWED).is_file():
         yield from verify_signatures(entries, content, root / ALLOWED, notes.append)
     elif content:
-        skipped.append(_("日志有签名，这里没有 {file}，没有核对").format(file=ALLOWED))
+        skipped.append(
+            _("The log has signatures, but {file} is not here, so they were not verified").format(
+                file=ALLOWED
+            )
+        )
     if (root / "site_config" / "county.yaml").is_file() and load_settings(root).requires_signatures:
         yield from unsigned_newest(entries, content, LOG)
 
@@ -253,10 +263,18 @@ def _check_commitments(
     paths = names if names is not None else paths_of_site(read)
     count = len(commitment_paths(paths))
     if count:
-        notes.append(_("只显示户数和合计的名单 {count} 份：和登记过的承诺核对了").format(count=count))
+        notes.append(
+            _(
+                "Lists that show only their counts and totals: "
+                "{count}, compared with their logged commitments"
+            ).format(count=count)
+        )
         for path in replaced_commitments(read, paths, entries):
             skipped.append(
-                _("{path} 不是最初公开的承诺，证明不了原来的户数和合计：请看更正记录").format(path=path)
+                _(
+                    "{path} has changed since it was first published, "
+                    "so the list's original count and totals were not verified; see the corrections"
+                ).format(path=path)
             )
         yield from verify_commitments(read, paths, entries, language_of_page(root, read("index.html") or b""))
 
@@ -266,24 +284,31 @@ def _rollback_notes(read: Callable[[str], bytes | None], entries: list[LogEntry]
     if not entries or entries[-1].kind != LogKind.ROLLBACK:
         return
     restored = next((entry.number for entry in entries if entry.digest == entries[-1].record), 0)
-    yield _("日志第 {number} 条是退回：放回的是第 {back} 条公开的网站").format(
+    yield _("Log entry {number} is a rollback: it restored the site from entry {back}").format(
         number=entries[-1].number, back=restored
     )
     for page, day in closed_afterwards(read).items():
-        yield _("{page}：公示期已满，{day} 换成了期满以后的样子，不是当时的原样").format(page=page, day=day)
+        yield _(
+            "{page}: the display period ended, "
+            "so the page was replaced on {day} with its expired version and differs from the original"
+        ).format(page=page, day=day)
 
 
 def _check_lists(root: Path, notes: list[str], skipped: list[str], *, reads_all: bool) -> ListReport:
     """Compare the lists in the private content folder with their list commitments."""
     settings = load_settings(root)
     if settings.lacks_lists:
-        skipped.append(_("这里没有名单的仓库，不查名单"))
+        skipped.append(_("The private repository is not available, so lists of people were not checked"))
     if settings.lacks_lists or settings.private_content is None:
         return ListReport(0, 0, ())
     report = verify_private_lists(load_config(root), verify_cache_of(root, "", reads_all))
     if report.count:
         notes.append(
-            ngettext("还没有删除的名单 {count} 份：逐行核对了承诺", report.count).format(count=report.count)
+            ngettext(
+                "{count} list verified row by row against its commitment",
+                "{count} lists verified row by row against their commitments",
+                report.count,
+            ).format(count=report.count)
         )
     return report
 
@@ -293,19 +318,30 @@ def _check_history(
 ) -> Iterator[Finding]:
     settings = load_settings(root)
     if not has_git():
-        skipped.append(_("没有安装 git，没有核对以前的版本"))
+        skipped.append(_("git is not installed, so earlier versions were not checked"))
         return
     if is_shallow(settings.content):
-        skipped.append(_("这份仓库没有完整的历史，没有核对以前的版本（git fetch --unshallow 取回）"))
+        skipped.append(
+            _(
+                "This repository does not have its full history, "
+                "so earlier versions were not verified (get it with git fetch --unshallow)"
+            )
+        )
         return
     versions = CommittedVersions(
         root, settings.content, (path for entry in entries for path in entry.changes), canonical_path
     )
     if not versions:
-        skipped.append(_("这里没有版本历史，没有核对以前的版本"))
+        skipped.append(_("There is no version history here, so earlier versions were not verified"))
         return
     purged: dict[str, frozenset[str] | None] = {}
     yield from verify_purges(root, entries, purged)
     logged = sum(digest is not None for entry in entries for digest in entry.changes.values())
-    notes.append(ngettext("仓库历史：核对了日志登记的 {count} 个版本", logged).format(count=logged))
+    notes.append(
+        ngettext(
+            "Repository history: verified {count} version registered in the log",
+            "Repository history: verified {count} versions registered in the log",
+            logged,
+        ).format(count=logged)
+    )
     yield from verify_versions(entries, versions.holds, purged)

@@ -55,7 +55,9 @@ def verify_signatures(
         finding = _signature_finding(entry, signature, allowed)
         if finding is None:
             report(
-                _("第 {number} 条：签名成立（{signer}）").format(number=entry.number, signer=signature.signer)
+                _("Entry {number}: signature valid ({signer})").format(
+                    number=entry.number, signer=signature.signer
+                )
             )
         else:
             yield finding
@@ -65,7 +67,7 @@ def _signature_finding(entry: LogEntry, signature: LogSignature, allowed: Path) 
     place = Place(SIGNATURES)
     details = {"number": entry.number, "signer": signature.signer}
     if signature.digest != entry.digest:
-        problem = _("内容与签名不符，签名后被改动过")
+        problem = _("The content does not match the signature; it was changed after signing")
         return Finding.of("log-signature-broken", place, problem=problem, **details)
     line = entry.line()
     signed = signature.signature.encode()
@@ -111,7 +113,9 @@ def verify_timestamps(
             yield Finding.of("log-stamp-broken", Place(path), number=entry.number, problem=verdict.problem)
         else:
             stamped = timestamp.moment.strftime("%Y-%m-%d %H:%M:%S UTC")
-            report(_("第 {number} 条：时间戳成立（{stamped}）").format(number=entry.number, stamped=stamped))
+            report(
+                _("Entry {number}: timestamp valid ({stamped})").format(number=entry.number, stamped=stamped)
+            )
             if abs(timestamp.moment - entry.moment) > _MAX_CLOCK_GAP:
                 yield Finding.of("log-stamp-late", Place(path), number=entry.number, stamped=stamped)
 
@@ -124,16 +128,16 @@ def report_purges(
     ``root`` is the county's folder, and ``private`` the folder of its lists of persons.
     """
     sentences = {
-        LogKind.PURGE: _("日志第 {number} 条：清除了个人信息"),
-        LogKind.LISTS_PURGE: _("日志第 {number} 条：清除了名单里的内容"),
-        LogKind.RECEIPT_ERASURE: _("日志第 {number} 条：销毁了一张票据图像"),
+        LogKind.PURGE: _("Log entry {number}: personal data was purged"),
+        LogKind.LISTS_PURGE: _("Log entry {number}: content was purged from the private lists"),
+        LogKind.RECEIPT_ERASURE: _("Log entry {number}: a receipt image was erased"),
     }
     for entry in entries:
         if entry.kind in sentences:
             names = (
                 author.partition(":")[2] for authors in entry.by.values() for author in authors.split(",")
             )
-            signers = [_("（{place}）").format(place=name) for name in dict.fromkeys(names) if name]
+            signers = [_(" ({place})").format(place=name) for name in dict.fromkeys(names) if name]
             message = sentences[entry.kind].format(number=entry.number)
             report(join_texts(" ", (join_texts("", (message, *signers)), *printable(entry.reason).split())))
     logged = {entry.record for entry in entries}

@@ -44,7 +44,12 @@ class WebReader:
         content = self._fetch_with_retries(path)
         if path == MANIFEST:
             if self._manifest not in (None, content):
-                raise SetupError(_("核对的时候网站换了一版，这次不算：请再运行一次"))
+                raise SetupError(
+                    _(
+                        "The site was republished during the check, so the result is not valid. "
+                        "Run the check again"
+                    )
+                )
             self._manifest = content
         return content
 
@@ -58,7 +63,8 @@ class WebReader:
                 pause = next(pauses, None)
                 if pause is None or not _is_transient(error):
                     message = _(
-                        "没有核对完，不能说网站对不对：读不到 {address}（{problem}）。请过一会儿再运行"
+                        "Verification is incomplete, because {address} could not be read ({problem}). "
+                        "Try again later"
                     )
                     raise SetupError(message.format(address=address, problem=error)) from None
                 self.sleep(max(pause, _retry_after(error)))

@@ -31,14 +31,24 @@ def _last_backup_reading(state: ServerState, now: datetime) -> tuple[Health, str
     repository = state.repository
     destination = backup_destination(repository)
     outcome = read_outcome(repository)
-    again = _("运行 cunwu backup {repository}，照提示办").format(repository=repository)
+    again = _("Run cunwu backup {repository} and follow its instructions").format(repository=repository)
     if (repository / RESTORING).exists():
-        return Health.BAD, _("恢复还没有做完，不发布，也不备份"), _("运行 cunwu restore，照提示办")
+        return (
+            Health.BAD,
+            _("A restore is unfinished: nothing is published or backed up"),
+            _("Run cunwu restore and follow its instructions"),
+        )
     if not destination:
-        advice = _("运行 cunwu backup {repository} --to 另一块磁盘上的文件夹").format(repository=repository)
-        return Health.DOUBTFUL, _("没有备份：这块磁盘坏了，名单和票据就可能找不回来"), advice
+        advice = _("Run cunwu backup {repository} --to a folder on another disk").format(
+            repository=repository
+        )
+        return (
+            Health.DOUBTFUL,
+            _("There is no backup: if this disk fails, lists and receipts may be lost"),
+            advice,
+        )
     if outcome.problem:
-        return Health.BAD, _("最近一次备份没有成：{problem}").format(problem=outcome.problem), again
+        return Health.BAD, _("The last backup failed: {problem}").format(problem=outcome.problem), again
     try:
         restic = open_backups(repository, destination)
         snapshots = restic.snapshots()
@@ -48,28 +58,33 @@ def _last_backup_reading(state: ServerState, now: datetime) -> tuple[Health, str
     if outcome.place != destination:
         # A restored server has made no backup itself.
         if not snapshots or not continues(stored_log(repository), snapshots[-1]):
-            return Health.DOUBTFUL, _("还没有备份过"), again if tip_of(repository) else ""
+            return Health.DOUBTFUL, _("No backup has been made yet"), again if tip_of(repository) else ""
         outcome = BackupOutcome(snapshots[-1].moment.isoformat(), destination, snapshots[-1].tags["erasures"])
     moment = datetime.fromisoformat(outcome.moment)
     folder = local_folder(destination)
-    message = _("最近一次备份：{moment}，在 {place}").format(
+    message = _("Last backup: {moment}, at {place}").format(
         moment=moment.astimezone().strftime("%Y-%m-%d %H:%M"), place=without_password(destination)
     )
-    message += _("。{read}；现在只查了文件齐全，没有再读内容").format(read=read_back_text(outcome.parts))
+    message += _(". {read}; this time its files were only checked for existence, not read again").format(
+        read=read_back_text(outcome.parts)
+    )
     if not snapshots or snapshots[-1].moment < moment:
         return (
             Health.BAD,
-            _("{place} 里找不到最近一次备份").format(place=without_password(destination)),
+            _("The latest backup is not in {place}").format(place=without_password(destination)),
             again,
         )
     if now - moment > ONE_NIGHT:
         return Health.BAD, message, again
     if outcome.erasures != erasure_tag(state):
-        return Health.BAD, _("备份里还有后来清除的个人信息"), again
+        return Health.BAD, _("The backups still contain personal data that has since been purged"), again
     if folder is not None and folder.stat().st_dev == repository.stat().st_dev:
         return (
             Health.DOUBTFUL,
             message,
-            _("它和仓库在同一块磁盘上，会一起坏：请用 cunwu backup --to 换一个地方"),
+            _(
+                "The backup is on the same disk as the repository and would be lost with it; "
+                "choose another location with cunwu backup --to"
+            ),
         )
     return Health.GOOD, message, ""

@@ -55,7 +55,7 @@ def commit_folder(repository: Path, folder: Path, message: str, *, parent: str) 
     with tempfile.TemporaryDirectory(prefix="cunwu-") as scratch:
         variables = {"GIT_INDEX_FILE": f"{scratch}/index"}
         for role in ("AUTHOR", "COMMITTER"):
-            variables |= {f"GIT_{role}_NAME": _("发布"), f"GIT_{role}_EMAIL": "role@desk.invalid"}
+            variables |= {f"GIT_{role}_NAME": _("Publishing"), f"GIT_{role}_EMAIL": "role@desk.invalid"}
         run_git(repository, "read-tree", parent or "--empty", extra=variables)
         add = ("--work-tree", str(folder), "add", "--force", "--ignore-removal", ".")
         run_git(repository, *add, extra=variables)
@@ -69,9 +69,14 @@ def later_lines(stored: bytes, given_log: LogFile) -> Sequence[LogEntry]:
     """Return the lines that ``given_log`` has beyond ``stored``; raises SetupError where it has others."""
     entries, faults = read_log(given_log.log)
     if faults or not entries:
-        raise SetupError(_("--log 给的不是一份完整的公开日志。请换一份"))
+        raise SetupError(_("The file given with --log is not a complete publication log. Use another copy"))
     if not is_append_only(stored, given_log.log) and not is_append_only(given_log.log, stored):
-        raise SetupError(_("--log 给的日志和仓库里的各有各的行，接不上。请核对是不是本县的"))
+        raise SetupError(
+            _(
+                "The log given with --log has diverged from the repository's log. "
+                "Check that it belongs to this county"
+            )
+        )
     return entries[stored.count(b"\n") :]
 
 
@@ -124,7 +129,9 @@ def settle_log(state: ServerState, given_log: LogFile) -> None:
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             for name in filter(files.get, files):
                 write_atomic(Path(folder, name), files[name])
-            message = _("登记第 {number} 次公开").format(number=given_log.log.count(b"\n")) + f" {SKIP_CI}"
+            message = (
+                _("Register publication {number}").format(number=given_log.log.count(b"\n")) + f" {SKIP_CI}"
+            )
             commit_folder(state.repository, Path(folder), message, parent=tip_of(state.repository))
     open_work(state)
     # The publishing script takes a working clone without this file for that of a new server.

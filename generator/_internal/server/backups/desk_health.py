@@ -26,14 +26,23 @@ def desk_readings(state: ServerState, now: datetime) -> Iterator[HealthReading]:
     if desk is None:
         return
     status = _status(desk)
-    advice = _("看原因：journalctl -u {name}；再启动：systemctl restart {name}")
+    advice = _("To see why, run journalctl -u {name}. To restart it, run systemctl restart {name}")
     advice = advice.format(name=desk.name)
     if status == HTTPStatus.OK:
-        yield HealthReading("desk", Health.GOOD, _("填报台在本机的 {port} 端口有回应").format(port=desk.port))
+        yield HealthReading(
+            "desk", Health.GOOD, _("The desk is responding on local port {port}").format(port=desk.port)
+        )
     elif status == HTTPStatus.SERVICE_UNAVAILABLE and not tip_of(state.repository):
-        yield HealthReading("desk", Health.DOUBTFUL, _("填报台在等本县的记录"), _("推送一次，它自己就打开"))
+        yield HealthReading(
+            "desk",
+            Health.DOUBTFUL,
+            _("The desk is waiting for the county's records"),
+            _("Push once, and the desk will start automatically"),
+        )
     else:
-        message = _("填报台打不开登录页（本机的 {port} 端口）").format(port=desk.port)
+        message = _("The desk's sign-in page does not open (port {port} of this machine)").format(
+            port=desk.port
+        )
         yield HealthReading("desk", Health.BAD, message, advice)
     if tip_of(state.repository):
         yield HealthReading("accounts", *_accounts(desk, now, advice))
@@ -53,13 +62,22 @@ def _status(desk: DeskService) -> int | None:
 def _accounts(desk: DeskService, now: datetime, advice: str) -> tuple[Health, str, str]:
     repository, copy = desk.paths.repository, desk.paths.accounts_copy
     if not copy.is_file() or now - datetime.fromtimestamp(copy.stat().st_mtime, UTC) > _LONGEST_SILENCE:
-        return Health.BAD, _("填报台十分钟以上没有把账号交给服务器，新的账号进不了备份"), advice
+        return (
+            Health.BAD,
+            _(
+                "The desk has not handed its accounts to the server for over ten minutes, "
+                "so new ones are not backed up"
+            ),
+            advice,
+        )
     destination = backup_destination(repository)
     outcome = read_outcome(repository)
     if not destination:
-        advice = _("运行 cunwu backup {repository} --to 另一块磁盘上的文件夹").format(repository=repository)
-        return Health.DOUBTFUL, _("填报台的账号还没有备份"), advice
+        advice = _("Run cunwu backup {repository} --to a folder on another disk").format(
+            repository=repository
+        )
+        return Health.DOUBTFUL, _("The desk's accounts are not backed up yet"), advice
     if outcome.place != destination or not outcome.has_accounts:
-        advice = _("运行 cunwu backup {repository}，照提示办").format(repository=repository)
-        return Health.DOUBTFUL, _("填报台的账号还没有备份"), advice
-    return Health.GOOD, _("最近一次做成的备份里有填报台的账号"), ""
+        advice = _("Run cunwu backup {repository} and follow its instructions").format(repository=repository)
+        return Health.DOUBTFUL, _("The desk's accounts are not backed up yet"), advice
+    return Health.GOOD, _("The last successful backup holds the desk's accounts"), ""

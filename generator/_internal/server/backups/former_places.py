@@ -30,7 +30,9 @@ def forget_destination(repository: Path, destination: str) -> None:
     """Stop naming ``destination``; raises SetupError if it is no former place."""
     destinations = _read(repository)
     if destinations.pop(without_password(destination), None) is None:
-        raise SetupError(_("{place} 不是以前备份的地方").format(place=without_password(destination)))
+        raise SetupError(
+            _("{place} is not a former backup location").format(place=without_password(destination))
+        )
     _write(repository, destinations)
 
 
@@ -44,11 +46,16 @@ def former_readings(state: ServerState) -> Iterator[HealthReading]:
             continue
         if erasures and erasures != erasure_tag(state):
             level = Health.BAD
-            message = _("以前备份的地方 {place} 里还有后来清除的个人信息")
+            message = _(
+                "The former backup location {place} still contains personal data that has since been purged"
+            )
         else:
             level = Health.DOUBTFUL
-            message = _("以前备份的地方 {place} 不再清理：期满的名单、清除的内容会留在里面")
-        advice = _("删去那里的备份，再运行 cunwu backup {repository} --forget {place}")
+            message = _(
+                "The former backup location {place} is no longer pruned, "
+                "so expired lists and purged content remain there"
+            )
+        advice = _("Delete the backups there, then run cunwu backup {repository} --forget {place}")
         advice = advice.format(repository=state.repository, place=destination)
         yield HealthReading("former-backup", level, message.format(place=destination), advice)
 

@@ -13,7 +13,7 @@ from pathlib import Path
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.file_versions import committed_names
 from generator._internal.git.run_git import git_lines, git_output, try_git
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.model.publication_log import CHINA, SET_UP, SET_UP_PATHS, LogEntry, LogKind
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.shown_records import VILLAGE, ShownState, read_aspects, shown_after
@@ -21,8 +21,11 @@ from generator._internal.records.stored_files import COMMITMENT_SUFFIX, canonica
 
 # The aspects that all villages share: what they are made from, and their title in messages.
 _ASPECTS = {
-    "settings": (("site_config/county.yaml",), N_("site_config/county.yaml 里的名称、电话、栏目等")),
-    "setup": (SET_UP_PATHS, N_("公开项目、规则或外观（schemas、site_config、mkdocs.yml）")),
+    "settings": (
+        ("site_config/county.yaml",),
+        N_("Names, phone numbers, menus and the like in site_config/county.yaml"),
+    ),
+    "setup": (SET_UP_PATHS, N_("Items, rules or theme (schemas, site_config, mkdocs.yml)")),
 }
 
 
@@ -47,14 +50,16 @@ def outdated_parts(repository: Path, entries: Sequence[LogEntry], last_line: int
     for name, entry in _changed_aspects(entries[:last_line], entries):
         paths, title = _ASPECTS[name]
         if try_git(repository, "diff", "--quiet", base, "HEAD", "--", *paths).returncode == 0:
-            yield _with_log_line(_(title), entry, SET_UP)
+            yield _with_log_line(translate_message(title), entry, SET_UP)
 
 
 def changed_set_up(former: Sequence[LogEntry], entries: Sequence[LogEntry]) -> list[str]:
     """Describe the configuration that differs between the log ``entries`` and its prefix ``former``."""
     aspects = _last_aspects(former)
     changed = (name for name, _entry in _changed_aspects(former, entries))
-    return [_with_log_line(_(_ASPECTS[name][1]), aspects[name][1], SET_UP) for name in changed]
+    return [
+        _with_log_line(translate_message(_ASPECTS[name][1]), aspects[name][1], SET_UP) for name in changed
+    ]
 
 
 def _holds(reader: BlobReader, commit: str, names: Sequence[str], digest: str | None) -> bool:
@@ -86,8 +91,8 @@ def _last_aspects(entries: Sequence[LogEntry]) -> dict[str, tuple[str, LogEntry]
 
 def _with_log_line(subject: str, entry: LogEntry, key: str) -> str:
     pushers = [name.partition(":")[2] for name in entry.by.get(key, "").split(",") if ":" in name]
-    when = _("，").join((f"{entry.moment.astimezone(CHINA):%Y-%m-%d %H:%M}", *pushers))
-    return _("{what}：日志第 {number} 条（{when}）").format(what=subject, number=entry.number, when=when)
+    when = pgettext("clauses", ", ").join((f"{entry.moment.astimezone(CHINA):%Y-%m-%d %H:%M}", *pushers))
+    return _("{what}: log entry {number} ({when})").format(what=subject, number=entry.number, when=when)
 
 
 def unproved_lists(entries: Sequence[LogEntry], saved: int | None) -> list[str]:

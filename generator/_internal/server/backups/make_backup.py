@@ -66,15 +66,23 @@ class BackupSummary:
 def read_back_text(count: int) -> str:
     """Return how much a backup has read back, given ``BackupOutcome.parts``."""
     if count > 1:
-        return _("备份时读回核对了新写的全部和以前的 1/{parts}，其余的那一次没有读").format(parts=count)
-    return _("备份时全部读回核对过") if count else _("不知道备份时读回核对了多少")
+        return _(
+            "That backup verified all new data and 1/{parts} of the earlier data; the rest was not read"
+        ).format(parts=count)
+    return (
+        _("That backup was read back and verified in full")
+        if count
+        else _("It is not known how much of that backup was verified")
+    )
 
 
 def open_backups(repository: Path, destination: str) -> Restic:
     """Return the backups at ``destination`` with the server's key; raises SetupError without it."""
     key = parts.backup_key(repository)
     if not key.is_file():
-        raise SetupError(_("找不到备份的密钥 {file}。请把抄走的那一份放回去").format(file=key))
+        raise SetupError(
+            _("The backup key {file} is missing. Restore it from the copy that you saved").format(file=key)
+        )
     return Restic(destination, key.read_text("utf-8").strip())
 
 
@@ -111,7 +119,7 @@ def make_backup(
     with parts.staging_folder(state.repository) as stage:
         before = read_outcome(state.repository)
         # Noted first, so that a killed backup is seen too.
-        write_outcome(state.repository, replace(before, problem=_("备份没有做完")))
+        write_outcome(state.repository, replace(before, problem=_("The backup did not finish")))
         destination = parts.backup_destination(state.repository)
         erasures = parts.erasure_tag(state)
         # Damage that one night found must not pass the next, which would verify another subset.
@@ -140,15 +148,15 @@ def _back_up(
     read_bytes: int | None,
 ) -> BackupSummary:
     if (state.repository / parts.RESTORING).exists():
-        raise SetupError(_("恢复还没有做完，先不备份。请再运行一次 cunwu restore"))
+        raise SetupError(_("A restore is unfinished, so nothing is backed up. Run cunwu restore again"))
     restic = open_backups(state.repository, destination)
     log = parts.stored_log(state.repository)
     earlier = restic.snapshots()
     if earlier and not parts.continues(log, earlier[-1]):
         raise SetupError(
             _(
-                "{place} 里的备份比这台服务器新，或是别的县的，没有改动它。"
-                "要取回来，用 cunwu restore；不是的话，用 cunwu backup --to 换一个地方"
+                "The backup at {place} is newer than this server, or another county's, and was not changed. "
+                "To bring it back, use cunwu restore; otherwise choose another place with cunwu backup --to"
             ).format(place=without_password(destination))
         )
     gathered = _gather(state, home_folder, now, stage)

@@ -40,12 +40,20 @@ def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSn
     names = "、".join(f"{snapshot.name[:8]}（{snapshot.moment:%Y-%m-%d %H:%M}）" for snapshot in snapshots)
     facts = {"place": without_password(restic.place), "names": names or "0"}
     if not name and (damaged := restic.unreadable()):
-        text = _("{place} 里的备份 {damaged} 坏了，它可能是最新的。请用 --snapshot 选一份好的：{names}")
-        raise SetupError(text.format(damaged=_("、").join(name[:8] for name in damaged), **facts))
+        text = _(
+            "backup {damaged} in {place} is damaged, and may be the newest. "
+            "Choose an undamaged one with --snapshot: {names}"
+        )
+        raise SetupError(text.format(damaged=_(", ").join(name[:8] for name in damaged), **facts))
     if not named:
-        raise SetupError(_("{place} 里没有这样的备份。有的是：{names}").format(**facts))
+        raise SetupError(_("There is no such backup at {place}. Available backups: {names}").format(**facts))
     if named[-1].tags["erasures"] != snapshots[-1].tags["erasures"]:
-        raise SetupError(_("这份备份以后清除过个人信息，不能用它恢复。请用更新的"))
+        raise SetupError(
+            _(
+                "Personal data was purged after this backup was made, so it cannot be restored. "
+                "Use a newer backup"
+            )
+        )
     return named[-1], snapshots[-1]
 
 
@@ -85,7 +93,9 @@ def restore_backup(
         destination = without_password(parts.backup_destination(state.repository))
         for former in sorted({without_password(restic.place), metadata.get("place", "")} - {destination, ""}):
             remember_destination(state.repository, former, snapshot.tags["erasures"])
-            yield _("以后备份到 {place}；{former} 里的不再清理").format(place=destination, former=former)
+            yield _("Backups now go to {place}; those in {former} are no longer pruned").format(
+                place=destination, former=former
+            )
 
 
 def _take_over_backups(repository: Path, restic: Restic) -> None:
@@ -102,7 +112,10 @@ def _restore_records(repository: Path, bundle: Path, metadata: dict[str, Any]) -
     existing = purges_in(repository)
     saved = set(metadata["purges"])
     if existing - saved:
-        yield _("推送上来的历史在备份以后清除过个人信息：留着它，不取备份里的历史")
+        yield _(
+            "The pushed history was purged after the backup was made, "
+            "so it was kept instead of the backup's history"
+        )
         return
     tip = tip_of(repository)
     present = refs_below(repository)
@@ -119,9 +132,14 @@ def _restore_records(repository: Path, bundle: Path, metadata: dict[str, Any]) -
         run_git(repository, "update-ref", "HEAD", newest)
     if is_purged:
         prune(repository)
-        yield _("推送上来的是清除个人信息以前的历史，已经删去：那份克隆请删掉，重新克隆")
+        yield _(
+            "The pushed history was from before a purge and was deleted: delete that clone and clone again"
+        )
     elif tip and not reaches(repository, "HEAD", tip):
-        yield _("推送上来的历史缺少备份里的提交，已经换成备份的：请在那份克隆里 git pull --rebase，再推送")
+        yield _(
+            "The pushed history was missing commits that are in the backup, "
+            "so the backup's history replaced it. Run git pull --rebase in that clone, then push again"
+        )
 
 
 def _restore_lists(lists: Path, folder: Path, saved_tip: str) -> Iterator[str]:
@@ -132,8 +150,11 @@ def _restore_lists(lists: Path, folder: Path, saved_tip: str) -> Iterator[str]:
         is_purged_since = any(not (folder / path).exists() for path in purges_in(lists))
         if is_restored or is_purged_since or reaches(lists, tip, saved_tip):
             return
-        yield _("推送上来的名单缺少备份里的改动，已经换成备份的：请在那份克隆里再运行 cunwu sync")
-    commit_folder(lists, folder, f"{_('从备份恢复名单')}\n\n{trailer}", parent="")
+        yield _(
+            "The pushed lists were missing changes that are in the backup, "
+            "so the backup's lists replaced them. Run cunwu sync again in that clone"
+        )
+    commit_folder(lists, folder, f"{_('Restore the lists from a backup')}\n\n{trailer}", parent="")
     if tip:
         prune(lists)
 
@@ -143,8 +164,11 @@ def _restore_waiting(state: ServerState, stage: Path) -> Iterator[str]:
     if any(not (stage / parts.LISTS / path).exists() for path in purges_in(state.lists)):
         return
     if paths := list(restore_waiting(state.lists, state.repository, stage / parts.WAITING)):
-        text = _("这些等待审核的名单没有取回，因为它们要改的名单已经不同了，请重新交：{paths}")
-        yield text.format(paths=_("、").join(paths))
+        text = _(
+            "These lists awaiting review were not restored, "
+            "because the lists they would replace have changed; submit them again: {paths}"
+        )
+        yield text.format(paths=_(", ").join(paths))
 
 
 def _restore_receipts(state: ServerState, folder: Path, erased: set[str]) -> None:
@@ -174,13 +198,18 @@ def _restore_files(state: ServerState, folder: Path, home_folder: Path | None) -
             parts.write_secret(path, saved)
             if name == parts.ACCOUNTS:
                 yield _(
-                    "填报台的账号已经取回，新装的填报台自己会接过去，安装时印出的邀请随之作废。"
-                    "备份以后停用的账号又能登录了，改过的密码也回到原来的：请管理员再停用、重设一次。"
-                    "草稿和没有用过的邀请不在备份里"
+                    "The desk's accounts have been restored. "
+                    "A newly installed desk adopts them automatically, "
+                    "which invalidates the invitation printed during installation. Accounts disabled since "
+                    "the backup are active again, and changed passwords have reverted, so an administrator "
+                    "must disable and reset them again. Drafts and unused invitations are not in the backup"
                 )
         elif name == "authorized_keys":
             if missing := [line for line in saved.splitlines() if line not in existing.splitlines()]:
                 parts.write_secret(path, b"\n".join([*existing.splitlines(), *missing, b""]))
-                yield _("推送人的公钥已经放回 {file}：备份以后停用的，请再删一次").format(file=path)
+                yield _(
+                    "The public keys of users who can push were restored to {file}; "
+                    "remove any that were revoked after the backup"
+                ).format(file=path)
         elif not existing:
             path.write_bytes(saved)

@@ -72,9 +72,12 @@ def restore_server(state: ServerState, job: RestoreJob, console: Console) -> int
     except HaltError:
         raise
     except SetupError as problem:
-        raise HaltError(_("没有恢复好：{problem}").format(problem=problem)) from None
+        raise HaltError(_("The restore failed: {problem}").format(problem=problem)) from None
     if newest is not None and newest.tags["erasures"] != erasure_tag(state):
-        message = _("备份里还有后来清除的内容。恢复好以后运行 cunwu backup {folder}，就删去了")
+        message = _(
+            "The backup still contains content that was later purged. "
+            "After the restore, run cunwu backup {folder} to delete it"
+        )
         console.say(message.format(folder=repository))
     return _publish(state, job.today, console)
 
@@ -90,9 +93,10 @@ def _restore(state: ServerState, restic: Restic, job: RestoreJob, console: Conso
     for notice in restore_backup(state, restic, chosen, job.home_folder, job.today):
         console.say(notice)
     console.say(
-        _("已取回北京时间 {moment} 的备份。这以后推送的记录、名单和票据不在里面，请各人再送一次").format(
-            moment=f"{chosen.moment.astimezone(CHINA):%Y-%m-%d %H:%M}"
-        )
+        _(
+            "Restored the backup of {moment}, Beijing time. "
+            "Records, lists and receipts pushed after that are not in it: ask everybody to send them again"
+        ).format(moment=f"{chosen.moment.astimezone(CHINA):%Y-%m-%d %H:%M}")
     )
     return newest
 
@@ -100,8 +104,8 @@ def _restore(state: ServerState, restic: Restic, job: RestoreJob, console: Conso
 def _stop_for_purge() -> NoReturn:
     raise HaltError(
         _(
-            "还没有发布：公开日志里有一次清除，这里的历史是清除以前的。"
-            "请先从清除以后的克隆强制推送（git push --force），再运行一次这条命令"
+            "Not published yet: the log records a purge, and the history here is from before it. "
+            "Push from a purged clone (git push --force), and run this command again"
         )
     )
 
@@ -112,20 +116,26 @@ def _require_newest_log(
     """Raise HaltError unless the newest log is at hand, with every record and purge that it names."""
     repository = state.repository
     if not tip_of(repository):
-        raise SetupError(_("仓库还是空的。请加 --from 和 --key，或先推送一份克隆"))
+        raise SetupError(_("The repository is still empty. Add --from and --key, or push a clone first"))
     stored = stored_log(repository)
     later = later_lines(stored, given_log) if given_log is not None else ()
     log = given_log.log if given_log is not None and later else stored
     if newest is not None and not continues(log, newest):
-        raise HaltError(_("还没有发布：最新的备份里的公开日志比这一份长。请用 --log 给出那么长的一份"))
+        raise HaltError(
+            _(
+                "Not published yet: the log in the newest backup is longer than this one. "
+                "Supply a log of that length with --log"
+            )
+        )
     # A copy that ends before ours says nothing about what came after.
     if not is_vouched and (given_log is None or len(given_log.log) < len(stored)):
         entries = read_log(stored)[0]
         raise HaltError(
             _(
-                "还没有发布：这里的公开日志到第 {number} 条（{moment}），旧服务器可能还公开过后面的，"
-                "另记一条就和别人留的对不上了。请向审计人员要、从各人的克隆或网站副本里找最新的 "
-                "disclosure-log.jsonl，加 --log 再运行一次；确实没有更新的，加 --no-newer-log"
+                "Not published yet: the log here ends with entry {number} ({moment}). The old server may "
+                "have published later ones, and a new entry with the same number would contradict the copies "
+                "that others kept. Get the newest disclosure-log.jsonl from an auditor, a clone or a copy of "
+                "the site, and run this again with --log; if there is no newer one, add --no-newer-log"
             ).format(
                 number=len(entries),
                 moment=f"{entries[-1].moment.astimezone(CHINA):%Y-%m-%d %H:%M}" if entries else "—",
@@ -134,10 +144,15 @@ def _require_newest_log(
     if lacks_purge(repository, log, after=stored.count(b"\n")):
         _stop_for_purge()
     if problem := stale_lists(state.lists, log):
-        raise HaltError(_("还没有发布：{problem}；然后再运行一次这条命令").format(problem=problem))
+        raise HaltError(
+            _("Not published yet: {problem}; then run this command again").format(problem=problem)
+        )
     if lost := lost_records(repository, later):
         raise HaltError(
-            _("还没有发布：下面的记录公开过的版本不在这里。请从交它们的克隆或填报台推送，再运行一次这条命令")
+            _(
+                "Not published yet: published versions of the records below are not here. "
+                "Push from the clone or desk that submitted them, and run this command again"
+            )
             + _listed(lost)
         )
 
@@ -148,8 +163,10 @@ def _require_verifiable_lists(repository: Path, given_log: LogFile | None) -> No
     if unproved := unproved_lists(read_log(log)[0], restored_lines(repository, log)):
         raise HaltError(
             _(
-                "还没有发布：下面的是没有写承诺的名单，或后来撤下过，看不出这里的是不是最后公开的样子。"
-                "请交它们的人运行 cunwu sync（收下，先不发布），再加 --lists-synced 运行一次这条命令"
+                "Not published yet: the following lists have no commitment or were later withdrawn, "
+                "so the versions here may not be the last ones published. "
+                "Ask the people who submitted them to run cunwu sync (the lists are accepted but not yet "
+                "published), then run this command again with --lists-synced"
             )
             + _listed(unproved)
         )
@@ -163,12 +180,14 @@ def _require_last_published(
     stored = stored_log(repository).count(b"\n")
     outdated = list(outdated_parts(repository, entries, stored)) if len(entries) > stored else []
     if outdated and accepts_older:
-        console.warn(_("下面的退回到以前的样子：") + _listed(outdated))
+        console.warn(_("The following will revert to earlier versions:") + _listed(outdated))
     elif outdated:
         raise HaltError(
             _(
-                "还没有发布：下面的在旧服务器上改过、公开过，这里的还是改以前的。"
-                "请从改它们的克隆推送（收下，先不发布），再运行一次这条命令；找不回来了，加 --accept-older"
+                "Not published yet: the following were changed and published on the old server, "
+                "but the versions here are older. "
+                "Push them from the clone where they were changed (the push is accepted but not yet "
+                "published), then run this command again. If they are lost, add --accept-older"
             )
             + _listed(outdated)
         )
@@ -182,7 +201,12 @@ def _publish(state: ServerState, today: date, console: Console) -> int:
     """Run the nightly publishing script, and report lists, receipts and settings that were not restored."""
     entries = read_log(stored_log(state.repository))[0]
     if entries and entries[-1].kind == LogKind.ROLLBACK:
-        console.warn(_("旧服务器停在退回以后的样子；退回用的网站不备份，现在发布的是最新的记录"))
+        console.warn(
+            _(
+                "The old server was rolled back; "
+                "earlier sites are not backed up, so the newest records are published now"
+            )
+        )
     done = run_program(["sh", str(state.repository / "hooks" / NIGHT), "--no-backup"])
     console.relay((done.stdout + done.stderr).decode("utf-8", "replace"))
     if done.returncode:
@@ -191,18 +215,35 @@ def _publish(state: ServerState, today: date, console: Console) -> int:
     config = load_config(state.work)
     lacking = lacking_files(config, config.settings.as_of or today)
     if lacking.lists:
-        console.warn(_("没有找回的名单，请交它们的人运行 cunwu sync：") + _listed(lacking.lists))
+        console.warn(
+            _("Lists that were not recovered; ask those who submitted them to run cunwu sync:")
+            + _listed(lacking.lists)
+        )
     if lacking.receipts:
-        console.warn(_("这些记录的票据没有找回，请交它们的人运行 cunwu sync：") + _listed(lacking.receipts))
+        console.warn(
+            _("Records whose receipts were not recovered; ask those who submitted them to run cunwu sync:")
+            + _listed(lacking.receipts)
+        )
     now = read_log(stored_log(state.repository))[0]
     differing = changed_lists(entries, now)
     if differing:
-        text = _("这些名单和旧服务器最后公开的不一样，请交它们的人核对，运行 cunwu sync：")
+        text = _(
+            "These lists differ from what the old server last showed. "
+            "Ask those who submitted them to check them and run cunwu sync:"
+        )
         console.warn(text + _listed(differing))
     if set_up := changed_set_up(entries, now):
-        text = _("这些设置和旧服务器最后公开的不一样，请改过它们的人核对，运行 cunwu sync：")
+        text = _(
+            "These settings differ from what the old server last published; "
+            "ask those who changed them to check and run cunwu sync:"
+        )
         console.warn(text + _listed(set_up))
     if lacking.lists or lacking.receipts or differing or set_up:
         return 1
-    console.say(_("已恢复：公开日志接着第 {number} 条记，网页要的名单和票据都在").format(number=len(entries)))
+    console.say(
+        _(
+            "Restored: the publication log continues after entry {number}, "
+            "and the pages have all their lists and receipts"
+        ).format(number=len(entries))
+    )
     return 0

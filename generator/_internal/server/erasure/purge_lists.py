@@ -41,13 +41,17 @@ def purge_signer(root: Path, key: Path | None) -> Signer:
         try:
             return find_signer(signs_from, key, county / ALLOWED)
         except SetupError as problem:
-            message = _("名单的清除用县的仓库（{folder}）里登记的密钥签名，不签名的加 --unsigned。{problem}")
+            message = _(
+                "A purge of lists is signed with a key listed in the county's repository ({folder}); "
+                "to skip signing, add --unsigned. {problem}"
+            )
             raise SetupError(message.format(folder=county, problem=problem)) from None
     if holds_lists(root) and not (root / ALLOWED).is_file():
         raise SetupError(
             _(
-                "名单的清除用县的仓库里登记的密钥签名（{file}），旁边没有找到这个文件。"
-                "请把县的仓库克隆到旁边，在那里登记密钥；不签名的加 --unsigned"
+                "A purge of lists is signed with a key listed in the county's repository ({file}), "
+                "and that file was not found beside this one. Clone the county's repository beside it "
+                "and list the key there; to skip signing, add --unsigned"
             ).format(file=ALLOWED)
         )
     return find_signer(root, key, root / ALLOWED)

@@ -66,13 +66,15 @@ def open_remote(root: Path, key: Path | None) -> PurgedRemote:
     branch = git_text(root, "symbolic-ref", "HEAD")
     name = remote_of(root, branch)
     if name is None:
-        raise PurgeRefusedError(_("这个仓库没有远端，不能 --push"))
+        raise PurgeRefusedError(_("This repository has no remote, so --push cannot be used"))
     main = upstream_branch(root, branch)
     refs = _remote_refs(root, name)
     of_host = {ref: refs.pop(ref) for ref in list(refs) if ref.startswith(_HOST_REF_PREFIXES)}
     refspecs = [f"+{ref}:{_local_ref(name, ref)}" for ref in refs]
     if main not in refs or not fetch(root, name, refspecs, is_trusted=False):
-        raise PurgeRefusedError(_("连不上远端「{remote}」，或没有权限").format(remote=name))
+        raise PurgeRefusedError(
+            _("Cannot connect to the remote “{remote}”, or access was denied").format(remote=name)
+        )
     # A push may have arrived between the listing and the fetch.
     refs = {ref: git_text(root, "rev-parse", _local_ref(name, ref)) for ref in refs}
     # The private repository's server requires no signature.
@@ -91,13 +93,20 @@ def _require_known_key(root: Path, key: Path | None, commit: str) -> None:
         try:
             find_signer(root, key, allowed)
         except SetupError as problem:
-            raise PurgeRefusedError(_("远端不会收这份清除记录：{problem}").format(problem=problem)) from None
+            raise PurgeRefusedError(
+                _("The remote would refuse this purge record: {problem}").format(problem=problem)
+            ) from None
 
 
 def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) -> bool:
     """Push the rewritten refs and print what the remote says; return whether all is clean and served."""
     if not reaches(root, "HEAD", remote.tracking):
-        console.warn(_("没有推送：这里的提交和远端的有冲突。请重新克隆，在新的克隆里再清除一次"))
+        console.warn(
+            _(
+                "Not pushed: the commits here conflict with the remote's. "
+                "Clone again and purge in the new clone"
+            )
+        )
         return False
     others = {
         ref: git_text(root, "rev-parse", _local_ref(remote.name, ref))
@@ -108,7 +117,12 @@ def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) 
     has_arrived, output = _push(root, lease, remote.name, f"HEAD:{remote.main}")
     console.relay(output)
     if not has_arrived:
-        console.warn(_("没有推送成，服务器和网站上还有。请照上面的提示改好，再运行一次同样的命令"))
+        console.warn(
+            _(
+                "The push failed; the server and the site still hold it. "
+                "Fix what the messages above say, and run the same command again"
+            )
+        )
         return False
     # After the main branch: a server checks the other refs from where they leave it.
     answers = {
@@ -122,20 +136,27 @@ def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) 
             console.relay(answer)
         else:
             message = _(
-                "远端删去了清除以前的 {ref}，没有收改写以后的。"
-                "是等待审核的表，全县的填报台会自己补上或退回；别的，请原来推送的人重新做"
+                "The remote deleted {ref} from before the purge and did not take the rewritten one. "
+                "If it is a table awaiting review, the county's desk restores or returns it by itself; "
+                "otherwise, whoever pushed it should redo it"
             )
             console.say(message.format(ref=ref))
     stale = [ref for ref, old in remote.refs.items() if now.get(ref) == old != others.get(ref)]
     for ref in stale:
-        message = _("远端的 {ref} 还是清除以前的：放网站的分支请用 cunwu publish --branch 换掉，别的请删去")
+        message = _(
+            "The remote's {ref} still dates from before the purge: "
+            "replace a site's branch with cunwu publish --branch, and delete any other"
+        )
         console.warn(message.format(ref=ref))
     # What is still stored here after the purge has been searched; of the rest nothing is known.
     unchecked = [
         ref for ref, old in remote.of_host.items() if try_git(root, "cat-file", "-e", old).returncode
     ]
     if unchecked:
-        message = _("平台自己管的 {ref} 等 {count} 处改不了，里面可能还有：请托管平台删去")
+        message = _(
+            "Refs that only the code hosting platform can change may still contain it ({count}, "
+            "including {ref}); ask the platform to delete them"
+        )
         console.warn(message.format(ref=unchecked[0], count=len(unchecked)))
     # A hook that runs after the push cannot fail it, so its output is the only sign.
     return (
@@ -147,7 +168,7 @@ def has_no_old_site(root: Path, console: Console) -> bool:
     """Return False, and say so, where a folder that this clone published to is from before a purge."""
     problems = list(sweep_other_folders(county_beside(root) or root, None, [], console))
     for problem in problems:
-        console.warn(_("没有清除干净：{problem}").format(problem=problem))
+        console.warn(_("Not fully purged: {problem}").format(problem=problem))
     return not problems
 
 
@@ -167,7 +188,10 @@ def finish_here(root: Path, patterns: ValuePatterns, console: Console) -> bool:
         if patterns.occur_in(path.read_bytes()) or any(cells_with_value(path, "-", patterns))
     ]
     for path in lists:
-        message = _("名单 {path} 里也有，公示期内照样显示。不该有的，请在名单的仓库里再清除一次")
+        message = _(
+            "The list {path} has it too, and shows it while on display. "
+            "If it should not, purge again in the private repository"
+        )
         console.warn(message.format(path=patterns.removed_from_text(str(path))))
     return not lists
 
@@ -178,16 +202,26 @@ def is_published(root: Path, remote: PurgedRemote, record: str, console: Console
     try_git(root, "-c", "core.hooksPath=/dev/null", "merge", "--quiet", "--ff-only", remote.tracking)
     county = county_beside(root) if holds_lists(root) else root
     if county is None:
-        console.say(_("已推送；旁边没有县的仓库，没有看网站是不是已经换好"))
+        console.say(
+            _(
+                "Pushed, but the county's repository is not next to this one, "
+                "so it was not possible to check whether the site has been updated"
+            )
+        )
         return True
     if not (county / LOG).is_file():
-        console.say(_("已推送"))
+        console.say(_("Pushed"))
         return True
     log = (root / LOG).read_bytes() if county == root else _remote_log(county)
     if hashlib.sha256((root / record).read_bytes()).hexdigest().encode() in log:
-        console.say(_("已推送；网站已经重新发布，公开日志记下了这次清除"))
+        console.say(_("Pushed; the site was published again, and the publication log records this purge"))
         return True
-    console.warn(_("已推送，但还没有看到重新发布：发布以前，网站上还有。请看上面的提示或平台的流水线"))
+    console.warn(
+        _(
+            "Pushed, but no new publication was seen: until there is one, the site still shows it. "
+            "See the messages above, or the host's pipeline"
+        )
+    )
     return False
 
 

@@ -72,7 +72,7 @@ def sweep_county(root: Path, target: Path, console: Console) -> bool:
     if lists is not None and find_top(lists) == lists:
         problems += _sweep_repository(lists, list(record_digests(lists)), console, is_server=False)
     for problem in problems:
-        console.warn(_("没有清除干净：{problem}").format(problem=problem) + f" {LEFT_OVER}")
+        console.warn(_("Not fully purged: {problem}").format(problem=problem) + f" {LEFT_OVER}")
     return not problems
 
 
@@ -108,8 +108,8 @@ def sweep_other_folders(
 
 def _old_folder_message(root: Path, folder: Path) -> str:
     return _(
-        "{folder} 里还是清除以前的网站。请在 {root} 里运行 cunwu build 和 "
-        "cunwu publish {folder} --push；不再用的，删去整个文件夹"
+        "{folder} still holds the site from before the purge. In {root}, "
+        "run cunwu build and cunwu publish {folder} --push; if the folder is no longer used, delete all of it"
     ).format(folder=folder, root=root)
 
 
@@ -132,7 +132,10 @@ def _sweep_sites(
     lines = {entry.record: entry.number for entry in read_log((served / LOG).read_bytes())[0]}
     if not lines.keys() >= set(purges):
         _keep_only(target, served)
-        yield _("正在公开的还是清除以前的网站。请改好上面说的问题，马上再发布")
+        yield _(
+            "The site being served is still the one from before the purge. "
+            "Fix the problem above and publish again at once"
+        )
         return
     yield from _renew_mirrors(root, target, max(lines[purge] for purge in purges), branches, console)
 
@@ -149,8 +152,8 @@ def _renew_mirrors(
         except SetupError as problem:
             command = copies_command(root, target, "--forget", mirror)
             yield _(
-                "{name} 上还是清除以前的网站（{problem}）。请照平时的办法再往那里发布一次；"
-                "已经撤掉的副本，运行 {command}"
+                "{name} still has the site from before the purge ({problem}). Publish there again as usual. "
+                "If you have removed that copy, run {command}"
             ).format(name=mirror.name, problem=without_credentials(str(problem)), command=command)
         else:
             branches += [mirror.name] if mirror.branch else []
@@ -185,7 +188,9 @@ def _sweep_repository(
         if ref != main and (is_server or ref.startswith("refs/remotes/")):
             run_git(top_folder, "update-ref", "--no-deref", "-d", ref)
             if folder == top_folder:
-                console.say(_("删去了 {ref}：它还连着清除以前的历史").format(ref=ref))
+                console.say(
+                    _("Deleted {ref}: it still pointed to the history from before the purge").format(ref=ref)
+                )
     prune(top_folder)
     if "CUNWU_NIGHT" not in os.environ:
         # The last night's findings quote cells.
@@ -196,9 +201,10 @@ def _sweep_repository(
         shutil.rmtree(ocr_cache_folder().parent, ignore_errors=True)
     remains = stored_remains(top_folder, records)
     if any(not remains.isdisjoint(record.commits) for record in records):
-        yield _("{folder} 里还有清除以前的提交：请删去连着它们的分支和标签，再运行一次").format(
-            folder=top_folder
-        )
+        yield _(
+            "{folder} still holds commits from before the purge: "
+            "delete the branches and tags that point to them, and run this again"
+        ).format(folder=top_folder)
         return
     marker.write_text(state, "utf-8")
-    console.say(_("已删去清除以前的提交：{folder}").format(folder=top_folder))
+    console.say(_("Deleted the commits from before the purge: {folder}").format(folder=top_folder))

@@ -21,7 +21,9 @@ def copy_to_machine(release: Path, machine: str, ssh: str, console: Console) -> 
     started = time.monotonic()
     sent = rsync_release(release, machine, release.name, ssh)
     message = ngettext(
-        "{machine}：传了 {count} 个文件（{size:.1f} MB），已切换，用时 {seconds:.1f} 秒", sent.files
+        "{machine}: {count} file sent ({size:.1f} MB) and switched, in {seconds:.1f} s",
+        "{machine}: {count} files sent ({size:.1f} MB) and switched, in {seconds:.1f} s",
+        sent.files,
     )
     seconds = time.monotonic() - started
     console.say(message.format(machine=machine, count=sent.files, size=sent.sent / 1e6, seconds=seconds))
@@ -33,8 +35,8 @@ def copy_to_bucket(release: Path, bucket: Bucket, list_pattern: str, console: Co
     result = mirror(release, bucket, list_pattern)
     console.say(
         _(
-            "存储桶 {bucket}：传了 {put} 个（{size:.1f} MB），删去 {gone} 个，{same} 个没有变化，"
-            "用时 {seconds:.1f} 秒"
+            "Bucket {bucket}: {put} sent ({size:.1f} MB), {gone} deleted, {same} unchanged, "
+            "in {seconds:.1f} seconds"
         ).format(
             bucket=bucket.address,
             put=result.put,
@@ -45,7 +47,7 @@ def copy_to_bucket(release: Path, bucket: Bucket, list_pattern: str, console: Co
         )
     )
     if result.staged:
-        console.say(_("其中 {staged} 个工作机早已传好，这次只换上").format(staged=result.staged))
+        console.say(_("{staged} of them had already been staged by the workers").format(staged=result.staged))
     return result
 
 

@@ -18,7 +18,9 @@ from generator._internal.server.mirrors.verify_bucket import require_pages_remov
 
 def require_bucket(run: JobRun, mirror: KnownMirror) -> Bucket:
     """Return the pipeline's bucket; raises StepError if it cannot be used."""
-    with run.step(_("存储桶用不了，见上面。改好以前，名单期满也撤不下")):
+    with run.step(
+        _("the bucket cannot be used; see above. Expired lists cannot be removed until this is fixed")
+    ):
         return open_bucket(mirror, environment_keys() or stored_keys(run.job.root, mirror))
 
 
@@ -44,12 +46,14 @@ def deploy_mirrors(run: JobRun) -> None:
 
 def _update_and_verify(run: JobRun) -> None:
     job = run.job
-    with run.step(_("副本没有更新，见上面"), title=_("副本")):
+    with run.step(_("the copies were not updated; see above"), title=_("Copies")):
         updates = update_mirrors(job.root, job.target, [job.bucket] if job.bucket else [], run.console)
     if job.bucket and updates[job.bucket].is_complete:
-        with run.step(_("上线的网站没有通过核对，见上面")):
+        with run.step(_("the live site failed verification; see above")):
             verify_bucket(job, require_bucket(run, job.bucket), updates[job.bucket].touched, run.console)
             if job.is_staged:
                 require_pages_removed(job.root, job.target / CURRENT)
     if failed := [mirror.name for mirror, update in updates.items() if not update.is_complete]:
-        raise StepError(_("这些地方没有更新好，见上面：{names}").format(names=_("、").join(failed)))
+        raise StepError(
+            _("these places are not up to date (see above): {names}").format(names=_(", ").join(failed))
+        )

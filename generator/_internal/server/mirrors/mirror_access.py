@@ -35,9 +35,9 @@ def missing_keys(root: Path, target: Path, mirror: KnownMirror) -> str:
     if mirror.bucket:
         if stored_keys(root, mirror) or has_profile_keys():
             return ""
-        return _("副本 {name} 没有存下密钥，推送以后和夜里的发布要用它。请运行 {command}").format(
-            name=mirror.name, command=copies_command(root, target, "--store-keys", mirror)
-        )
+        return _(
+            "The copy {name} has no stored keys, which pushes and nightly runs need. Run {command}"
+        ).format(name=mirror.name, command=copies_command(root, target, "--store-keys", mirror))
     if mirror.machine:
         is_reached = can_log_in(root, mirror.machine, mirror.ssh, _UNATTENDED)
     else:
@@ -45,7 +45,8 @@ def missing_keys(root: Path, target: Path, mirror: KnownMirror) -> str:
     if is_reached:
         return ""
     return _(
-        "副本 {name} 在没有人值守时连不上：请看看它还在不在，这个用户有没有不用输入口令的密钥或令牌"
+        "An unattended run cannot reach the copy {name}. "
+        "Check that it still exists, and that this user has a key or token that needs no passphrase"
     ).format(name=mirror.name)
 
 

@@ -32,17 +32,22 @@ def mirror_readings(root: Path, target: Path) -> Iterator[HealthReading]:
     for mirror, line in known_mirrors(target).items():
         command = copies_command(root, target, "--forget", mirror)
         if mirror.has_failed:
-            message = _("副本 {name} 上一次没有更新好").format(name=mirror.name)
-            advice = _("请照发布时的提示改好；不再用的，先删去那里的网站，再运行 {command}")
+            message = _("The last update of the copy {name} failed").format(name=mirror.name)
+            advice = _(
+                "Fix the problem that the publication reported. "
+                "If the copy is no longer used, delete the site there and run {command}"
+            )
             yield HealthReading(_READING, Health.BAD, message, advice.format(command=command))
         elif line == served_line:
-            message = _("副本 {name} 已经更新到日志第 {number} 条").format(name=mirror.name, number=line)
+            message = _("The copy {name} has been updated to log entry {number}").format(
+                name=mirror.name, number=line
+            )
             yield HealthReading(_READING, Health.GOOD, message)
         else:
-            message = _("副本 {name} 还没有更新到日志第 {number} 条").format(
+            message = _("The copy {name} has not been updated to log entry {number}").format(
                 name=mirror.name, number=served_line
             )
-            advice = _("下一次发布会再传；不再用的，运行 {command}")
+            advice = _("The next publication will try again. If you no longer use the copy, run {command}")
             yield HealthReading(_READING, Health.BAD, message, advice.format(command=command))
         yield from _keys_reading(root, target, mirror)
 
@@ -51,7 +56,7 @@ def _keys_reading(root: Path, target: Path, mirror: KnownMirror) -> Iterator[Hea
     try:
         problem = missing_keys(root, target, mirror)
     except SetupError as error:
-        problem = _("{where}：{problem}").format(where=mirror.name, problem=error)
+        problem = _("{where}: {problem}").format(where=mirror.name, problem=error)
     if problem:
         # The nightly job may be given the same variables as this shell.
         state = Health.DOUBTFUL if mirror.bucket and environment_keys() else Health.BAD

@@ -63,9 +63,11 @@ def update_mirrors(
 def _require_present(root: Path, mirror: KnownMirror) -> None:
     """Raise SetupError for a deleted branch or folder, so that a site that was taken down stays down."""
     if mirror.branch and not branch_head(root, mirror.branch, mirror.remote):
-        raise SetupError(_("这个分支没有了；还要用的，请带上 --branch 再发布一次"))
+        raise SetupError(_("The branch no longer exists. If you still need it, publish again with --branch"))
     if mirror.machine and not has_releases(mirror.machine, mirror.ssh):
-        raise SetupError(_("那里的网站没有了；还要用的，请带上 --rsync 再发布一次"))
+        raise SetupError(
+            _("The site there no longer exists. If you still need it, publish again with --rsync")
+        )
 
 
 @contextmanager
@@ -104,16 +106,16 @@ class MirrorUpdater:
         problem = str(error)
         if isinstance(error, SetupError) and error.file in ("", mirror.bucket):
             problem = error.problem
-        message = _("{name} 没有更新好：{problem}").format(
+        message = _("{name} is not up to date: {problem}").format(
             name=mirror.name, problem=without_credentials(problem)
         )
         if mirror in self._named:
             return message
         if mirror.bucket:
             command = copies_command(self._root, self._target, "--store-keys", mirror)
-            message += "\n  " + _("要存下或更换密钥：{command}").format(command=command)
+            message += "\n  " + _("To store or replace its keys: {command}").format(command=command)
         command = copies_command(self._root, self._target, "--forget", mirror)
-        return message + "\n  " + _("这个副本不再用的：{command}").format(command=command)
+        return message + "\n  " + _("If you no longer use this copy: {command}").format(command=command)
 
     def _update_bucket(self, mirror: KnownMirror) -> MirrorUpdate:
         # The environment's keys were given for the named bucket. Another bucket prefers its own.
@@ -131,17 +133,21 @@ class MirrorUpdater:
         forgets = self._forgets_history(mirror)
         lists = () if forgets else files_with_persons(release, self._lists.names)
         omitted = frozenset(path.relative_to(release).as_posix() for path in lists)
-        subject = _("第 {number} 次公开").format(number=self._line)
+        subject = _("Publication no. {number}").format(number=self._line)
         copy = put_on_branch(
             self._root, release, mirror.branch, mirror.remote, subject, forgets=forgets, omitted=omitted
         )
         note_mirror(self._target, replace(mirror, forgets=forgets), self._line)
-        summary = ngettext("分支 {branch}：提交 {commit}，{count} 个文件有变动", copy.changed)
+        summary = ngettext(
+            "Branch {branch}: commit {commit}, {count} file changed",
+            "Branch {branch}: commit {commit}, {count} files changed",
+            copy.changed,
+        )
         self._console.say(summary.format(branch=mirror.branch, commit=copy.commit[:7], count=copy.changed))
         if omitted:
             message = _(
-                "分支 {name} 上没有放名单，因为分支的历史会一直留着它们。"
-                "请往这个分支再发布一次，加上 --forget；以后就不用再加"
+                "Lists of people were left out of the branch {name}, because its history would keep them. "
+                "Publish to this branch once with --forget, which is then remembered"
             )
             self._console.warn(message.format(name=mirror.name))
         return MirrorUpdate(is_complete=not omitted)

@@ -53,7 +53,10 @@ def verify_bucket(job: DeployJob, bucket: Bucket, touched: Sequence[str], consol
     wrong = differing(sorted(chosen))
     if damaged := _differing(release, bucket.read, wrong):
         _upload_again(release, bucket, damaged, list_pattern)
-        message = _("存储桶里有 {count} 个文件被改动或删去（如 {path}），已经重新传过：请管理员查明原因")
+        message = _(
+            "Files in the bucket had been changed or deleted ({count}, "
+            "such as {path}) and were uploaded again. An administrator should find out why"
+        )
         console.warn(message.format(count=len(damaged), path=damaged[0]))
     # A CDN in front of the bucket may keep downloads for five minutes.
     for pause in job.pauses:
@@ -63,12 +66,14 @@ def verify_bucket(job: DeployJob, bucket: Bucket, touched: Sequence[str], consol
     place = address or bucket.address
     if wrong:
         message = _(
-            "{address} 上有 {count} 个文件和这次发布的不一样（如 {path}）："
-            "请看 site_url 是不是这个桶的域名，桶是不是公共读；用了 CDN 的，请刷新缓存"
+            "Files at {address} differ from this release ({count}, such as {path}). Check that site_url is "
+            "this bucket's domain and that the bucket is publicly readable. If you use a CDN, clear its cache"
         )
         raise HaltError(message.format(address=place, count=len(wrong), path=wrong[0]))
     console.say(
-        _("在 {address} 核对了 {count} 个文件，和这次发布的一样").format(address=place, count=len(chosen))
+        _("Checked {count} files at {address}: they match this release").format(
+            address=place, count=len(chosen)
+        )
     )
 
 
@@ -93,7 +98,10 @@ def require_pages_removed(root: Path, release: Path) -> None:
             former_log = http_request(f"{address.rstrip('/')}/{LOG}", seconds=_PAGES_SECONDS).content
     log = (release / LOG).read_bytes()
     if former_log and former_log != log and log.startswith(former_log):
-        message = _("{address} 上还有以前的网站，它不再更新，名单期满也撤不下：请到平台的 Pages 设置里撤掉")
+        message = _(
+            "The earlier site is still at {address}. It is no longer updated, "
+            "so expired lists would stay there. Unpublish it in the host's Pages settings"
+        )
         raise HaltError(message.format(address=address))
 
 

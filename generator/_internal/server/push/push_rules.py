@@ -96,7 +96,7 @@ def _commit_named(repository: Repository, name: str) -> str | None:
         return None
     commit = repository.find(name)
     if commit is None:
-        raise SetupError(_("这个仓库里没有提交「{name}」").format(name=name))
+        raise SetupError(_("There is no commit “{name}” in this repository").format(name=name))
     return commit
 
 

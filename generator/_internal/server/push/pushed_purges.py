@@ -38,13 +38,15 @@ def after_purge(
         if not verdict.holds:
             problem = verdict.problem
         elif not after or not reaches(repository.repo_root, tip, after):
-            problem = _("记录里没有写这次改写前的提交")
+            problem = _("The record does not name the commit that preceded this rewrite")
         else:
             named = {*record.paths, *record.removed}
             unlisted = [name for name in repository.changes(before, after) if not _is_named(name, named)]
             if not unlisted:
                 return after, ""
-            problem = _("{path} 不在记录列出的文件里，却变了").format(path=unlisted[0])
+            problem = _("{path} is not among the files the record lists, yet it changed").format(
+                path=unlisted[0]
+            )
     return "", problem
 
 

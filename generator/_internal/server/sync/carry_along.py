@@ -92,28 +92,31 @@ class CarryAlong:
             return self._update_remote(repo_root)
         why = self._why_unreachable()
         if not why and repo_root is None and private.parent.exists():
-            why = _("{folder} 不是 git 仓库").format(folder=private.parent)
+            why = _("{folder} is not a git repository").format(folder=private.parent)
         if not why:
             self._add_remote(repo_root or private.parent)
             return ""
         tables = list(private.rglob("*.[cC][sS][vV]"))
         if not all(map(_is_by_product, tables)):
-            self.notes.append(_("名单没有传送：{why}").format(why=why))
+            self.notes.append(_("The lists were not synchronised: {why}").format(why=why))
         elif tables:
-            return _("没有接上名单的仓库，经手人等不公开的资料只留在这台电脑上")
+            return _(
+                "No private repository is connected, "
+                "so handlers' names and other private details stay on this computer"
+            )
         return ""
 
     def _why_unreachable(self) -> str:
         """Return why lists cannot go to the repository beside the records, or ""."""
         host = host_of(self._address)
         if self._address and host and not is_allowed_host(host, self._settings.private_hosts):
-            text = _("要经 {host} 传送，请在 site_config/county.yaml 里写 private_hosts: [{host}]")
+            text = _("to send them through {host}, write private_hosts: [{host}] in site_config/county.yaml")
             return text.format(host=host)
         if host is None or self._pass_through_repository().receipts() is None:
             return _(
-                "远端旁边没有名单的仓库，或您的账号读不到它。"
-                "还没有建的，自己的服务器请再运行一次 cunwu install-server；"
-                "代码托管平台请建一个不公开的，名称后面加 -private"
+                "There is no private repository beside the remote, or your account cannot read it. "
+                "To create it on your own server, run cunwu install-server again; "
+                "on a code host make a private one, with -private after the name"
             )
         return ""
 
@@ -122,8 +125,11 @@ class CarryAlong:
         carrier = self._lists_carrier()
         public = push_address(self._root)
         if carrier is None:
-            why = _("{folder} 有几个远端，不知道送到哪一个：请在那里运行 git push --set-upstream 远端 main")
-            self.notes.append(_("名单没有传送：{why}").format(why=why.format(folder=top)))
+            why = _(
+                "{folder} has several remotes and none is chosen: "
+                "run git push --set-upstream REMOTE main there"
+            )
+            self.notes.append(_("The lists were not synchronised: {why}").format(why=why.format(folder=top)))
             return ""
         # A push of the records to a second remote moves nothing.
         if not public or lists_address(self._root, public) != self._address:
@@ -137,14 +143,16 @@ class CarryAlong:
             return ""
         if why := self._why_unreachable():
             text = _(
-                "名单和票据送的是 {lists}，不在记录的仓库旁边，不知道网站取不取得到。{why}。"
-                "本来就分开放的，请在 {folder} 里运行 git config {setting} {public}"
+                "Lists and receipts go to {lists}, which is not beside the records, so the site may not get "
+                "them. {why}. If they are meant to be apart, run git config {setting} {public} in {folder}"
             )
             places = {"lists": without_password(others[0]), "public": without_password(public)}
             self.notes.append(text.format(why=why, folder=top, setting=_SEPARATE_REMOTE_KEY, **places))
             return ""
         set_remote(top, carrier.remote, self._address)
-        return _("名单和票据跟着记录，改送到 {address}").format(address=without_password(self._address))
+        return _("Lists and receipts are now sent to {address}, to match the records").format(
+            address=without_password(self._address)
+        )
 
     def send_lists(self, *, publishes: bool) -> None:
         """Pull and push the private repository; raises HaltError if the push is not possible."""
@@ -167,7 +175,11 @@ class CarryAlong:
         if fetch().returncode == 0:
             follow()
         else:
-            self.notes.append(_("名单没有传送：{why}").format(why=_("连不上名单的仓库，或没有权限")))
+            self.notes.append(
+                _("The lists were not synchronised: {why}").format(
+                    why=_("the private repository is unreachable, or access is denied")
+                )
+            )
         if commit_of(repo_root, "HEAD") not in (None, commit_of(repo_root, tracked)):
             push = partial(carrier.try_push, [f"HEAD:{upstream}"], publishes=publishes)
             result = push_in_turn(repo_root, tracked, push=push, fetch=fetch, follow=follow)
@@ -177,7 +189,10 @@ class CarryAlong:
         assert self._settings.private_content is not None  # the clone was found by it
         self._settings.private_content.mkdir(exist_ok=True)
         if unsaved_files(repo_root, [self._settings.private_content, repo_root / PURGES]):
-            message = _("{folder} 里有名单的改动还没有提交，没有送出：请在那里提交，再运行 cunwu sync")
+            message = _(
+                "Changes to lists in {folder} are not committed and were not sent: "
+                "commit them there and run cunwu sync"
+            )
             self.notes.append(message.format(folder=repo_root))
 
     def _catch_up(self, repo_root: Path, tracked: str) -> None:
@@ -188,9 +203,10 @@ class CarryAlong:
             gone := left_out_by_restore(repo_root, str(former))
         ):
             message = _(
-                "服务器是从备份恢复的，没有这些名单（期满的不备份），这份克隆里也跟着去掉了：{paths}。"
-                "又在公示或还要留着的，请在 {folder} 里运行 git checkout {commit} -- 文件名，"
-                "提交，再运行 cunwu sync"
+                "The server was restored from a backup "
+                "and lacks these lists (expired ones are not backed up), so they were also removed from this "
+                "clone: {paths}. For one that is on display again or must be kept, "
+                "run git checkout {commit} -- FILE in {folder}, commit, and run cunwu sync again"
             )
             self.notes.append(message.format(paths="、".join(gone), folder=repo_root, commit=former))
 
@@ -230,10 +246,19 @@ class CarryAlong:
             elif not is_publisher:
                 if self._settings.lacks_lists and not lists_carrier and not any(map(store.holds, referenced)):
                     return  # a clone of the public records alone has nothing to send
-                self.notes.append(_("票据图像没有传送：连不上名单的仓库，或远端旁边没有它"))
+                self.notes.append(
+                    _(
+                        "Receipt images were not synchronised: "
+                        "the private repository is unreachable, or there is none next to the remote"
+                    )
+                )
         if lacking := sum(not store.holds(digest) for digest in referenced):
             message = ngettext(
-                "有 {count} 张票据图像不在这台机器上：请在附票据的那台电脑上运行 cunwu sync", lacking
+                "{count} receipt image is not on this machine: "
+                "run cunwu sync on the computer where it was attached",
+                "{count} receipt images are not on this machine: "
+                "run cunwu sync on the computer where they were attached",
+                lacking,
             )
             self.notes.append(message.format(count=lacking))
 
@@ -258,7 +283,10 @@ class CarryAlong:
         unsent = [name for name in _with_digest_in(store.names(), referenced) if name not in on_remote]
         valid = [name for name in unsent if look_up(store, digest_of(name)).is_sound]
         if len(valid) < len(unsent):
-            message = _("有 {count} 张票据图像损坏了，没有送出：请重新附上，cunwu check 列出是哪几张")
+            message = _(
+                "{count} receipt pictures are damaged and were not sent: attach them again; "
+                "cunwu check lists them"
+            )
             self.notes.append(message.format(count=len(unsent) - len(valid)))
         for names in in_batches(valid):
             self.server_output += carrier.send(

@@ -24,23 +24,31 @@ def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
         # A file's name may be a person's, so only its folder is reported.
         folders = dict.fromkeys(name.partition("/")[0] for name in unsaved)
         text = ngettext(
-            "{folders} 里有 {count} 个文件的改动还没有提交，没有送出：请提交，再运行 cunwu sync", len(unsaved)
+            "Changes to {count} file in {folders} are not committed and were not sent: "
+            "commit them, then run cunwu sync",
+            "Changes to {count} files in {folders} are not committed and were not sent: "
+            "commit them, then run cunwu sync",
+            len(unsaved),
         )
         yield text.format(folders="、".join(folders), count=len(unsaved))
     lists = settings.private_content
     is_inside = lists and lists.is_dir() and repository_root(lists) == repository_root(root)
     if lists and is_inside and unsaved_files(lists, [lists]):
-        text = _("{folder} 里有名单没有送出：名单要放在旁边的 名称-private 仓库里，提交以后才随记录走")
+        text = _(
+            "Lists in {folder} were not sent. To be sent with the records, "
+            "lists must be committed in the NAME-private repository next to this one"
+        )
         yield text.format(folder=lists)
     unsent = ("--max-count=1", f"--branches={BRANCH}*", "--not", "HEAD", f"--remotes={remote}")
     if git_lines(root, "rev-list", *unsent):
-        yield _("有等待审核的表没有送出：请在填报台按「送出」")
+        yield _("Tables awaiting review were not sent: press “送出” at the desk")
 
 
 def off_main(repo_root: Path, main: str) -> str:
     """Return the sentence for a clone whose commits do not go to ``main``, the branch that is published."""
     text = _(
-        "{folder} 不在 {main} 分支上，这里的提交不会发布：请在那里把它们合并进 {main}，再运行 cunwu sync"
+        "{folder} is not on the branch {main}, so its commits are not published: "
+        "merge them into {main} there, then run cunwu sync"
     )
     return text.format(folder=repo_root, main=main.removeprefix("refs/heads/"))
 

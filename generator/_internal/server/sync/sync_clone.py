@@ -91,7 +91,12 @@ def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts
             follow=lambda: catch_up(repo_root, tracked),
         )
         if result.is_behind:
-            console.warn(_("远端一直有新内容进来，没有送成，请过一会儿再运行一次 cunwu sync"))
+            console.warn(
+                _(
+                    "New commits kept arriving at the remote, so nothing was sent. "
+                    "Run cunwu sync again in a while"
+                )
+            )
             return False
         output = "\n".join(result.output_lines)
         for line in without_status(result.output_lines):
@@ -108,10 +113,18 @@ def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts
     said = "\n".join((output, *private_sync.server_output))
     if lacks_backup(said.splitlines()):
         unsynced.append(
-            _("送到了，但服务器没有备份好，清除的内容可能还在以前的备份里：请管理员运行 cunwu doctor")
+            _(
+                "Pushed, but the server's backup failed, so purged content may still be in earlier backups: "
+                "ask the administrator to run cunwu doctor"
+            )
         )
     if PUBLISHING_HOOK in said:
-        unsynced.append(_("送到了，但服务器的钩子没有运行，没有发布：请管理员运行 cunwu doctor"))
+        unsynced.append(
+            _(
+                "Pushed, but the server's hook did not run and nothing was published: "
+                "ask the administrator to run cunwu doctor"
+            )
+        )
     for line in unsynced:
         console.warn(line)
     outcome = read_outcome(output.splitlines())
@@ -121,7 +134,11 @@ def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts
         has_sent = has_new_commits or private_sync.has_sent
         proof = publication_proof(root, settings, address, outcome, has_sent=has_sent)
     if unsynced or private_sync.notes or outcome is Outcome.NOT_PUBLISHED:
-        console.say(proof.message if is_request else _("提交了的公开记录已送到；还没有办好的见上面"))
+        console.say(
+            proof.message
+            if is_request
+            else _("The committed public records were sent; see above for what is left to do")
+        )
         return False
     (console.warn if proof.has_failed else console.say)(proof.message)
     return not proof.has_failed
@@ -148,7 +165,10 @@ def fetch_receipts(root: Path, address: str, console: Console, *, repairs: bool)
 
 
 def _request_sent(branch: str, main: str) -> PublicationProof:
-    text = _("提交了的公开记录已送到 {branch} 分支，合并进 {main} 才发布：在代码托管平台上，请为它提合并请求")
+    text = _(
+        "The committed public records were sent to the branch {branch} "
+        "and are published once it is merged into {main}: on a code host, open a pull request for it"
+    )
     return PublicationProof(
         text.format(branch=branch.removeprefix("refs/heads/"), main=main.removeprefix("refs/heads/"))
     )
@@ -188,7 +208,11 @@ def _connect(repo_root: Path, branch: str, address: str, prompts: Mapping[str, s
         _run_remote_git(repo_root, prompts, *probe, "ls-remote", "--", "cunwu-new", "HEAD")
         set_remote(repo_root, remote, location)
     if remote is None:
-        raise SetupError(_("还没有远端。第一次请写上地址：cunwu sync ssh://git@服务器/srv/git/county.git"))
+        raise SetupError(
+            _(
+                "There is no remote yet. Give its address the first time: cunwu sync ssh://git@SERVER/srv/git/county.git"
+            )
+        )
     return remote
 
 
@@ -200,7 +224,11 @@ def _pull(repo_root: Path, remote: str, tracked: str, prompts: Mapping[str, str]
 def _run_remote_git(repo_root: Path, prompts: Mapping[str, str], *arguments: str) -> bytes:
     process = try_git(repo_root, *arguments, extra=prompts)
     if process.returncode:
-        raise HaltError(_("连不上远端，或没有权限：{problem}").format(problem=last_line(process.stderr)))
+        raise HaltError(
+            _("The remote is unreachable, or access is denied: {problem}").format(
+                problem=last_line(process.stderr)
+            )
+        )
     return process.stdout
 
 

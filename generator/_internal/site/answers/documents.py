@@ -46,8 +46,10 @@ def lapse_of(village_data: VillageData, resource: Resource) -> list[str]:
     if days := announced_days(resource):
         if not village_data.is_past(max(days)):
             return []
-        return [_("日子已过") if head_cell(resource, "event_day") else _("已过截止日")]
-    return [_("往年的通知")] if resource.period.end < village_data.now("year").start else []
+        return [_("the date has passed") if head_cell(resource, "event_day") else _("deadline passed")]
+    return (
+        [_("a notice from an earlier year")] if resource.period.end < village_data.now("year").start else []
+    )
 
 
 def rejection_of(meeting: Resource) -> str:
@@ -56,8 +58,8 @@ def rejection_of(meeting: Resource) -> str:
         for votes in meeting.parts.values():
             if votes.schema.name_of("yes") and len(votes):
                 if lacks_majority(vote := Row(meeting, votes, len(votes) - 1)):
-                    return _("同意的没有过半")
-                return _("有表决的人数或票数不够") if shortfalls(vote) else ""
+                    return _("not approved by a majority")
+                return _("a vote lacked a quorum or enough votes in favour") if shortfalls(vote) else ""
     return ""
 
 
@@ -103,13 +105,13 @@ def _changes(village_data: VillageData) -> dict[str, list[Resource]]:
 def change_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:
     """Yield which document last changed a record."""
     for later in changes_of(village_data, resource)[:1]:
-        yield _("已有变更，请看 {record}。").format(record=dated_title(later))
+        yield _("This has since been changed; see {record}.").format(record=dated_title(later))
 
 
 def dated_title(document: Resource) -> str:
     """Return a public document's day, with its title unless that seems to name somebody."""
     title = head_cell(document, "lead")
-    wording = _("{day}「{title}」") if title and not names_somebody(title) else _("{day}的记录")
+    wording = _("“{title}” of {day}") if title and not names_somebody(title) else _("the record of {day}")
     return wording.format(day=day(day_of(document)), title=title)
 
 
@@ -126,8 +128,10 @@ def title_notes(village_data: VillageData, resource: Resource) -> list[str]:
     if resource.path not in village_data.tables:
         return []
     is_short = any(one.code in SHORT_VOTES for one in resource.findings)
-    vote = rejection_of(resource) or (_("有表决的人数或票数不够") if is_short else "")
-    return list(filter(None, (vote, _("已有变更") if changes_of(village_data, resource) else "")))
+    vote = rejection_of(resource) or (
+        _("a vote lacked a quorum or enough votes in favour") if is_short else ""
+    )
+    return list(filter(None, (vote, _("since changed") if changes_of(village_data, resource) else "")))
 
 
 def public_books(village_data: VillageData) -> Books:

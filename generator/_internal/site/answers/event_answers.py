@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date
 
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.resource import Resource, only_held_back
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.figures import Rows, figure_of, number
@@ -30,11 +30,17 @@ def events_answer(
         note = lead.heading or lead.sentence
         figure = number(lead.value, lead.unit).text if lead.value is not None else ""
         lines.append(AnswerLine(f"{when} {_matter(event)}".strip(), figure, None, note, lead.url))
-    span = (_("{year}年") if first == end.year else _("{first}至{year}年")).format(first=first, year=end.year)
-    sentence = _("{span}有 {count} 次记录，看不出有没有重复记的钱，所以不相加。").format(
-        span=span, count=len(events)
+    span = (pgettext("date", "{year}") if first == end.year else _("{first} to {year}")).format(
+        first=first, year=end.year
     )
-    held = (_("{title}待更正，更正前不公布数字").format(title=one.title) for one in only_held_back(events))
+    sentence = _(
+        "There are {count} records for {span}. "
+        "They are not added up, because some money may be recorded more than once."
+    ).format(span=span, count=len(events))
+    held = (
+        _("{title} is awaiting correction; its figures are not published until then").format(title=one.title)
+        for one in only_held_back(events)
+    )
     return Answer(
         item=newest.item,
         name=EVENTS,
@@ -45,12 +51,12 @@ def events_answer(
         end=end,
         source=shown[-1].subject,
         url=village_data.item_url(newest.item),
-        heading=_("{period} {what}").format(period=span, what=shown[-1].subject),
+        heading=_("{what}, {period}").format(period=span, what=shown[-1].subject),
         unit=newest.unit,
-        lines_title=_("每一次记录"),
+        lines_title=_("Each record"),
         lines=tuple(lines),
     ).noting(
-        (*(_("{text}。").format(text=text) for text in held), *remarks_on(village_data, shown, is_year=True))
+        (*(_("{text}.").format(text=text) for text in held), *remarks_on(village_data, shown, is_year=True))
     )
 
 

@@ -22,19 +22,22 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
         return ()
     obligation = village_data.obligations.get(resource.path)
     if resource.item.withholds(resource.slug):
-        reason = _("这一项只公开合计，姓名不显示。")
+        reason = _("Only totals are published for this scheme.")
     elif obligation is None or obligation.state is ObligationStatus.UNPOSTED:
-        reason = _("这份名单没有在公示，姓名不显示。")
+        reason = _("This list is not on display; names are not shown.")
     elif obligation.display is None:
-        reason = _("登记簿里没有写这份名单公示到哪一天，所以姓名不显示。")
+        reason = _("The register does not say when this list's display period ends, so names are not shown.")
     elif village_data.checked_village.as_of < obligation.display.start:
-        reason = _("这份名单从{start}起公示，现在还不显示姓名。").format(start=day(obligation.display.start))
+        reason = _("This list will be on display from {start}, so names are not shown yet.").format(
+            start=day(obligation.display.start)
+        )
     elif obligation.display.is_running:
         reason = _(
-            "这份名单正在公示（{start}至{end}），但发布网站的机器上缺少它，姓名暂时显示不了；请到公开栏看。"
+            "This list is on display ({start} to {end}), but it is missing from the computer "
+            "that publishes this site, so names cannot be shown for now; please see the notice board."
         ).format(start=day(obligation.display.start), end=day(obligation.display.end))
     elif max(village_data.checked_village.as_of, village_data.today or date.min) <= obligation.display.end:
-        reason = _("这个网站不是按今天的日期生成的，姓名不显示。")
+        reason = _("This site was not built for today's date, so names are not shown.")
     else:
         reason = over_sentence(obligation.display.start, obligation.display.end)
     return (totals_sentence(resource, totals), reason, lookup_sentence())
@@ -42,7 +45,7 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
 
 def lookup_sentence() -> str:
     """Return how a household learns of its own entry once names are not shown."""
-    return _("要查自己家的，请本人到服务窗口。")
+    return _("To check your household's entry, ask in person at the village service counter.")
 
 
 def until_notice(village_data: VillageData, resource: Resource) -> Markup:
@@ -63,10 +66,11 @@ def until_notice(village_data: VillageData, resource: Resource) -> Markup:
     ):
         return Markup("")
     end = obligation.display.end
-    until = _("公示到{day}，期满请勿转发。").format(day=day(end))
-    over = _("公示期已满（到{day}为止），名单不再显示。手机上的日期不对的，请改好再打开。").format(
-        day=day(end)
-    )
+    until = _("On display until {day}. Please do not forward the list after that date.").format(day=day(end))
+    over = _(
+        "The display period ended on {day}, and the list is no longer shown. "
+        "If the date on your phone is wrong, correct it and open the page again."
+    ).format(day=day(end))
     return Markup(  # noqa: S704 (both sentences are escaped)
         f'<p class="fix until" role="note" data-until="{end}" data-over="{escape_html(over)}">'
         f"{escape_html(until)}</p>\n"
@@ -75,6 +79,6 @@ def until_notice(village_data: VillageData, resource: Resource) -> Markup:
 
 def over_sentence(start: date, end: date) -> str:
     """Return why the names of a list displayed from ``start`` to ``end`` are not shown any more."""
-    return _("公示已结束（{start}至{end}）。").format(
+    return _("The display period ran from {start} to {end_with_year} and has ended.").format(
         start=day(start), end=day_beside(end, start.year), end_with_year=day(end)
     )

@@ -14,7 +14,7 @@ from typing import Any
 
 from generator._internal.checks.check_context import typed_words
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import N_, _, ngettext, translate_term
+from generator._internal.messages import _, ngettext, stored_word, translate_message, translate_term
 from generator._internal.model.answer_rule import EACH_ROW, RowChoice
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import Table
@@ -33,8 +33,8 @@ from generator._internal.site.parts.number_text import (
 _MOST_LISTED = 6
 _MONTHS = 12
 _BRIEF_LETTERS = 80
-_MONTH = N_("月")
-_PERSON = N_("人")
+_MONTH = stored_word("月", "month")
+_PERSON = stored_word("人", "people")
 
 
 @dataclass(slots=True)
@@ -113,8 +113,12 @@ def change(now: Figure | None, before: Figure | None) -> Figure | None:
     if now.blank or before.blank or now.unit != before.unit:
         return None
     if now.value == before.value:
-        return Figure(_("和上一期一样"))
-    wording = _("比上一期多 {difference}") if now.value > before.value else _("比上一期少 {difference}")
+        return Figure(_("the same as in the previous period"))
+    wording = (
+        _("{difference} more than in the previous period")
+        if now.value > before.value
+        else _("{difference} less than in the previous period")
+    )
     return Figure(wording.format(difference=number(abs(now.value - before.value), now.unit).text))
 
 
@@ -136,7 +140,7 @@ def figure_of(rows: Rows, name: str, operation: str, counts: str = "") -> Figure
     if blank or not filled:
         return None
     if operation == "persons":
-        return number(len({"".join(cell.split()) for cell in filled}), _(_PERSON))
+        return number(len({"".join(cell.split()) for cell in filled}), translate_message(_PERSON))
     if operation == "tally":
         return _tally(field, filled, counts)
     if operation == "range":
@@ -162,7 +166,7 @@ def _tally(field: Field, filled: list[Any], counts: str) -> Figure:
     else:
         words = [translate_term(cell) for cell in filled]
     tally = Counter(words).most_common()
-    part = _("{word} {count}")
+    part = _("{word} ({number})")
     parts = [part.format(word=word, count=number(n, counts).text, number=n) for word, n in tally]
     return Figure(join_phrases(parts))
 
@@ -175,7 +179,7 @@ def _range(rows: Rows, field: Field, filled: list[Any]) -> Figure | None:
     most = _cell(rows, field, max(filled))
     if least is None or most is None or least == most:
         return most
-    return Figure(_("{least}至 {most}").format(least=least.text, most=most.text))
+    return Figure(_("{least} to {most}").format(least=least.text, most=most.text))
 
 
 def _single_value(rows: Rows, field: Field, cells: list[Any], operation: str) -> Figure | None:
@@ -192,7 +196,7 @@ def _single_value(rows: Rows, field: Field, cells: list[Any], operation: str) ->
         # Quote a cell whole or not at all: its last words may reverse its first. Quote no cell
         # that names a person, because villagers forward these sentences to their group chat.
         if len(cells[0]) > _BRIEF_LETTERS or names_somebody(cells[0]):
-            return Figure(_("请看原文"))
+            return Figure(_("see the full text"))
     elif operation == "yearly":
         cells = [_MONTHS * cell for cell in cells]
     elif operation or (field.is_numeric and field.role != "standard"):
@@ -244,7 +248,10 @@ def listed(rows: Rows, field: Field, cells: list[Any], blank: int) -> Figure | N
         return None
     if not blank and len(words) <= _MOST_LISTED:
         return Figure(join_words(words))
-    text = _("、").join(words[:_MOST_LISTED])
+    text = _(", ").join(words[:_MOST_LISTED])
     if blank and field.is_numeric and len(words) <= _MOST_LISTED:
-        return Figure(text + ngettext("（另有 {count} 行没有写）", blank).format(count=blank))
-    return Figure(_("{names}等").format(names=text))
+        return Figure(
+            text
+            + ngettext(" ({count} row left blank)", " ({count} rows left blank)", blank).format(count=blank)
+        )
+    return Figure(_("{names} and others").format(names=text))

@@ -47,4 +47,4 @@ def averaged_column(resource: Resource) -> str:
 
 def as_average(text: str) -> str:
     """Return a text that ends in such a rate, with the warning that it is nobody's own."""
-    return _("{text}（平均数，各组不一样）").format(text=text)
+    return _("{text} (an average; the groups differ)").format(text=text)

@@ -23,7 +23,7 @@ def later_votes(village_data: VillageData, resource: Resource) -> Iterator[str]:
     name = item.name if item.layout == _ELECTION else _ELECTION if item.name == _ROSTER else ""
     votes = (one for one in village_data.items.get(name, ()) if village_data.has_come(one.period.start))
     if later := [one for one in votes if one.period.start > resource.period.end and _changes(one)]:
-        yield _("此后的变动请看「{records}」。").format(records=record_name(later[-1]))
+        yield _("For later changes see “{records}”.").format(records=record_name(later[-1]))
 
 
 def vote_kind(resource: Resource) -> str:
@@ -37,7 +37,7 @@ def record_name(resource: Resource) -> str:
     """Return the period of a record; of a vote, with its kind."""
     period = resource.period.title
     kind = vote_kind(resource)
-    return _("{period} {what}").format(period=period, what=kind) if kind else period
+    return _("{what}, {period}").format(period=period, what=kind) if kind else period
 
 
 def _cells(vote: Resource, role: str) -> set[object]:

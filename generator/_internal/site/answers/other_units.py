@@ -38,12 +38,12 @@ def not_in_money(rows: Rows) -> Iterator[str]:
         return
     names = list(dict.fromkeys(rows.cells(lead))) if lead and not lists_persons(schema) else []
     if 0 < len(names) <= _MOST_NAMED and all(names) and not any(map(names_somebody, names)):
-        text = _("、").join(_("「{label}」").format(label=name) for name in names)
+        text = _(", ").join(_("“{label}”").format(label=name) for name in names)
     else:
-        text = ngettext("{count} 行", len(rows.rows)).format(count=len(rows.rows))
+        text = ngettext("{count} row", "{count} rows", len(rows.rows)).format(count=len(rows.rows))
     columns = [f.name for f in schema.fields if money_factor(f.unit or "") and f.role not in _NO_WORTH]
     if len(columns) == 1 and (worth := figure_of(rows, columns[0], "sum")) and not worth.blank:
-        text = _("{text}（{qualifiers}）").format(
+        text = _("{text} ({qualifiers})").format(
             text=text, qualifiers=f"{translate_term(columns[0])} {worth.text}"
         )
-    yield _("另有{rows}不是按元记的，没有算在钱数里。").format(rows=text)
+    yield _("The total excludes {rows} not recorded in yuan.").format(rows=text)

@@ -10,7 +10,7 @@ from operator import itemgetter
 from typing import Any
 
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
@@ -36,7 +36,7 @@ def passing_sums(summaries: Iterable[LedgerSummary], entity: str = "") -> list[t
 def passing_lines(sums: Iterable[tuple[str, str, Decimal]]) -> Iterator[tuple[str, Decimal]]:
     """Yield ``passing_sums`` as the lines of an equation."""
     for side, category, value in sums:
-        wording = _("＋ {category}（不算收入）") if side == SIDES[0] else _("－ {category}（不算支出）")
+        wording = _("+ {category} (not income)") if side == SIDES[0] else _("− {category} (not spending)")
         yield wording.format(category=translate_term(category)), value
 
 
@@ -45,21 +45,21 @@ def passing_remarks(sums: Iterable[Sequence[Any]]) -> Iterator[str]:
     clauses = []
     for side, own in groupby(sums, itemgetter(0)):
         parts = [labelled(kind, number(Decimal(value), YUAN).text) for _side, kind, value in own]
-        wording = _("收入不含{parts}") if side == SIDES[0] else _("支出不含{parts}")
+        wording = _("Income excludes {parts}") if side == SIDES[0] else _("Spending excludes {parts}")
         clauses.append(wording.format(parts=join_words(parts)))
     if clauses:
-        yield _("{text}。").format(text=reduce(_one_after_another, clauses))
+        yield _("{text}.").format(text=reduce(_one_after_another, clauses))
 
 
 def _one_after_another(first: str, second: str) -> str:
     """Return two statements as one sentence in Chinese, and as two in English."""
-    return _("{first}；{second}").format(first=first, second=second)
+    return pgettext("related sentences", "{first}. {second}").format(first=first, second=second)
 
 
 def moved_remarks(village_data: VillageData, ledger: Resource) -> Iterator[str]:
     """Yield what, up to the period of ``ledger``, was invested or moved to accounts of no ledger."""
     if away := village_data.once(_moved_away, ledger.item.name).get(ledger.period):
-        remark = _("另有 {amount}转到了别的账户或用于投资，不在结余里。")
+        remark = _("A further {amount} was moved to other accounts or invested, and is not in the balance.")
         yield remark.format(amount=number(away, YUAN).text)
 
 

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.calendar.obligations import Obligation
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import _, ngettext, translate_message, translate_term
 from generator._internal.model.answer_rule import TITLE
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
@@ -33,8 +33,10 @@ def rows_answer(village_data: VillageData, resource: Resource) -> Answer | None:
     count = entry_count(village_data, resource)
     if item.is_document and not count:
         return None
-    counted = ngettext("{title}共 {count} 条", count).format(title=_table_name(resource), count=count)
-    text = _("{text}。").format(text=counted)
+    counted = ngettext("{title} has {count} entry", "{title} has {count} entries", count).format(
+        title=_table_name(resource), count=count
+    )
+    text = _("{text}.").format(text=counted)
     answer = _answer(village_data, resource, ROWS, (translate_term(item.question),), text)
     return answer.noting((*change_remarks(village_data, resource), *remarks_on(village_data, [resource])))
 
@@ -67,8 +69,10 @@ def nil_answer(village_data: VillageData, obligation: Obligation) -> Answer:
     """Return that the register declares nothing to report for a period."""
     item, period = obligation.item, obligation.period
     title = item.shown_title
-    sentence = _("{span}，{title}无公开事项。").format(span=period.title, title=title)
-    source = _("公开登记簿")
+    sentence = _("{span}: there was nothing to report under “{title}”.").format(
+        span=period.title, title=title
+    )
+    source = _("Disclosure register")
     url = village_data.item_url(item.name)
     asked = _lead_questions(item, title)
     return Answer(item.name, NIL, asked, sentence, period.title, period.start, period.end, source, url)
@@ -96,26 +100,30 @@ def _answer(
 
 def _table_name(resource: Resource) -> str:
     """Return a record's title as the subject of a sentence; English quotes it."""
-    return _("{subject}").format(subject=resource.subject)
+    return _("the table “{subject}”").format(subject=resource.subject)
 
 
 def totals_sentence(resource: Resource, totals: Totals) -> str:
     """Return how many rows a list had, and what its columns added up to."""
     # The totals do not know the kinds of the rows, which need not be that of the file's name.
-    title = _("这份名单") if resource.slug and closed_remarks(resource) else _table_name(resource)
-    phrases = [ngettext("{title}共 {count} 条", totals.rows).format(title=title, count=totals.rows)]
+    title = _("This list") if resource.slug and closed_remarks(resource) else _table_name(resource)
+    phrases = [
+        ngettext("{title} has {count} entry", "{title} has {count} entries", totals.rows).format(
+            title=title, count=totals.rows
+        )
+    ]
     for name, total in totals.sums.items():
         field = resource.item.schema.field_named(name)
         if not total and field.role != "amount":
             continue  # nobody was counted: the column is empty
         unit = field.unit or ("元" if field.role == "amount" else "")
         if totals.rows > 1 and unit in COUNTED_UNITS:
-            unit = _(TIMES_COUNTED[unit])  # one person may stand in several rows
+            unit = translate_message(TIMES_COUNTED[unit])  # one person may stand in several rows
         formatted = amount(total) if field.role == "amount" else f"{total:,}"
         figure = in_unit(formatted, unit).strip()
-        phrases.append(_("{heading}合计 {total}").format(heading=translate_term(name), total=figure))
+        phrases.append(_("“{heading}” totals {total}").format(heading=translate_term(name), total=figure))
     phrases += standard_words(totals.standard, resource.item.schema)
-    return _("{text}。").format(text=join_phrases(phrases))
+    return _("{text}.").format(text=join_phrases(phrases))
 
 
 def standard_words(standard: Mapping[str, Decimal], schema: TableSchema | None = None) -> list[str]:
@@ -123,7 +131,7 @@ def standard_words(standard: Mapping[str, Decimal], schema: TableSchema | None =
     units = {field.role: field.unit for field in schema.fields} if schema is not None else {}
     unit = (units.get("standard") or units.get("amount") or "元").partition("/")[0]
     return [
-        _("标准是每{measure} {standard}").format(
+        _("the rate is {standard} per {measure}").format(
             measure=translate_term(measure, "1"), standard=in_unit(exact_amount(paid), unit)
         )
         for measure, paid in standard.items()

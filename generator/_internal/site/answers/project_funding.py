@@ -8,7 +8,7 @@ from decimal import Decimal
 from itertools import pairwise
 from typing import NamedTuple
 
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.village_answers import thing_answer
@@ -62,16 +62,18 @@ def funding_answers(village_data: VillageData) -> Iterator[Answer]:
         if lead is None or not (funding.stated or funding.shares or funding.grants):
             continue
         if funding.stated:
-            sentence = _("{project}登记的资金来源：{source}。")
+            sentence = _("The recorded source of funds for {project} is: {source}.")
         elif funding.shares:
-            sentence = _("{project}已付的钱，来源如下。")
+            sentence = _("The money paid for {project} came from these sources.")
         else:
-            sentence = _("{project}有相关的专项资金，记录没有写明各出了多少。")
+            sentence = _(
+                "Earmarked funds are linked to {project}, but the records do not show how much each one paid."
+            )
         yield Answer(
             item=PROJECTS,
             name=f"funding/{project.key}",
             asked=(
-                _("{project}的钱从哪来？").format(project=project.title),
+                _("Where did the money for {project} come from?").format(project=project.title),
                 *(project.title + words for words in _ASKED),
             ),
             sentence=sentence.format(project=project.title, source=funding.stated.rstrip("。.")),
@@ -80,7 +82,7 @@ def funding_answers(village_data: VillageData) -> Iterator[Answer]:
             end=lead.end,
             source=lead.source,
             url=lead.url,
-            lines_title=_("已付的钱从哪来") if funding.shares else "",
+            lines_title=pgettext("project", "Where the money came from") if funding.shares else "",
             lines=funding.shares or funding.grants,
             remarks=lead.remarks,
         )
@@ -122,7 +124,7 @@ def _shares(
                 AnswerLine(fund.title, plain_yuan(used), used, giver, village_data.thing_url(fund.id))
             )
     if direct:
-        shares.append(AnswerLine(_("别的单位直接付"), plain_yuan(direct), direct))
+        shares.append(AnswerLine(_("Paid directly by another body"), plain_yuan(direct), direct))
     if not shares or rest < 0:
         return ()
     if rest:
@@ -134,8 +136,8 @@ def _rest_label(payments: Sequence[Entry]) -> str:
     """Name the books that paid the rest. The rest may include a grant or a gift that nobody linked."""
     entities = {payment.text("entity") for payment in payments}
     if len(entities) != 1 or "" in entities:
-        return _("账上另付")
-    return _("{entity}账上另付").format(entity=translate_term(entities.pop()))
+        return _("Other money from the accounts")
+    return _("Other money from the accounts of {entity}").format(entity=translate_term(entities.pop()))
 
 
 def _is_only_for(village_data: VillageData, fund: Thing, project: Thing) -> bool:
@@ -169,13 +171,13 @@ def _accounts_for(village_data: VillageData, fund: Thing, payments: Sequence[Ent
 def _grant_line(village_data: VillageData, fund: Thing) -> AnswerLine:
     """Return a fund with its income and its purpose, which may be wider than one project."""
     notes = [
-        _("{period}收到 {amount}").format(period=row.resource.period.title, amount=row.figure(column))
+        _("{amount} received in {period}").format(period=row.resource.period.title, amount=row.figure(column))
         for row in fund.own
         if (column := row.table.schema.name_of("income")) and row.cell(column)
     ]
     if purpose := fund.newest.cell(_PURPOSE):
-        notes.append(_("指定用于{purpose}").format(purpose=purpose))
-    return AnswerLine(fund.title, note=_("；").join(notes), url=village_data.thing_url(fund.id))
+        notes.append(_("earmarked for {purpose}").format(purpose=purpose))
+    return AnswerLine(fund.title, note=_("; ").join(notes), url=village_data.thing_url(fund.id))
 
 
 def _spent(rows: Sequence[Entry]) -> Decimal:

@@ -60,9 +60,11 @@ def _term(village_data: VillageData, row: Row, columns: DueColumns) -> str:
     if decided.deferred_to and decided.deferred_to > (due or row.resource.period.start):
         sums = [one.number(one.table.schema.name_of("amount")) for one in decided.rows if one.role("until")]
         is_part = 0 < (sums[-1] or 0) < (row.number(columns.amount) or 0)
-        wording = _("会议决定一部分缓到{day}") if is_part else _("会议决定缓到{day}")
+        wording = (
+            _("partly deferred to {day} by a meeting") if is_part else _("deferred to {day} by a meeting")
+        )
         return wording.format(day=day(decided.deferred_to))
-    return _("约定日是{day}").format(day=day(due)) if due else ""
+    return _("due on {day}").format(day=day(due)) if due else ""
 
 
 def with_remainders(village_data: VillageData, resource: Resource) -> Table:

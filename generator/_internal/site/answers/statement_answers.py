@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from generator._internal.checks.arithmetic.balances import PeriodBalance
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.answer_rule import STATEMENT_ANSWERS, AnswerRule
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
@@ -32,10 +32,12 @@ def statement_answers(
         return
     wording = period_wording(village_data, files)
     sums = wording.sums
-    question = _("本期收了多少？")
+    question = _("What came in during that period?")
     if main == "expense":
-        neutral = _("{period}进账多少，出账多少？").format(period=wording.base.span)
-        question = sums.choose(_("本期收了多少，花了多少？"), neutral)
+        neutral = pgettext("unclassified", "What came in and went out in {period}?").format(
+            period=wording.base.span
+        )
+        question = sums.choose(_("What came in and what was spent in that period?"), neutral)
     answer = wording.answer(rule.name, question, _sentence(sums, main), sums.label(main), sums.total(main))
     # The details name the money that the sums leave out, so the remarks do not repeat it.
     answer = answer._replace(
@@ -54,8 +56,8 @@ def _lists_side(resource: Resource, side: str) -> bool:
 
 
 def _sentence(sums: MoneySums, side: str) -> str:
-    text = _("{heading} {figure}").format(heading=sums.label(side), figure=yuan(sums.total(side)))
-    return _("{text}。").format(text=text)
+    text = _("{heading}: {figure}").format(heading=sums.label(side), figure=yuan(sums.total(side)))
+    return _("{text}.").format(text=text)
 
 
 def _details(sums: MoneySums, sides: Sequence[str]) -> Iterator[str]:
@@ -67,4 +69,4 @@ def _details(sums: MoneySums, sides: Sequence[str]) -> Iterator[str]:
     yield from sums.known_part()
     yield from passing_remarks(one for one in passing_sums(sums.summaries) if one[0] in sides)
     if (closing := closing_of(sums.summaries)) is not None:
-        yield _("账上结余 {amount}。").format(amount=yuan(closing))
+        yield _("the balance was {amount}.").format(amount=yuan(closing))

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import _, ngettext, npgettext, pgettext, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, only_held_back, publishable
 from generator._internal.model.table import ZERO
@@ -51,7 +51,9 @@ def parts_of_year(village_data: VillageData, item: str, year: int) -> Iterator[A
         own = [one for one in counted if months_of([one.period]) < months]
         is_whole = months_of(one.period for one in own) - months_of(one.period for one in held) == months
         if is_whole and all(map(village_data.is_whole, own)) and period not in stated:
-            source = _("{period} {what}").format(period=period.title, what=translate_term(own[-1].item.title))
+            source = _("{what}, {period}").format(
+                period=period.title, what=translate_term(own[-1].item.title)
+            )
             url = village_data.item_url(item)
             remarks = tuple(remarks_on(village_data, own, is_year=True))
             base = Answer(
@@ -85,11 +87,11 @@ def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator
     span = year_span(village_data, counted)
     title = Period.holding(date(year, 1, 1), "year").title
     end = village_data.covered_until(counted[-1]) or counted[-1].period.end
-    source = _("{period} {what}").format(period=span, what=translate_term(counted[-1].item.title))
+    source = _("{what}, {period}").format(period=span, what=translate_term(counted[-1].item.title))
     url = bill_url(village_data, item, year)
     remarks = tuple(year_remarks(village_data, counted, held))
     base = Answer(item, "", (), "", span, counted[0].period.start, end, source, url, remarks=remarks)
-    wording = LedgerWording(books, base, {0: _("今年"), 1: _("去年")}.get(age, title))
+    wording = LedgerWording(books, base, {0: _("this year"), 1: _("last year")}.get(age, title))
     lead = wording.flows("year", title)
     compared, remark = _against_last_year(books, item, is_whole=not held and end == counted[-1].period.end)
     yield lead._replace(details=(*lead.details, compared) if compared else lead.details, uncompared=remark)
@@ -108,10 +110,12 @@ def entity_sentence(year: int, account: EntityTotals, summaries: Sequence[Ledger
     income, expense = (
         number(value, summaries[-1].unit or YUAN).text for value in (totals.income, totals.expense)
     )
-    span = _("{name}（{unit}）").format(
-        name=_("{year}年{months}").format(year=year, months=months), unit=translate_term(account.entity)
+    span = _("{name} ({unit})").format(
+        name=_("{months} {year}").format(year=year, months=months), unit=translate_term(account.entity)
     )
-    wording = sums.choose(_("收入 {income}，支出 {expense}。"), _("进账 {income}，出账 {expense}。"))
+    wording = sums.choose(
+        _("income was {income} and spending {expense}."), _("{income} came in and {expense} went out.")
+    )
     return dated(wording.format(income=income, expense=expense), span)
 
 
@@ -154,12 +158,16 @@ def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[st
     for side in ("income", "expense"):
         difference = sums.total(side) - before.total(side)
         wording = (
-            _("多 {difference}") if difference > 0 else _("少 {difference}") if difference else _("一样")
+            _("{difference} higher")
+            if difference > 0
+            else _("{difference} lower")
+            if difference
+            else _("equal")
         )
         phrases[side] = wording.format(difference=yuan(abs(difference)))
     sentence = sums.choose(
-        _("和{year}年同期比，收入{income}，支出{expense}。"),
-        _("和{year}年同期比，进账{income}，出账{expense}。"),
+        _("Compared with the same months of {year}, income was {income} and spending {expense}."),
+        _("Compared with the same months of {year}, money in was {income} and money out {expense}."),
     )
     return sentence.format(year=year, **phrases), ""
 
@@ -167,17 +175,22 @@ def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[st
 def no_year_before(village_data: VillageData, first: Period) -> str:
     """Return why the year that begins with the period ``first`` has nothing to be compared with."""
     if date(first.start.year - 1, first.start.month, 1) < village_data.first_day <= first.end:
-        return _("从{day}起公开，还没有上一年同期的账可比。").format(day=day(village_data.first_day))
-    return _("{year}年同期没有完整的账，不能比。").format(year=first.start.year - 1)
+        return _("Disclosure began on {day}, so there is no previous year to compare with yet.").format(
+            day=day(village_data.first_day)
+        )
+    return _(
+        "The accounts for the same period of {year} are missing or incomplete, "
+        "so the years cannot be compared."
+    ).format(year=first.start.year - 1)
 
 
 def not_compared(now: Sequence[Resource], before: Sequence[Resource]) -> str:
     """Return why the ledgers of the same months of two years are not compared."""
     if changed := sorted(entities_of(now) ^ entities_of(before)):
-        return _("{entities}的账只有一年有，不作比较。").format(
-            entities=_("、").join(map(translate_term, changed))
+        return _("Only one of the two years has accounts for {entities}, so they are not compared.").format(
+            entities=_(", ").join(map(translate_term, changed))
         )
-    return _("两年的账有不全或要核对的地方，不作比较。")
+    return _("The accounts for the two years are incomplete or need checking, so they are not compared.")
 
 
 def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:
@@ -188,16 +201,19 @@ def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:
         (
             "income",
             "income",
-            _("{period}的钱从哪里来？"),
-            sums.choose(_("一共收入 {amount}。"), _("一共进账 {amount}。")),
-            sums.choose(_("一共收入"), _("一共进账")),
+            _("Where did the money come from in {period}?"),
+            sums.choose(_("income was {amount}."), _("total money in was {amount}.")),
+            sums.choose(_("Total income"), _("Total money in")),
         ),
         (
             "spending",
             "expense",
-            sums.choose(_("{period}的钱花到哪里去了？"), _("{period}的钱到哪里去了？")),
-            sums.choose(_("一共支出 {amount}。"), _("一共出账 {amount}。")),
-            sums.choose(_("一共支出"), _("一共出账")),
+            sums.choose(
+                _("Where did the money go in {period}?"),
+                pgettext("unclassified", "Where did the money go in {period}?"),
+            ),
+            sums.choose(_("spending was {amount}."), _("total money out was {amount}.")),
+            sums.choose(_("Total spending"), _("Total money out")),
         ),
     ):
         total = books.total(side)
@@ -207,20 +223,20 @@ def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:
         if side == "income":
             details += (_surplus(sums, total, books.total("expense")),)
         answer = wording.answer(name, question.format(period=title), said, heading, total)
-        answer = answer._replace(lines=lines, lines_title=_("按类别") if lines else "", details=details)
+        answer = answer._replace(lines=lines, lines_title=_("By category") if lines else "", details=details)
         yield with_shares(answer, books.by_entity(side))
 
 
 def _surplus(sums: MoneySums, income: Decimal, expense: Decimal) -> str:
     """Return what was spent of an income, lest it be taken for profit."""
     if sums.is_neutral:
-        return _("同期出账 {expense}。").format(expense=yuan(expense))
+        return _("Money out in the same period was {expense}.").format(expense=yuan(expense))
     if income == expense:
-        return _("同期支出也是 {expense}。").format(expense=yuan(expense))
+        return _("Spending in the same period was also {expense}.").format(expense=yuan(expense))
     wording = (
-        _("同期支出 {expense}，收的比花的多 {difference}。")
+        _("Spending in the same period was {expense}, which was {difference} less than income.")
         if income >= expense
-        else _("同期支出 {expense}，花的比收的多 {difference}。")
+        else _("Spending in the same period was {expense}, which was {difference} more than income.")
     )
     return wording.format(expense=yuan(expense), difference=yuan(abs(income - expense)))
 
@@ -237,28 +253,39 @@ def _entities(wording: LedgerWording, title: str) -> Iterator[Answer]:
         details = []
         if net := moved[entity]:
             text = (
-                _("{entity}另有内部转账净转入 {amount}，不算收支。")
+                _(
+                    "{entity} also received a net {amount} by internal transfer, "
+                    "which is neither income nor spending."
+                )
                 if net > 0
-                else _("{entity}另有内部转账净转出 {amount}，不算收支。")
+                else _(
+                    "{entity} also sent a net {amount} by internal transfer, "
+                    "which is neither income nor spending."
+                )
             )
             details.append(text.format(amount=yuan(abs(net)), **words))
-        text = sums.choose(_("{entity}收入 {amount}。"), _("{entity}进账 {amount}。")).format(
-            amount=yuan(income[entity]), **words
-        )
+        text = sums.choose(
+            _("{entity} received {amount}."), pgettext("unclassified", "{entity} received {amount}.")
+        ).format(amount=yuan(income[entity]), **words)
         yield own.answer(
             f"entity_income/{entity}",
-            sums.choose(_("{period}{entity}收入多少？"), _("{period}{entity}进账多少？")).format(**words),
+            sums.choose(
+                _("How much did {entity} receive in {period}?"),
+                pgettext("unclassified", "How much did {entity} receive in {period}?"),
+            ).format(**words),
             text,
-            sums.choose(_("{entity}的收入"), _("{entity}的进账")).format(**words),
+            sums.choose(_("Income of {entity}"), _("Money in: {entity}")).format(**words),
             income[entity],
         )._replace(details=(_surplus(sums, income[entity], expense[entity]), *details))
         yield own.answer(
             f"entity_spending/{entity}",
-            sums.choose(_("{period}{entity}支出多少？"), _("{period}{entity}出账多少？")).format(**words),
-            sums.choose(_("{entity}支出 {amount}。"), _("{entity}出账 {amount}。")).format(
+            sums.choose(
+                _("How much did {entity} spend in {period}?"), _("How much did {entity} pay out in {period}?")
+            ).format(**words),
+            sums.choose(_("{entity} spent {amount}."), _("{entity} paid out {amount}.")).format(
                 amount=yuan(expense[entity]), **words
             ),
-            sums.choose(_("{entity}的支出"), _("{entity}的出账")).format(**words),
+            sums.choose(_("Spending of {entity}"), _("Money out: {entity}")).format(**words),
             expense[entity],
         )._replace(details=tuple(details))
 
@@ -274,19 +301,22 @@ def _categories(wording: LedgerWording, title: str) -> Iterator[Answer]:
         (
             "income_of",
             "income",
-            _("{period}{category}收了多少？"),
+            _("How much came in as {category} in {period}?"),
             sums.choose(
-                _("按账上记的类别，{category}一共收了 {amount}。"),
-                _("按账上记的类别，{category}一共进账 {amount}。"),
+                _("{amount} was booked as income under “{category}”."),
+                _("{amount} came in under “{category}”."),
             ),
         ),
         (
             "spending_on",
             "expense",
-            sums.choose(_("{period}{category}花了多少？"), _("{period}{category}出账多少？")),
             sums.choose(
-                _("按账上记的类别，{category}一共花了 {amount}。"),
-                _("按账上记的类别，{category}一共出账 {amount}。"),
+                _("How much was spent on {category} in {period}?"),
+                _("How much was paid out under {category} in {period}?"),
+            ),
+            sums.choose(
+                _("{amount} was booked as spending under “{category}”."),
+                _("{amount} went out under “{category}”."),
             ),
         ),
     ):
@@ -306,30 +336,48 @@ def _large(wording: LedgerWording, title: str) -> Answer:
     total = sum((payment.amount for payment in large), ZERO)
     sums = wording.sums
     size = yuan(LARGE)
-    text = sums.choose(_("没有 {size}以上的支出。"), _("没有 {size}以上的出账。"))
+    text = sums.choose(
+        _("no payment reached {size}."), pgettext("unclassified", "no payment reached {size}.")
+    )
     if not is_complete(wording.books.village, wording.books.resources):
         text = sums.choose(
-            _("有没有 {size}以上的支出，账不全，无法确定。"), _("有没有 {size}以上的出账，账不全，无法确定。")
+            _("The books are incomplete, so it is not known whether any payment reached {size}."),
+            pgettext(
+                "unclassified",
+                "The books are incomplete, so it is not known whether any payment reached {size}.",
+            ),
         )
     if large:
         text = sums.choose(
-            ngettext("{size}以上的支出有 {count} 笔，共 {amount}。", len(large)),
-            ngettext("{size}以上的出账有 {count} 笔，共 {amount}。", len(large)),
+            ngettext(
+                "there was {count} payment of {size} or more, totalling {amount}.",
+                "there were {count} payments of {size} or more, totalling {amount}.",
+                len(large),
+            ),
+            npgettext(
+                "unclassified",
+                "there was {count} payment of {size} or more, totalling {amount}.",
+                "there were {count} payments of {size} or more, totalling {amount}.",
+                len(large),
+            ),
         )
-    question = sums.choose(_("{period}有哪些过万的支出？"), _("{period}有哪些过万的出账？")).format(
-        period=title
-    )
+    question = sums.choose(
+        _("Which payments were ¥10,000 or more in {period}?"),
+        pgettext("unclassified", "Which payments were ¥10,000 or more in {period}?"),
+    ).format(period=title)
     said = text.format(size=size, count=len(large), amount=yuan(total))
-    heading = sums.choose(_("过万的支出合计"), _("过万的出账合计"))
+    heading = sums.choose(_("Total of large payments"), pgettext("unclassified", "Total of large payments"))
     answer = wording.answer("large", question, said, heading, total if large else None)
     lines = list(wording.books.payment_lines(large[:_MOST_LINES], has_remarks=True))
     if rest := large[_MOST_LINES:]:
         lines.append(
-            money_line(_("其余 {count} 项").format(count=len(rest)), sum((one.amount for one in rest), ZERO))
+            money_line(
+                _("The other {count}").format(count=len(rest)), sum((one.amount for one in rest), ZERO)
+            )
         )
     return answer._replace(
         lines=tuple(lines),
-        lines_title=_("每一笔") if lines else "",
+        lines_title=_("Every entry") if lines else "",
         may_name_persons=True,
         details=refunds_among(large),
     )

@@ -105,13 +105,15 @@ def download_link(
 ) -> tuple[str, str] | None:
     """Return the link text and the path of the page's source file."""
     if resource.path in village_data.closed and resource.commitment is not None:
-        return _("下载合计和校验值（没有姓名）"), published.download
+        return _("Download the totals and the digest (no names)"), published.download
     if not published.download:
         return None
     if resource.item.is_private:
-        return _("下载合计（CSV）"), published.download
-    document = _("下载原文件") if resource.table.written is None else _("下载记录（YAML）")
-    return _("下载表格（CSV）") if is_rows else document, published.download
+        return _("Download totals (CSV)"), published.download
+    document = (
+        _("Download the original file") if resource.table.written is None else _("Download the record (YAML)")
+    )
+    return _("Download the table (CSV)") if is_rows else document, published.download
 
 
 def _publish_list(resource: Resource, folder: str, name: str, closed_totals: Totals | None) -> ResourceFiles:

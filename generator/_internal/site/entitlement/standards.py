@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any, NamedTuple
 
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.document_names import document_name
@@ -110,7 +110,9 @@ def standards_cards(
     name = translate_term(rule.title or resource.item.title)
     source = _source(village_data, resource)
     if table is None:
-        held = _("{title}待更正，更正前不公布数字").format(title=resource.title)
+        held = _("{title} is awaiting correction; its figures are not published until then").format(
+            title=resource.title
+        )
         yield StandardsCard(anchor, LISTED, name, "", "", held, (), source)
         return
     records = [record for record in table.records() if record[rule.rate] is not None]
@@ -130,7 +132,7 @@ def standards_cards(
             schemes = tuple(_schemes(resource, rule, chosen, kind))
             own_anchor = f"{anchor}-{kind or 'other'}"
             paid_from = _paid_from(resource, rule, chosen[0])
-            terms = _("从{day}起发放。").format(day=day(paid_from)) if paid_from else ""
+            terms = _("It is paid from {day}. ").format(day=day(paid_from)) if paid_from else ""
             series = (resource.village.slug, resource.item.name, resource.slug, kind, *payer_of(resource))
             yield StandardsCard(
                 own_anchor,
@@ -180,10 +182,11 @@ def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> I
         for before in (one for one in series if one.period == last and one.path in village_data.tables):
             gone = (_gone(rule, lead, old, now) for old in village_data.tables[before.path].records())
             if names := list(dict.fromkeys(filter(None, gone))):
-                warning = _("{period}的表里没有：{names}。现在还有没有、是多少，要问村委会或者乡镇。").format(
-                    period=resource.period.title, names=_("、").join(names)
-                )
-                title = _("只在{period}的表里的").format(period=before.period.title)
+                warning = _(
+                    "The table for {period} does not list {names}. "
+                    "Ask the village committee or the township what is paid now, if anything."
+                ).format(period=resource.period.title, names=_(", ").join(names))
+                title = _("Only in the table for {period}").format(period=before.period.title)
                 source = _source(village_data, before)
                 yield StandardsCard(
                     f"{before.item.name}-{before.stem}", LISTED, title, "", "", warning, (), source
@@ -201,13 +204,13 @@ def _gone(rule: EntitlementRule, lead: str, old: _Record, now: Sequence[_Record]
         (one.get(rule.age_from) or 0) <= age <= (one.get(rule.age_to) or age) for one in same
     ):
         return ""
-    return _("{name}（{unit}）").format(
-        name=name, unit=old.get(rule.who) or _("{number} 周岁").format(number=age)
+    return _("{name} ({unit})").format(
+        name=name, unit=old.get(rule.who) or _("aged {number}").format(number=age)
     )
 
 
 def _source(village_data: VillageData, resource: Resource) -> ListLink:
-    title = _("{village} {title}").format(village=village_data.village.name, title=resource.title)
+    title = _("{village}, {title}").format(village=village_data.village.name, title=resource.title)
     return ListLink(title, "", None, village_data.resource_url(resource))
 
 
@@ -217,19 +220,23 @@ def _wording(
     """Return for each kind of card its title, its question, and what it says to a wrong number."""
     entity = resource.item.schema.name_of("entity")
     owner = translate_term(records[0][entity] or "") if entity and records else ""
-    owner = own_name if own_name.startswith(owner) else _("，").join(filter(None, (owner, own_name)))
-    dividend = _("{period} {what}").format(period=resource.period.title, what=name)
-    number = _("请填一个不小于 0 的数，比如 3 或 3.5。")
+    owner = (
+        own_name
+        if own_name.startswith(owner)
+        else pgettext("clauses", ", ").join(filter(None, (owner, own_name)))
+    )
+    dividend = _("{what}, {period}").format(period=resource.period.title, what=name)
+    number = _("Enter a number of 0 or more, such as 3 or 3.5.")
     area = translate_term(rule.area)
     return {
         SHARES: (
-            _("{name}（{unit}）").format(name=dividend, unit=owner) if owner else dividend,
-            _("我家有几份？"),
+            _("{name} ({unit})").format(name=dividend, unit=owner) if owner else dividend,
+            _("How many shares?"),
             number,
         ),
-        AGE: (_("按年龄发的"), _("多少周岁？"), _("请填整数的周岁，比如 80。")),
-        AREA: (_("按面积发的"), _("有多少{unit}？").format(unit=area), number),
-        LISTED: (_("{title}：只列标准，不计算").format(title=name), "", ""),
+        AGE: (_("Paid by age"), _("Age in years"), _("Type the age in whole years, such as 80.")),
+        AREA: (_("Paid by area"), _("How many {unit}?").format(unit=area), number),
+        LISTED: (_("{title}: rates only, with no calculation").format(title=name), "", ""),
     }
 
 
@@ -237,9 +244,11 @@ def _other_year(resource: Resource, records: Sequence[_Record], today: date) -> 
     """Return a warning unless the table is of this year; a plan is decided and paid after its own year."""
     days = [cell for record in records for cell in record.values() if isinstance(cell, date)]
     if max((resource.period.end, *days)).year < today.year:
-        return _("这是{period}的标准，是往年的，现在可能不同。").format(period=resource.period.title)
+        return _("This rate is for {period}, a past year, and may have changed.").format(
+            period=resource.period.title
+        )
     if resource.period.start.year > today.year:
-        return _("这是{period}的标准，现在还没有到。").format(period=resource.period.title)
+        return _("This rate is for {period}, which has not started yet.").format(period=resource.period.title)
     return ""
 
 
@@ -269,8 +278,8 @@ def _schemes(
             for row, own in zip(rows, facts, strict=True)
             for rate in _rates(resource, rule, row, kind)
         )
-        outside = _("{ages}才能领").format(ages=_ages(rule, rows)) if kind == AGE else ""
-        several = _("有 {count} 条标准都对得上，不要直接相加；按哪一条算，要问村里。")
+        outside = _("Only for {ages}").format(ages=_ages(rule, rows)) if kind == AGE else ""
+        several = _("{count} rates match. Do not add them together; ask the village which one applies.")
         can_compete = kind == AGE and len(rates) > 1
         yield SchemeView(title, rates, shared, outside, several if can_compete else "")
 
@@ -283,26 +292,28 @@ def _ages(rule: EntitlementRule, rows: Sequence[_Record]) -> str:
         if not bands or first > bands[-1][1] + 1:
             bands.append([first, last])
         bands[-1][1] = max(bands[-1][1], last)
-    return _("、").join(
-        (_("满{first}岁") if last == _ANY_AGE else _("{first}至{last}岁")).format(first=first, last=last)
+    return _(", ").join(
+        (_("ages {first} and over") if last == _ANY_AGE else _("ages {first} to {last}")).format(
+            first=first, last=last
+        )
         for first, last in bands
     )
 
 
 def _when_paid(rule: EntitlementRule, record: _Record) -> str:
     paid = record.get(rule.paid)
-    return _("{day}起").format(day=day(paid)) if isinstance(paid, date) else str(paid or "")
+    return _("from {day}").format(day=day(paid)) if isinstance(paid, date) else str(paid or "")
 
 
 def _facts(resource: Resource, rule: EntitlementRule, record: _Record) -> _Facts:
     when = _when_paid(rule, record)
     facts = facts_of(resource.item.schema, record, rule.show)
-    return ((_("什么时候发"), when), *facts) if when else facts
+    return ((_("When it is paid"), when), *facts) if when else facts
 
 
 def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str) -> Iterator[RateView]:
     measure = "" if rule.per_share else str(record[rule.per] or "")
-    per = _("份") if rule.per_share else translate_term(measure, "1")
+    per = _("share") if rule.per_share else translate_term(measure, "1")
     rate = record[rule.rate]
     unit = resource.item.schema.field_named(rule.rate).unit
     groups = list(group_rates(resource, rule.groups, rate)) if rule.groups else []
@@ -310,26 +321,31 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
         groups = [(str(record.get(rule.who) or ""), rate)]
     for who, own in groups:
         if own is None:
-            text = _("没有公布每份多少")
+            text = _("No rate per share has been published")
             if rule.groups and (average := group_average(resource, rule.groups, who)):
                 figure = in_unit(exact_amount(average).removesuffix(".00"), unit)
-                text = _("{text}；按公布的金额和份数，平均每份 {figure}").format(text=text, figure=figure)
+                text = _(
+                    "{text}; based on the published total and number of shares, "
+                    "the average is {figure} per share"
+                ).format(text=text, figure=figure)
             yield RateView(who, text)
             continue
         factor = money_factor(unit)
         value = Decimal(own) * (factor or 1)
         money = in_unit(exact_amount(value).removesuffix(".00"), YUAN if factor else unit)
-        figure = _("每{unit} {figure}").format(unit=per, figure=money) if per else money
+        figure = _("{figure} per {unit}").format(unit=per, figure=money) if per else money
         view = RateView(who, figure, paid=_when_paid(rule, record))
         if kind == AGE:
             ages = (record.get(column) for column in (rule.age_from, rule.age_to))
             band = "-".join("" if age is None else str(age) for age in ages)
-            view = view._replace(value=f"{value:f}", ages=band, sum=_("{number} 周岁"), yields=figure)
+            view = view._replace(value=f"{value:f}", ages=band, sum=_("aged {number}"), yields=figure)
             short = f"{exact_amount(value).removesuffix('.00')}{translate_term(YUAN)}/{per}"
             view = view._replace(band=_ages(rule, [record]), per=short)
             if record[rule.per] == "月":
                 yearly = plain_yuan(value * _MONTHS)
-                view = view._replace(times=_MONTHS, sum=_("领满12个月是 {figure}").format(figure=yearly))
+                view = view._replace(
+                    times=_MONTHS, sum=_("{figure} for a full 12 months").format(figure=yearly)
+                )
         elif kind != LISTED:
             several = translate_term(measure) or per
             working = _("{number} {unit} × {figure}").format(number="{number}", unit=several, figure=money)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from urllib.parse import quote
 
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import key_column, reference_in, reference_of
@@ -47,7 +47,7 @@ def period_asking(
     reference = reference_of(resource)
     replies = tuple(
         (
-            _("问第 {row} 号：{title}").format(row=reply.row, title=reply.title)
+            _("Question about no. {row}: {title}").format(row=reply.row, title=reply.title)
             if reply.row
             else reply.title,
             reply.note,
@@ -61,7 +61,7 @@ def period_asking(
     table = village_data.tables[resource.path]
     if column := key_column(table, table.schema):
         return replace(panel, row=keys[-1], column=translate_term(column))
-    return replace(panel, row=keys[-1], column=_("从上往下数"), is_counted=True)
+    return replace(panel, row=keys[-1], column=_("counted from the top"), is_counted=True)
 
 
 def row_asking(
@@ -101,7 +101,7 @@ def _panel(
         contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
         if contact
         else None,
-        sms=f"sms:{dialled_digits(channels.sms)}?body={quote(_('问'))}%20{reference}%20"
+        sms=f"sms:{dialled_digits(channels.sms)}?body={quote(pgettext('short', 'Ask'))}%20{reference}%20"
         if channels.sms
         else "",
         email=f"mailto:{channels.email}?subject={reference}" if channels.email else "",
@@ -109,12 +109,14 @@ def _panel(
         message=_message(village_data, contact, title, reference),
         replies=replies,
         reply=village_data.once(reply_note),
-        said=title if title.startswith(name) else _("{village}，{title}").format(village=name, title=title),
+        said=title
+        if title.startswith(name)
+        else pgettext("spoken", "{village}, {title}").format(village=name, title=title),
     )
 
 
 def _message(village_data: VillageData, contact: Contact | None, title: str, reference: str) -> str:
-    text = _("我想问{village}的「{title}」，编号 {reference}。").format(
+    text = _("I would like to ask about “{title}” for {village}. The inquiry number is {reference}.").format(
         village=village_data.village.name, title=title, reference=reference
     )
-    return f"{translate_term(contact.title)}{_('：')}{text}" if contact else text
+    return f"{translate_term(contact.title)}{_(': ')}{text}" if contact else text

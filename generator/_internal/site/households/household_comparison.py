@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import _, stored_word
 from generator._internal.model.frozen import frozen
 from generator._internal.model.list_commitment import totals_of
 from generator._internal.model.period import Period
@@ -26,9 +26,9 @@ MAX_PERIODS = 4
 _QUARTER = "quarter"
 _MONTHS = 3
 _CENT = Decimal("0.01")
-# Figures are kept in the source language, and translated where they are shown.
-INCOME = N_("收入")
-EXPENSE = N_("支出")
+# Figures are kept in simplified Chinese, and translated where they are shown.
+INCOME = stored_word("收入", "income")
+EXPENSE = stored_word("支出", "expense")
 
 
 @frozen
@@ -71,10 +71,10 @@ def class_title(size: int) -> str:
     """Return the label of a size class: 300–599 户."""
     start, following = CLASSES[size], CLASSES[size + 1 : size + 2]
     if not following:
-        return _("{start} 户以上").format(start=start)
+        return _("{start} households or more").format(start=start)
     if not start:
-        return _("不到 {end} 户").format(end=following[0])
-    return _("{start}–{end} 户").format(start=start, end=following[0] - 1)
+        return _("fewer than {end} households").format(end=following[0])
+    return _("{start}–{end} households").format(start=start, end=following[0] - 1)
 
 
 def per_household(amount: Decimal, households: int) -> Decimal:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.ledger_wording import yuan
@@ -87,7 +87,7 @@ def period_chart(village_data: VillageData, kind: MoneyKind, year: int) -> Perio
     lengths = {slot.period.kind for slot in slots}
     is_known = len(lengths) == 1 and sums.count(most) == 1 and not any(one.mark for one in columns)
     highest = slots[tallest].period if is_known else None
-    plain_title = _("按月看") if lengths == {"month"} else _("按期看")
+    plain_title = _("Month by month") if lengths == {"month"} else _("Period by period")
     years = dict.fromkeys((slots[0].period.end.year, year))
     return PeriodChart(
         title=_peak_title(kind, highest, year) if highest else plain_title,
@@ -97,7 +97,7 @@ def period_chart(village_data: VillageData, kind: MoneyKind, year: int) -> Perio
         peak=peak_label(
             kind.tone, yuan(most), tallest * 100 // len(slots), 100 // len(slots), _PEAK_BASELINE
         ),
-        years=tuple(_("{year}年").format(year=one) for one in years),
+        years=tuple(pgettext("date", "{year}").format(year=one) for one in years),
         highest=highest,
     )
 
@@ -124,18 +124,18 @@ def _slots(village_data: VillageData, last_year: int) -> list[Slot]:
 
 def _column(kind: MoneyKind, slot: Slot, value: Decimal) -> Column:
     if slot.books is None:
-        return Column(slot, _("没有公开的数"), _("缺"))
+        return Column(slot, _("No published figures"), pgettext("missing figure", "–"))
     if slot.books.is_exact(kind):
         return Column(slot, plain_amount(value))
-    return Column(slot, f"{plain_amount(value)}*" if value else _("算不出"), "*")
+    return Column(slot, f"{plain_amount(value)}*" if value else _("unknown"), "*")
 
 
 def _peak_title(kind: MoneyKind, period: Period, year: int) -> str:
     wording = kind.choose(
-        earned=_("{period}收得最多"),
-        spent=_("{period}花得最多"),
-        came=_("{period}进账最多"),
-        went=_("{period}出账最多"),
+        earned=_("Income was highest in {period}"),
+        spent=_("Spending was highest in {period}"),
+        came=_("Money in was highest in {period}"),
+        went=_("Money out was highest in {period}"),
     )
     return wording.format(period=short_title(period) if period.end.year == year else period.title)
 
@@ -147,9 +147,9 @@ def year_remarks(village_data: VillageData, kind: MoneyKind, year: KindYear) -> 
     if not unsorted:
         return remarks
     wording = (
-        _("另有进账 {amount}分不清是哪一类，未计入。")
+        _("A further {amount} received could not be assigned to a category and is not included.")
         if kind.side == "income"
-        else _("另有出账 {amount}分不清是哪一类，未计入。")
+        else _("A further {amount} paid out could not be assigned to a category and is not included.")
     )
     return (*remarks, wording.format(amount=yuan(unsorted)))
 
@@ -183,13 +183,16 @@ def year_chart(
         if number in sums and len(compared[number]) < len(year.periods):
             months = months_text(months_of(one.period for one in compared[number]))
             row = row._replace(
-                label=_("{year}年{months}").format(year=number, months=months),
+                label=_("{months} {year}").format(year=number, months=months),
                 figure=yuan(sums[number]),
-                notes=(_("{span}共 {amount}").format(span=row.label, amount=row.figure), *row.notes),
+                notes=(
+                    pgettext("total", "{span}: {amount}").format(span=row.label, amount=row.figure),
+                    *row.notes,
+                ),
             )
         rows.append(row)
     if not sums:
-        return YearChart(_("按年看"), tuple(rows))
+        return YearChart(_("By year"), tuple(rows))
     title = _change(sums)
     lead = money_kinds(village_data).newest_year(kind)
     if lead is not years[0] or len(compared[lead.bill.year]) < len(lead.periods):
@@ -228,6 +231,10 @@ def _change(sums: dict[int, Decimal]) -> str:
     newest, before, *_older = sums
     difference = sums[newest] - sums[before]
     if not difference:
-        return _("和{year}年同期一样多").format(year=before)
-    wording = _("比{year}年同期多 {amount}") if difference > 0 else _("比{year}年同期少 {amount}")
+        return _("Unchanged from the same months of {year}").format(year=before)
+    wording = (
+        _("Up {amount} on the same months of {year}")
+        if difference > 0
+        else _("Down {amount} on the same months of {year}")
+    )
     return wording.format(year=before, amount=rounded_amount(abs(difference)))

@@ -132,7 +132,9 @@ def kind_comparison_pages(summaries: Sequence[VillageSummary], renderer: Rendere
     for kind, groups in kind_groups(summaries).items():
         url = kind_comparison_url(kind)
         wording = (
-            _("{category}：平均每户收入多少") if kind.side == "income" else _("{category}：平均每户支出多少")
+            _("{category}: income per household")
+            if kind.side == "income"
+            else _("{category}: spending per household")
         )
         title = wording.format(category=kind.name)
         content = renderer.content(
@@ -143,7 +145,7 @@ def kind_comparison_pages(summaries: Sequence[VillageSummary], renderer: Rendere
             groups=[(group, group_view(group)) for group in groups],
             least=LEAST,
         )
-        yield Page(url, title, _("和户数相近的村比，不排名次"), content)
+        yield Page(url, title, _("Compare with villages of similar size (not ranked)"), content)
 
 
 def comparison_script() -> File:

@@ -114,16 +114,16 @@ def kind_view(village_data: VillageData, kind: MoneyKind) -> KindView:
     peak = _largest_in(village_data, kind, periods.highest) if periods and periods.highest else None
     entries = standing(village_data.once(_year_entries, year.bill.year).get(kind, []))
     title = kind.choose(
-        earned=_("{category}收了多少"),
-        spent=_("{category}花了多少"),
-        came=_("{category}进账多少"),
-        went=_("{category}出账多少"),
+        earned=_("{category}: income"),
+        spent=_("{category}: spending"),
+        came=_("{category}: money in"),
+        went=_("{category}: money out"),
     )
     sentence = kind.choose(
-        earned=_("按账上记的类别，{category}一共收了 {amount}。"),
-        spent=_("按账上记的类别，{category}一共花了 {amount}。"),
-        came=_("按账上记的类别，{category}一共进账 {amount}。"),
-        went=_("按账上记的类别，{category}一共出账 {amount}。"),
+        earned=_("{amount} was booked as income under “{category}”."),
+        spent=_("{amount} was booked as spending under “{category}”."),
+        came=_("{amount} came in under “{category}”."),
+        went=_("{amount} went out under “{category}”."),
     )
     listed_span = span_of(village_data, year.bill.ledgers) if year.bill.ledgers else span
     return KindView(
@@ -140,10 +140,10 @@ def kind_view(village_data: VillageData, kind: MoneyKind) -> KindView:
         others_url=f"{year.bill.url}#kinds",
         plan=kind_plan(village_data, kind, year),
         periods=periods,
-        peak_entry=_("最大一笔：{label}").format(label=peak.label) if peak else "",
+        peak_entry=_("Largest entry: {label}").format(label=peak.label) if peak else "",
         years=year_chart(village_data, kind, partial(_year_link, village_data, kind)),
         own=_own_figures(village_data, kind),
-        largest_title=_("{span}最大的几笔").format(span=listed_span),
+        largest_title=_("Largest entries, {span}").format(span=listed_span),
         largest=tuple(_entry_rows(village_data, kind, entries[:_LARGEST])),
         listings=_listings(village_data, kind, year),
     )
@@ -153,7 +153,9 @@ def _other_words(kind: MoneyKind, year: KindYear) -> Iterator[str]:
     """Yield the note that names the village's own words for the category."""
     words = sorted(year.labels[kind] - {kind.category})
     if words and not kind.is_misplaced:
-        yield _("包括账上写作「{words}」的。").format(words=_("、").join(map(translate_term, words)))
+        yield _("This includes entries that the ledger files under “{words}”.").format(
+            words=_(", ").join(map(translate_term, words))
+        )
 
 
 def _refund_note(village_data: VillageData, kind: MoneyKind, year: KindYear) -> Iterator[str]:
@@ -163,7 +165,7 @@ def _refund_note(village_data: VillageData, kind: MoneyKind, year: KindYear) -> 
     summaries = [summary for one in year.periods for summary in one.summaries]
     entries = _entries_by_kind(village_data, summaries).get(kind, [])
     if refunded := sum((-one.amount for one in entries if one.amount < 0), ZERO):
-        yield _("已减去冲销或退回的 {amount} 元。").format(amount=plain_amount(refunded))
+        yield _("Reversals and refunds of ¥{amount} are deducted.").format(amount=plain_amount(refunded))
 
 
 def _entries_by_kind(village_data: VillageData, summaries: Sequence[LedgerSummary]) -> _Entries:
@@ -221,7 +223,7 @@ def _listings(village_data: VillageData, kind: MoneyKind, year: KindYear) -> tup
     """Return the links to all of a year's payments of ``kind``. Income is listed only month by month."""
     labels = sorted(year.labels.get(kind, ())) if kind.side == "expense" else []
     urls = village_data.once(_listing_urls)
-    wording = _("看每一笔") if len(labels) == 1 else _("看「{label}」的每一笔")
+    wording = _("See every entry") if len(labels) == 1 else _("See every entry under “{label}”")
     return tuple(
         ListLink(wording.format(label=translate_term(label)), "", None, url)
         for label in labels
@@ -252,7 +254,7 @@ def _own_figures(village_data: VillageData, kind: MoneyKind) -> OwnFigures | Non
         )
     newest = max(quarters)
     entry = _largest_in(village_data, kind, newest)
-    wording = _("本村这一季最大的一笔是「{label}」，{amount}。")
+    wording = _("This village's largest entry in the quarter was {amount}, for “{label}”.")
     return OwnFigures(
         peers=f"{village.kind} {size_class(village.households)}",
         quarter=newest,

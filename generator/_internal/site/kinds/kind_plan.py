@@ -46,12 +46,12 @@ def kind_plan(village_data: VillageData, kind: MoneyKind, year: KindYear) -> Kin
     original = _total(rows, _ORIGINAL)
     planners = dict.fromkeys(row.role("entity") for row in rows)
     total = total_of(kind, year.periods)
-    sentence = _("全年计划 {plan}").format(plan=yuan(current))
+    sentence = _("The plan for the year is {plan}").format(plan=yuan(current))
     percent = 0
     if not year.entities[kind] <= planners.keys():
         # The sum includes the money of an entity that these rows do not plan for.
-        names = _("、").join(map(translate_term, planners))
-        sentence = _("{name}（{unit}）").format(name=sentence, unit=names) if names else sentence
+        names = _(", ").join(map(translate_term, planners))
+        sentence = _("{name} ({unit})").format(name=sentence, unit=names) if names else sentence
     elif current > 0 and _is_year_to_date(village_data, kind, year):
         percent = _percent(total, current)
         if percent:
@@ -78,9 +78,13 @@ def _percent(total: Decimal, plan: Decimal) -> int:
 
 def _progress(kind: MoneyKind, total: Decimal, plan: Decimal, percent: int) -> str:
     if total > plan:
-        return _("全年计划 {plan}，超出 {amount}").format(plan=yuan(plan), amount=yuan(total - plan))
+        return _("This exceeds the {plan} planned for the year by {amount}").format(
+            plan=yuan(plan), amount=yuan(total - plan)
+        )
     wording = (
-        _("全年计划 {plan}，收到 {share}") if kind.side == "income" else _("全年计划 {plan}，用了 {share}")
+        _("{share} of the {plan} planned for the year has been received")
+        if kind.side == "income"
+        else _("{share} of the {plan} planned for the year has been used")
     )
     return wording.format(plan=yuan(plan), share=f"{percent}%")
 

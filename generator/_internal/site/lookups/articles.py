@@ -110,11 +110,11 @@ def read_articles(table: Table) -> tuple[Article, ...]:
     for position, record in enumerate(table.records(), 1):
         number, label, title, text, heading, former = (str(record.get(name) or "") for name in names)
         count = int(number) if number.isdecimal() else position
-        usual = _("第{numeral}条").format(numeral=usual_label(count)[1:-1], number=count)
+        usual = _("Article {number}").format(numeral=usual_label(count)[1:-1], number=count)
         label = "" if label == UNNUMBERED else label or (usual if number.isdecimal() else number)
         opens = paragraphs(heading) if heading != chapter else ()
         chapter = heading or chapter
-        cited = " ".join((*paragraphs(chapter), label)) or _("正文")
+        cited = " ".join((*paragraphs(chapter), label)) or _("Text")
         title = "" if title == label else title
         articles.append(
             Article(count, f"a{position}", label, cited, title, paragraphs(text), opens, chapter, former)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from generator._internal.messages import _
+from generator._internal.messages import pgettext
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import reference_of, row_keys
@@ -70,7 +70,7 @@ def _replies(resource: Resource, table: Table) -> Iterator[tuple[str, Reply]]:
             cells = (str(record[name] or "") if name else "" for name in (answer, stage))
             words = [next(filter(None, cells), ""), day(record[date_column])]
             title = str(record[title_column] or "") if title_column else ""
-            note = _("，").join(filter(None, words))
+            note = pgettext("clauses", ", ").join(filter(None, words))
             yield str(record[reference_column]), Reply("", title, note, resource, row_anchor(key))
 
 

@@ -68,7 +68,10 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
         """Refuse ``gh-deploy``, which would bypass the log and keep lists of persons in a branch for ever."""
         if command == "gh-deploy":
             with _reporting(Path.cwd()):
-                advice = _("请用 cunwu publish --branch gh-pages 发布：它记入公开日志，也会撤下期满的名单")
+                advice = _(
+                    "Publish with cunwu publish --branch gh-pages, "
+                    "which updates the publication log and removes expired lists"
+                )
                 raise Abort(for_user(advice))
         self._is_serving = command == "serve"
 
@@ -82,7 +85,11 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
         config.nav = None
         if (name := Path(config.config_file_path).name) != FILE:
             _LOG.warning(
-                for_user(_("网站只照 mkdocs.yml 生成，{file} 里的外观和网页不采用").format(file=name))
+                for_user(
+                    _(
+                        "The site is built from mkdocs.yml only; the theme and pages in {file} are ignored"
+                    ).format(file=name)
+                )
             )
         if self._village is None:
             config.theme.static_templates.clear()
@@ -90,7 +97,7 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
         self._run_build(config)
         self._village.on_config(config)
         if self._county.is_blocked or self._slug in self._county.unbuilt:
-            raise PluginError(for_user(_("这个村没有生成，原因见上面")))
+            raise PluginError(for_user(_("This village was not built; see the reason above")))
 
     def on_env(self, env: jinja2.Environment, **_others: object) -> None:
         """Pass the event to the village."""
@@ -126,7 +133,12 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
             _LOG.warning(for_user(warning))
         if not self._county.has_errors:
             return
-        message = for_user(_("有错误，见上面；有错误的表不显示，生成不了的村保持原样"))
+        message = for_user(
+            _(
+                "See the errors above. Tables with errors are not shown, "
+                "and villages that could not be built keep their previous pages"
+            )
+        )
         if not self._is_serving:
             raise PluginError(message)
         _LOG.warning(message)
@@ -155,7 +167,7 @@ def _reporting(root: Path) -> Iterator[None]:
         except HaltError as error:
             raise PluginError(for_user(str(error))) from None
         except SetupError as error:
-            raise PluginError(for_user(_("设置有误：{problem}").format(problem=error))) from None
+            raise PluginError(for_user(_("Error in the settings: {problem}").format(problem=error))) from None
 
 
 def _copy_site(site: Path, target: Path) -> None:

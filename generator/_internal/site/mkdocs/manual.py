@@ -157,7 +157,9 @@ def _render_site(root: Path, settings: Settings, site: Site) -> Iterator[File]:
     page_renderer = PageRenderer(root, manual_settings)
     theme = page_renderer.config.theme
     page_renderer.config.extra_css.append(published_name(theme, _STYLE))
-    page_renderer.config.extra["foot"] = _("本手册随程序提供，讲的就是这一版。")
+    page_renderer.config.extra["foot"] = _(
+        "This manual is included with the program and describes the installed version."
+    )
     for page in site.pages:
         # Opened from disk, a link to a folder would show the folder's listing.
         yield File(page.path, _FOLDER_LINK.sub(rb"\1index.html", page_renderer.print(site, page)))
@@ -173,7 +175,7 @@ def _menu(index: str, chapters: Mapping[str, Chapter]) -> Iterator[NavEntry]:
 
     text = _text_of(index, {})
     headings = re.findall(r"^## (.+)$", text, re.MULTILINE)
-    yield NavEntry(_("首页"), url_of(index))
+    yield NavEntry(_("Home"), url_of(index))
     for heading, names in zip(headings, SECTIONS.values(), strict=True):
         linked = [chapters[name] for name in names if f"/{name}.md)" in text]
         entries = tuple(NavEntry(chapter.title, chapter.url) for chapter in linked)

@@ -10,7 +10,7 @@ from markdown.extensions.toc import slugify_unicode
 from markdown.treeprocessors import Treeprocessor
 
 from generator._internal.config.own_site.mkdocs_file import EXTENSIONS
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 
 
 def chapter_html(text: str, url: str, chapter_urls: Mapping[str, str]) -> str:
@@ -30,7 +30,11 @@ def page_html(text: str, address: Callable[[str], str], picture: Callable[[str],
         extensions=EXTENSIONS,
         extension_configs={
             "toc": {"slugify": slugify_unicode, "permalink": False},
-            "footnotes": {"BACKLINK_TEXT": _("回到正文"), "BACKLINK_TITLE": "", "SUPERSCRIPT_TEXT": "[{}]"},
+            "footnotes": {
+                "BACKLINK_TEXT": _("Back to the text"),
+                "BACKLINK_TITLE": "",
+                "SUPERSCRIPT_TEXT": "[{}]",
+            },
         },
         output_format="html",
     )
@@ -65,7 +69,9 @@ class _Admonitions(Treeprocessor):
         for box in root.iterfind(".//p[@class='admonition-title']/.."):
             kind = box.attrib["class"].split()[1]
             if kind.isascii() and box[0].text == kind.capitalize():
-                box[0].text = _("注意") if kind in ("warning", "danger") else _("提示")
+                box[0].text = (
+                    pgettext("caution", "Note") if kind in ("warning", "danger") else pgettext("tip", "Note")
+                )
 
 
 class _Tables(Treeprocessor):

@@ -17,7 +17,7 @@ from mkdocs.structure.pages import Page as MkDocsPage
 from mkdocs.theme import Theme
 
 from generator._internal.config.settings import load_settings
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.site import Page, Site
 from generator._internal.site.mkdocs.assets import content_styles, linked_files
 from generator._internal.site.mkdocs.material_base import add_material_base
@@ -28,6 +28,7 @@ from generator._internal.site.mkdocs.mkdocs_export import (
     document_path,
     front_matter,
 )
+from generator._internal.system.template_messages import EnglishMessages
 
 _PAGE_LINK = re.compile(r'href="([^"#?:]+/)["#?]')
 
@@ -58,7 +59,8 @@ class OneVillage:
     def on_env(self, env: jinja2.Environment, **_others: object) -> None:
         """Give the templates the translation function and Material's base template."""
         add_material_base(env, self.theme)
-        env.globals["_"] = _
+        env.add_extension(EnglishMessages)
+        env.globals["_"] = translate_message
 
     def on_files(self, files: Files, config: MkDocsConfig) -> None:
         """Add the village's pages, its downloads and our own assets; take out item layouts and documents."""
@@ -75,7 +77,7 @@ class OneVillage:
 
     def add_placeholders(self, slugs: Iterable[str], front: str, files: Files, config: MkDocsConfig) -> None:
         """Put a note in place of ``slugs`` and of their pages that the village or ``front`` links to."""
-        title = _("这次只生成了{village}").format(village=self.site.name)
+        title = _("Only {village} was built this time").format(village=self.site.name)
         homes = tuple(f"{slug}/" for slug in slugs)
         linked = {
             urljoin(f"/{page.url}", link)[1:]
@@ -84,7 +86,9 @@ class OneVillage:
         } | {urljoin("/", link)[1:] for link in _PAGE_LINK.findall(front)}
         for url in sorted({*homes, *(url for url in linked if url.startswith(homes))}):
             back = "../" * url.count("/") + self.site.url
-            page = Page(url, title, title, f'<h1>{escape(title)}</h1><p><a href="{back}">{_("进入")}</a></p>')
+            page = Page(
+                url, title, title, f'<h1>{escape(title)}</h1><p><a href="{back}">{_("Enter")}</a></p>'
+            )
             self.contents[document_path(url)] = page.content
             header = front_matter(self.site, page)
             files.append(MkDocsFile.generated(config, document_path(page.url), content=header))

@@ -42,9 +42,10 @@ def pdf_of(html: str) -> Pdf:
     content = document.write_pdf(finisher=note_absent, pdf_tags=True)
     if _PROBE in absent:
         raise SetupError(
-            _("这台机器没有中文字体，印不出汉字。Debian 请运行：apt-get install {packages}").format(
-                packages="fonts-noto-cjk"
-            )
+            _(
+                "This computer has no Chinese fonts and cannot print Chinese characters. "
+                "On Debian, run: apt-get install {packages}"
+            ).format(packages="fonts-noto-cjk")
         )
     return Pdf(content, len(document.pages), "".join(map(chr, sorted(absent))))
 
@@ -68,12 +69,15 @@ def _weasyprint() -> Any:
         with contextlib.redirect_stdout(io.StringIO()):  # it prints a page of advice in English
             import weasyprint
     except ImportError:
-        raise SetupError(_('印张贴页要用 WeasyPrint，请运行：pip install "cunwu-….whl[poster]"')) from None
+        raise SetupError(
+            _('Printing notices requires WeasyPrint. Run: pip install "cunwu-….whl[poster]"')
+        ) from None
     except OSError:
         raise SetupError(
-            _("印张贴页要用系统里的 Pango。Debian 请运行：apt-get install {packages}").format(
-                packages=_SYSTEM
-            )
+            _(
+                "Printing notices requires the Pango system library. "
+                "On Debian, run: apt-get install {packages}"
+            ).format(packages=_SYSTEM)
         ) from None
     from PIL import ImageFile
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from generator._internal.messages import N_, _, ngettext, translate_term
+from generator._internal.messages import N_, _, ngettext, translate_message, translate_term
 from generator._internal.model.list_commitment import COUNTED_UNITS, ListCommitment
 from generator._internal.site.parts.number_text import amount, in_unit
 
 # The unit of a sum over rows that may repeat a person or a household.
-TIMES_COUNTED = dict(zip(COUNTED_UNITS, (N_("人次"), N_("户次")), strict=True))
+TIMES_COUNTED = dict(
+    zip(COUNTED_UNITS, (N_("people (counting repeats)"), N_("households (counting repeats)")), strict=True)
+)
 
 
 def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]:
@@ -17,14 +19,16 @@ def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]
     """
     # The second is on pages that earlier versions built.
     wordings = (
-        ngettext("{title}共 {count} 条", commitment.rows),
-        ngettext("{title}共 {count} 户（人）", commitment.rows),
+        ngettext("{title} has {count} entry", "{title} has {count} entries", commitment.rows),
+        ngettext(
+            "{title}: {count} household (person)", "{title}: {count} households (persons)", commitment.rows
+        ),
     )
     rows = tuple(wording.format(title="", count=commitment.rows).strip() for wording in wordings)
     # Version 0.4.0 wrote the number of rows as "entries: 3" on English pages.
     rows += (f"entries: {commitment.rows}",)
     # These messages are identical in Chinese. Earlier versions used the second one on English pages.
-    sum_wordings = (_("{heading}合计 {total}"), _("{name}合计 {total}"))
+    sum_wordings = (_("“{heading}” totals {total}"), _("{name}: {total} in total"))
     sums = (
         tuple(
             wording.format(heading=translate_term(name), name=translate_term(name), total=formatted)
@@ -34,7 +38,7 @@ def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]
                 f"{total:,}",
                 in_unit(amount(total), "元"),
                 *(in_unit(f"{total:,}", unit) for unit in COUNTED_UNITS),
-                *(in_unit(f"{total:,}", _(unit)) for unit in TIMES_COUNTED.values()),
+                *(in_unit(f"{total:,}", translate_message(unit)) for unit in TIMES_COUNTED.values()),
             )
         )
         for name, total in commitment.totals.items()

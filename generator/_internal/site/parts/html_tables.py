@@ -18,7 +18,7 @@ from typing import Any
 
 from markupsafe import Markup, escape
 
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import _, npgettext, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.receipt import ROLE
@@ -132,7 +132,7 @@ def heading(field: Field) -> str:
     name = translate_term(field.name)
     unit = translate_term(field.unit)
     if unit and not _states_unit(name, unit):
-        return _("{name}（{unit}）").format(name=name, unit=unit)
+        return _("{name} ({unit})").format(name=name, unit=unit)
     return name
 
 
@@ -229,7 +229,9 @@ def rows_html(
     already HTML. ``keys`` give the rows their anchors, and ``attributes`` more to their tags. The rows
     ``first`` are moved to the top.
     """
-    caption = caption or ngettext("共{count}条", len(table)).format(count=len(table))
+    caption = caption or npgettext("in a table", "{count} entry", "{count} entries", len(table)).format(
+        count=len(table)
+    )
     drawn = drawn or {}
     columns = [
         drawn[field.name]
@@ -246,7 +248,7 @@ def rows_html(
     if first:
         rows = list(_reordered(rows, len(table), first))
     if not len(table):
-        nothing = escape(_("没有记录"))
+        nothing = escape(_("No entries"))
         rows = [f'<tr><td class="lead" colspan="{len(form.fields)}">{nothing}</td></tr>\n']
     head = f"<caption>{escape_html(caption)}</caption><thead><tr>{form.head}</tr></thead>"
     look = "rows broad" if len(form.fields) > _DESK_COLUMNS else "rows"
@@ -346,7 +348,7 @@ def _escaped_cell(value: Any, *, is_enum: bool) -> str:
 
 
 def _yes_or_no(value: bool) -> str:
-    return _("是") if value else _("否")
+    return _("Yes") if value else _("No")
 
 
 def _format_from_texts(values: Sequence[Any], texts: Sequence[str], decimals: int | None) -> list[str] | None:

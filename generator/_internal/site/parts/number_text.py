@@ -7,7 +7,7 @@ from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import N_, _, ngettext, translate_term
+from generator._internal.messages import N_, NP_, _, npgettext, pgettext, translate_message, translate_term
 from generator._internal.messages.translate import cached_per_language
 from generator._internal.model.period import month_name
 
@@ -16,7 +16,15 @@ _YI = Decimal(100_000_000)
 _KILO = 1000
 _MEGA = 1_000_000
 YUAN = "元"
-_WEEKDAYS = (N_("周一"), N_("周二"), N_("周三"), N_("周四"), N_("周五"), N_("周六"), N_("周日"))
+_WEEKDAYS = (
+    N_("Monday"),
+    N_("Tuesday"),
+    N_("Wednesday"),
+    N_("Thursday"),
+    N_("Friday"),
+    N_("Saturday"),
+    N_("Sunday"),
+)
 
 
 def amount(value: Decimal | int, decimals: int = 2) -> str:
@@ -33,22 +41,24 @@ def exact_amount(value: Decimal) -> str:
 def in_unit(figure: str, unit: str) -> str:
     """Return a figure with its unit: 12,345.60 元."""
     if unit == YUAN:
-        return _("{figure} 元").format(figure=figure)
+        return _("¥{figure}").format(figure=figure)
     return _("{figure} {unit}").format(figure=figure, unit=translate_term(unit, figure))
 
 
 def close_to_unit(figure: str, unit: str) -> str:
     """Return a figure with its unit as a cell has it, in Chinese without a space: 3个月."""
     if unit == YUAN:
-        return _("{figure}元").format(figure=figure)
-    return _("{figure}{unit}").format(figure=figure, unit=measure_word(figure, unit)).strip()
+        return pgettext("unspaced", "¥{figure}").format(figure=figure)
+    return (
+        pgettext("unspaced", "{figure} {unit}").format(figure=figure, unit=measure_word(figure, unit)).strip()
+    )
 
 
 def measure_word(figure: str, unit: str) -> str:
     """Return the unit of a row's quantity as it follows ``figure``: 个月 for 月."""
     if unit != "月":
         return translate_term(unit, figure)
-    return ngettext("个月", int(figure) if figure.isdecimal() else 0)
+    return npgettext("duration", "month", "months", int(figure) if figure.isdecimal() else 0)
 
 
 def ledger_figure(value: Decimal, unit: str) -> str:
@@ -60,7 +70,7 @@ def join_sentences(first: str = "", second: str = "", *more: str) -> str:
     """Return sentences one after the other: Chinese leaves nothing between them, other languages do."""
     text = first
     for sentence in filter(None, (second, *more)):
-        text = _("{first}{second}").format(first=text, second=sentence) if text else sentence
+        text = _("{first} {second}").format(first=text, second=sentence) if text else sentence
     return text
 
 
@@ -68,19 +78,21 @@ def join_words(words: Sequence[str]) -> str:
     """Return a complete list; in English the last word follows "and"."""
     if len(words) < 2:
         return "".join(words)
-    return _("{words}、{last}").format(words=_("、").join(words[:-1]), last=words[-1])
+    return _("{words} and {last}").format(words=_(", ").join(words[:-1]), last=words[-1])
 
 
 def join_phrases(phrases: Sequence[str]) -> str:
     """Return the parts of one sentence; in English the last part follows "and"."""
     if len(phrases) < 2:
         return "".join(phrases)
-    return _("{phrases}，{last}").format(phrases=_("，").join(phrases[:-1]), last=phrases[-1])
+    return _("{phrases} and {last}").format(
+        phrases=pgettext("clauses", ", ").join(phrases[:-1]), last=phrases[-1]
+    )
 
 
 def labelled(label: str, figure: str) -> str:
     """Return a figure with its label, for a list within a sentence: 押金 1,500 元."""
-    return _("{label} {figure}").format(label=translate_term(label), figure=figure)
+    return _("{figure} ({label})").format(label=translate_term(label), figure=figure)
 
 
 def rounded_amount(value: Decimal | None, unit: str = YUAN) -> str:
@@ -89,7 +101,7 @@ def rounded_amount(value: Decimal | None, unit: str = YUAN) -> str:
     Rounding is the same in every language: in a language without 万, 12.3 万元 is ¥123,000.
     """
     if value is None:
-        return _("算不出")
+        return _("unknown")
     if factor := money_factor(unit):
         value = value * factor
         unit = YUAN
@@ -97,16 +109,26 @@ def rounded_amount(value: Decimal | None, unit: str = YUAN) -> str:
         return in_unit(plain_amount(value), unit)
     tenths = _tenth(value / _WAN)
     scale = _WAN
-    message = N_("{number} 万元") if unit == YUAN else N_("{number} 万{unit}")
+    message = (
+        NP_("ten thousands", "about ¥{full}") if unit == YUAN else NP_("ten thousands", "about {full} {unit}")
+    )
     if abs(tenths) >= _WAN:
         tenths = _tenth(value / _YI)
         scale = _YI
-        message = N_("{number} 亿元") if unit == YUAN else N_("{number} 亿{unit}")
+        message = (
+            NP_("hundred millions", "about ¥{full}")
+            if unit == YUAN
+            else NP_("hundred millions", "about {full} {unit}")
+        )
     if abs(tenths) >= _WAN:
         tenths = _tenth(value / _YI / _WAN)
         scale = _YI * _WAN
-        message = N_("{number} 万亿元") if unit == YUAN else N_("{number} 万亿{unit}")
-    return _(message).format(number=f"{tenths:,}", unit=translate_term(unit), full=f"{tenths * scale:,.0f}")
+        message = (
+            NP_("trillions", "about ¥{full}") if unit == YUAN else NP_("trillions", "about {full} {unit}")
+        )
+    return translate_message(message).format(
+        number=f"{tenths:,}", unit=translate_term(unit), full=f"{tenths * scale:,.0f}"
+    )
 
 
 def exact_figure(value: Decimal | None, unit: str = YUAN) -> str:
@@ -151,19 +173,19 @@ def day(value: date | None) -> str:
     """Return a date with its year: 2026年3月5日."""
     if value is None:
         return ""
-    return _("{year}年{month}月{day}日").format(
+    return _("{day} {month_name} {year}").format(
         year=value.year, month=value.month, day=value.day, month_name=month_name(value.month)
     )
 
 
 def weekday(value: date) -> str:
     """Return the day of the week: 周一."""
-    return _(_WEEKDAYS[value.weekday()])
+    return translate_message(_WEEKDAYS[value.weekday()])
 
 
 def month_of(value: date) -> str:
     """Return the month of a date: 3月."""
-    return _("{month}月").format(month=value.month, month_name=month_name(value.month))
+    return pgettext("date", "{month_name}").format(month=value.month, month_name=month_name(value.month))
 
 
 @cached_per_language(4_096)
@@ -176,11 +198,15 @@ def month_day(value: date | None) -> str:
     """Return a date without its year: 3月5日."""
     if value is None:
         return ""
-    return _("{month}月{day}日").format(month=value.month, day=value.day, month_name=month_name(value.month))
+    return _("{day} {month_name}").format(
+        month=value.month, day=value.day, month_name=month_name(value.month)
+    )
 
 
 def qualified(text: str, phrases: Sequence[str]) -> str:
     """Return ``text`` with ``phrases`` in brackets behind it."""
     return (
-        _("{text}（{qualifiers}）").format(text=text, qualifiers=_("，").join(phrases)) if phrases else text
+        _("{text} ({qualifiers})").format(text=text, qualifiers=pgettext("clauses", ", ").join(phrases))
+        if phrases
+        else text
     )

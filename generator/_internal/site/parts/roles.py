@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
-from generator._internal.messages import N_, _, translate_term
+from generator._internal.messages import stored_word, translate_message, translate_term
 from generator._internal.messages.translate import in_current_language
 
-DESK_ROLES = (N_("报账员"), N_("乡镇代理会计"), N_("村务监督委员会"))
+DESK_ROLES = (
+    stored_word("报账员", "Accounts clerk"),
+    stored_word("乡镇代理会计", "Township agency accountant"),
+    stored_word("村务监督委员会", "Village affairs supervision committee"),
+)
 
 
 def role_text(role: str) -> str:
     """Return a role as the county's terms translate it, or else as the desk does."""
     term = translate_term(in_current_language(role))
-    return _(role) if term == role and role in DESK_ROLES else term
+    return translate_message(role) if term == role and role in DESK_ROLES else term

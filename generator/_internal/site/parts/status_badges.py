@@ -7,7 +7,7 @@ from enum import StrEnum
 
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.diff.redaction import redact_text
-from generator._internal.messages import N_, _, ngettext
+from generator._internal.messages import N_, NP_, _, ngettext, pgettext, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import ONLINE
 from generator._internal.site.parts.number_text import day, day_beside
@@ -49,42 +49,50 @@ _TONES = {
     ObligationStatus.HELD: Tone.HELD,
 }
 _TITLES = {
-    ObligationStatus.ON_TIME: N_("按时公开"),
-    ObligationStatus.LATE: N_("迟公开"),
-    ObligationStatus.POSTED: N_("已公开"),
-    ObligationStatus.UNPOSTED: N_("未登记张贴"),
-    ObligationStatus.NIL: N_("本期无"),
-    ObligationStatus.OVERDUE: N_("逾期"),
-    ObligationStatus.DUE: N_("未到期"),
-    ObligationStatus.SUGGESTED: N_("还没公开"),
-    ObligationStatus.HELD: N_("待更正"),
+    ObligationStatus.ON_TIME: N_("Published on time"),
+    ObligationStatus.LATE: N_("Published late"),
+    ObligationStatus.POSTED: N_("Published"),
+    ObligationStatus.UNPOSTED: N_("No posting registered"),
+    ObligationStatus.NIL: N_("Nothing this period"),
+    ObligationStatus.OVERDUE: N_("Overdue"),
+    ObligationStatus.DUE: N_("Not yet due"),
+    ObligationStatus.SUGGESTED: NP_("badge", "Not yet published"),
+    ObligationStatus.HELD: N_("Awaiting correction"),
 }
 
 
 def state_titles() -> dict[str, str]:
     """Return each state in a few words, by the value of the state."""
-    return {state.value: _(title) for state, title in _TITLES.items()}
+    return {state.value: translate_message(title) for state, title in _TITLES.items()}
 
 
 def badge_of(obligation: Obligation) -> Badge:
     """Return the badge of an obligation; a status that may change tomorrow carries its date."""
     if obligation.resource is not None and obligation.resource.is_held_back:
-        return Badge(_("待更正"), Tone.HELD)
+        return Badge(_("Awaiting correction"), Tone.HELD)
     if obligation.display is not None and obligation.display.is_running and not obligation.days_late:
         end = obligation.display.end
-        return Badge(_("公示至{day}").format(day=day_beside(end, obligation.period.end.year)), Tone.OK, end)
+        return Badge(
+            _("On display until {day}").format(day=day_beside(end, obligation.period.end.year)), Tone.OK, end
+        )
     if obligation.display is not None and obligation.display.is_short:
         return Badge(
-            ngettext("公示不足 {days} 天", obligation.display.least).format(days=obligation.display.least),
+            ngettext(
+                "On display for less than {days} day",
+                "On display for less than {days} days",
+                obligation.display.least,
+            ).format(days=obligation.display.least),
             Tone.LATE,
         )
     due = obligation.due.day if obligation.due is not None else None
     if obligation.state is ObligationStatus.DUE:
-        text = _("还没公开")  # the day may be past when the page is read
+        text = pgettext("badge", "Not yet published")  # the day may be past when the page is read
     elif obligation.state is ObligationStatus.LATE:
-        text = ngettext("迟 {days} 天公开", obligation.days_late).format(days=obligation.days_late)
+        text = ngettext(
+            "Published {days} day late", "Published {days} days late", obligation.days_late
+        ).format(days=obligation.days_late)
     else:
-        text = _(_TITLES[obligation.state])
+        text = translate_message(_TITLES[obligation.state])
     is_counted = obligation.state in (ObligationStatus.OVERDUE, ObligationStatus.DUE)
     return Badge(
         text,
@@ -98,18 +106,22 @@ def note_of(obligation: Obligation, times: int = 0) -> str:
     """Return when an obligation was met or is due, and how many ``times`` its record was corrected."""
     if obligation.is_open and obligation.due is not None:
         if obligation.due.is_binding:
-            return _("应在{day}前公开").format(day=day(obligation.due.day))
-        return _("建议在{day}前公开").format(day=day(obligation.due.day))
+            return _("Must be published by {day}").format(day=day(obligation.due.day))
+        return _("Should be published by {day}").format(day=day(obligation.due.day))
     if obligation.state is ObligationStatus.NIL:
         reason = redact_text(obligation.publication.note) if obligation.publication is not None else ""
-        nothing = _("本期无公开事项")
-        return _("{nothing}，{why}").format(nothing=nothing, why=reason) if reason else nothing
-    posted = _("已在网上公开，没有张贴登记")
+        nothing = _("Nothing to report for this period")
+        return _("{nothing}; {why}").format(nothing=nothing, why=reason) if reason else nothing
+    posted = _("Published online; no posting registered")
     if obligation.state is ObligationStatus.HELD:
-        posted = _("更正前不在网上公布")
+        posted = _("Not published online until it is corrected")
     elif (line := obligation.first_posting) is not None:
-        wording = _("{day}起网上公示") if line.location == ONLINE else _("{day}张贴")
+        wording = _("On display online from {day}") if line.location == ONLINE else _("Posted {day}")
         posted = wording.format(day=day(line.posted_from))
     elif obligation.state is ObligationStatus.POSTED:
-        posted = _("已在网上公开")
-    return posted + (ngettext(" · 更正 {count} 次", times).format(count=times) if times else "")
+        posted = _("Published online")
+    return posted + (
+        ngettext(" · {count} correction", " · {count} corrections", times).format(count=times)
+        if times
+        else ""
+    )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 from pathlib import Path
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.site import File, Page
 from generator._internal.site.renderer import Renderer
 
@@ -17,76 +17,111 @@ _SCALE = 2
 # Title, what to do, the picture and what is seen on it.
 _STEPS = (
     (
-        N_("打开填报台，把表放进来"),
+        N_("Open the desk and upload your table"),
         N_(
-            "打开县管理员发来的邀请，定一个密码；以后用它登录。平时记账的 Excel、WPS 或 C"
-            "SV 表，不用改格式，直接拖进首页的方框。这一步只是检查，不会公开。"
+            "Open the invitation from the county administrator and set the password that you will use "
+            "to sign in. Drag your usual Excel, WPS or CSV file into the box on the home page; "
+            "there is no need to reformat it. This step only checks the file and does not publish anything."
         ),
         "1-put-in.png",
-        N_("填报台首页：把表拖进方框，或按「选文件」，选好就开始检查"),
+        N_(
+            "The desk's home page: "
+            "drag a spreadsheet into the box or choose a file, and it is checked immediately"
+        ),
     ),
     (
-        N_("红格改一改，数目对一对"),
+        N_("Fix the red cells and check the amounts"),
         N_(
-            "您的表旁边是数目，和一次一个的问题。红格是错误，改好按「保存并重新检查」。表上的合计或结"
-            "余对得上，就写「已核对」；表上没有的，会先问存折上的余额或付款单的总数，手边没有也可以往"
-            "下走，写「未核对」。您的原表不会动。"
+            "The desk shows the totals beside your table and asks one question at a time. Red cells are "
+            "errors: fix them and press “保存并重新检查” (Save and check again). If the table's own total "
+            "or balance matches, the desk shows “已核对” (Verified). If the table has neither, "
+            "the desk asks for the passbook balance or the total on the payment slip. You can continue "
+            "without it, and the desk shows “未核对” (Not verified). Your original file is not changed."
         ),
         "2-mend.png",
-        N_("表格里有一个红格：收入写成了「三千」，可以当场改"),
+        N_(
+            "The table has one red cell, where an income amount is written in words; "
+            "it can be corrected in place"
+        ),
     ),
     (
-        N_("附上票据（没有就跳过）"),
+        N_("Attach receipts (skip if none)"),
         N_(
-            "按「附票据」，选是哪一笔，拍照或选照片、PDF，写一句是什么，按「看一看，再附上」。图上"
-            "的号码、人脸和签名，在下一页涂黑，打上勾再附。照片里的拍摄地点会自动去掉。"
+            "Press “附票据” (Attach receipt) and choose the entry. "
+            "Take a photo or choose an image or PDF, add a short description, and press “看一看，再附上” "
+            "(Look, then attach). On the next page, black out any numbers, faces and signatures, "
+            "then tick the box and attach the receipt. Location data is removed from photos automatically."
         ),
         "3-receipt.png",
-        N_("「2026-10-09 修水渠 1200.00」这一笔下面有一张收据的照片，可以拿掉，也可以再附"),
-    ),
-    (
-        N_("看看公开后的样子"),
-        N_("框里就是村民手机上看到的页面，现在只有您看得到。数字、摘要不对的，回去改。"),
-        "4-preview.png",
-        N_("手机框里是青石村 2026 年 10 月财务收支的公开页，往下就是提交"),
-    ),
-    (
-        N_("提交"),
         N_(
-            "按「提交」，再把页面上的那句话复制给审核的人。张贴的日子和地方，还没定可以不填。换掉已经"
-            "公开的内容，要写为什么更正，村民看得到。"
+            "A photo of a receipt is shown below the entry “2026-10-09 canal repair 1200.00”, "
+            "with options to remove it or attach another"
+        ),
+    ),
+    (
+        N_("Preview the published page"),
+        N_(
+            "The frame shows the page as villagers will see it on their phones; for now only you can see it. "
+            "If a figure or the description is wrong, go back and change it."
+        ),
+        "4-preview.png",
+        N_(
+            "A phone-sized preview of Qingshi village's public finance page for October 2026, "
+            "with the submission form below it"
+        ),
+    ),
+    (
+        N_("Submit"),
+        N_(
+            "Press “提交” (Submit), then copy the message on the page and send it to the reviewer. "
+            "You can leave the posting dates and place blank if they have not been decided. "
+            "If you are replacing published content, give a reason for the correction; villagers will see it."
         ),
         "5-hand-in.png",
-        N_("提交审核的表：编制人写「报账员」，张贴 11 月 6 日至 20 日，村委会公开栏，下面是「提交」"),
+        N_(
+            "The submission form, showing “accounts clerk” as the preparer, "
+            "posting from 6 to 20 November on the villagers' committee notice board, and a “Submit” button"
+        ),
     ),
     (
-        N_("另一个人审核，通过了才公开"),
+        N_("Someone else reviews it before it is published"),
         N_(
-            "审核的人（例如村务监督委员会）在手机上看数目、原表和票据，输入自己的密码按「通过」，或写"
-            "明原因退回。编制和审核不能是同一个身份。网页上有了，就写「已经公开」，还有发微信群的话和"
-            "张贴稿。"
+            "The reviewer (for example, the supervisory committee) checks the totals, "
+            "the original table and the receipts on a phone. They enter their own password "
+            "and press “通过” (Approve), or return the table with a reason. The preparer "
+            "and the reviewer must have different roles. Once the table is on the website, the desk shows "
+            "“已经公开” (Published) and offers a message for the WeChat group and a notice to print."
         ),
         "6-review.png",
-        N_("审核页：看数目、明细、原表和票据，输入密码，按「通过」"),
+        N_(
+            "The review page: check the totals, entries, original table and receipts, enter your password, "
+            "and press “通过” (Approve)"
+        ),
     ),
 )
 
 
 def how_page(renderer: Renderer, section: str) -> Page:
     """Return the page, to be marked in the menu as part of ``section``."""
-    title = _("怎样填报")
+    title = _("How to submit records")
     steps = [
         {
-            "title": _(step),
-            "text": _(text),
+            "title": translate_message(step),
+            "text": translate_message(text),
             "picture": f"{HOW}{name}",
-            "seen": _(alt_text),
+            "seen": translate_message(alt_text),
             "size": _size(_content(name)),
         }
         for step, text, name, alt_text in _STEPS
     ]
     content = renderer.content("how.html.j2", HOW, title=title, steps=steps)
-    return Page(HOW, title, _("报账员从一张表到公开的页面，六步"), content, section=section)
+    return Page(
+        HOW,
+        title,
+        _("For accounts clerks: from a table to a published page in six steps"),
+        content,
+        section=section,
+    )
 
 
 def how_pictures() -> tuple[File, ...]:

@@ -10,7 +10,7 @@ from generator._internal.checks.registry import CHECK_BY_NAME
 from generator._internal.config.catalogue.describe_field import kind_of, rules_of
 from generator._internal.config.catalogue.statutes import Statutes
 from generator._internal.config.county_config import CountyConfig, written_rules
-from generator._internal.messages import N_, _, translate_term
+from generator._internal.messages import N_, _, pgettext, translate_message, translate_term
 from generator._internal.model.item import CADENCES, DisclosureItem, TableSchema
 from generator._internal.model.site import File, Page
 from generator._internal.site.downloads.data_package import item_descriptor
@@ -21,21 +21,39 @@ from generator._internal.site.renderer import Renderer
 DICTIONARY = "dictionary/"
 # The portal's address of the villagers' chapter. Item names have no hyphen, so none can collide with it.
 READING = f"{DICTIONARY}how-to-read/"
-KIND_TITLES = {"village": N_("村"), "community": N_("社区"), "township": N_("乡镇"), "county": N_("县")}
+KIND_TITLES = {
+    "village": N_("Village"),
+    "community": N_("Community"),
+    "township": N_("Township"),
+    "county": N_("County"),
+}
 CADENCE_TITLES = dict(
     zip(
         CADENCES,
-        (N_("每月"), N_("每季度"), N_("每半年"), N_("每年"), N_("事项发生后"), N_("长期公开")),
+        (
+            N_("Every month"),
+            N_("Every quarter"),
+            N_("Every half year"),
+            N_("Every year"),
+            N_("After the event"),
+            N_("Always published"),
+        ),
         strict=True,
     )
 )
-_DURING = {"full": N_("公示期内显示全名"), "mask": N_("公示期内只显示姓氏")}
-_AFTER = {"totals": N_("期满只留户数和合计，名单删除"), "mask": N_("期满只显示姓氏")}
+_DURING = {
+    "full": N_("Full name during the display period"),
+    "mask": N_("Surname only during the display period"),
+}
+_AFTER = {
+    "totals": N_("after that, the list is deleted and only the household count and totals remain"),
+    "mask": N_("surname only afterwards"),
+}
 _STYLES = {
-    "surname": N_("只显示姓氏（张**）"),
-    "hidden": N_("不显示（**）"),
-    "alias": N_("用编号代替姓名"),
-    "public": N_("公开履职的姓名，照写"),
+    "surname": N_("Surname only (Zhang**)"),
+    "hidden": N_("Not shown (**)"),
+    "alias": N_("A number in place of the name"),
+    "public": N_("Name of someone in a public role, shown as written"),
 }
 # Keys of a rule whose values are not columns of the item.
 _NOT_COLUMNS = (
@@ -70,14 +88,20 @@ def _index_page(config: CountyConfig, items: Sequence[DisclosureItem], renderer:
     content = renderer.content(
         "dictionary.html.j2", DICTIONARY, categories=groups, door=codes_link(config.codes)
     )
-    return Page(DICTIONARY, _("数据字典"), _("公开项目和各列的说明"), content, section=DICTIONARY)
+    return Page(
+        DICTIONARY,
+        _("Data dictionary"),
+        _("The disclosure items and what their columns mean"),
+        content,
+        section=DICTIONARY,
+    )
 
 
 def _item_page(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -> Page:
     url = f"{DICTIONARY}{item.name}/"
     keys = dict.fromkeys(key for keys in item.basis.values() for key in keys)
     articles = [config.law.articles[key] for key in keys]
-    tables = [(_("各列") if not item.is_document else _("开头"), list(_rows(item.schema)))]
+    tables = [(_("Columns") if not item.is_document else _("Opening section"), list(_rows(item.schema)))]
     tables += [
         (translate_term(part_schema.title or name), list(_rows(part_schema)))
         for name, part_schema in item.parts.items()
@@ -88,12 +112,15 @@ def _item_page(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -
         "question": translate_term(item.question),
         "description": translate_term(item.description),
         "facts": [
-            (_("多久公开一次"), _(CADENCE_TITLES[item.cadence])),
-            (_("谁公开"), _("、").join(_(KIND_TITLES[kind]) for kind in item.applies_to)),
+            (_("How often it is published"), translate_message(CADENCE_TITLES[item.cadence])),
             (
-                _("对应的制度"),
-                _("、").join(translate_term(i.title) for i in config.institutions if item.name in i.items)
-                or _("无"),
+                _("Who publishes it"),
+                _(", ").join(translate_message(KIND_TITLES[kind]) for kind in item.applies_to),
+            ),
+            (
+                _("Related governance practice"),
+                _(", ").join(translate_term(i.title) for i in config.institutions if item.name in i.items)
+                or pgettext("short", "None"),
             ),
             *_disclosures(config, item),
             *privacy_lines(item),
@@ -103,7 +130,7 @@ def _item_page(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -
         "guide": "" if item is config.catalogue.register else guide_url(item),
         "basis": [
             (
-                _("{article}（{act}）").format(article=a.named, act=translate_term(a.act)),
+                _("{article} ({act})").format(article=a.named, act=translate_term(a.act)),
                 translate_term(a.summary),
             )
             for a in articles
@@ -118,8 +145,8 @@ def _disclosures(config: CountyConfig, item: DisclosureItem) -> Iterator[tuple[s
     disclosures = config.codes.disclosed_by(item.name)
     if disclosures:
         yield (
-            _("对应的财务公开内容"),
-            _("、").join(translate_term(disclosure.title) for disclosure in disclosures),
+            _("Financial disclosure content covered"),
+            _(", ").join(translate_term(disclosure.title) for disclosure in disclosures),
         )
 
 
@@ -128,48 +155,51 @@ def _rows(schema: TableSchema) -> Iterator[dict[str, str]]:
         yield {
             "name": translate_term(field.name),
             "kind": kind_of(field),
-            "rules": _("；").join(rules_of(field, schema)),
+            "rules": _("; ").join(rules_of(field, schema)),
             "example": field.example,
-            "aliases": _("、").join(field.aliases),
+            "aliases": _(", ").join(field.aliases),
         }
 
 
 def privacy_lines(item: DisclosureItem) -> Iterator[tuple[str, str]]:
     """Yield (label, text) pairs that describe how ``item`` treats personal data."""
     if not item.is_private:
-        yield _("是否列受益人"), _("不列")
+        yield _("Whether recipients are listed"), _("Not listed")
     else:
-        yield _("是否列受益人"), _("列姓名，放在不公开的目录里")
+        yield _("Whether recipients are listed"), _("Names are listed and stored in a private folder")
         yield (
-            _("姓名怎样显示"),
-            _("{during}；{after}").format(
-                during=_(_DURING[item.names_during]), after=_(_AFTER[item.names_after])
+            _("How names are shown"),
+            _("{during}; {after}").format(
+                during=translate_message(_DURING[item.names_during]),
+                after=translate_message(_AFTER[item.names_after]),
             ),
         )
     styles = [
-        f"{translate_term(field.name)}{_('：')}{_(_STYLES[field.privacy])}"
+        f"{translate_term(field.name)}{_(': ')}{translate_message(_STYLES[field.privacy])}"
         for field in item.all_fields
         if field.privacy
     ]
     if styles:
-        yield _("遮盖"), _("；").join(styles)
-    forbidden = _("身份证号、账号、电话、住址") + (_("、出生年月、病情和原因") if item.is_private else "")
-    yield _("不许有的列"), forbidden
+        yield _("Masking"), _("; ").join(styles)
+    forbidden = _("ID numbers, account numbers, phone numbers, addresses") + (
+        _(", year and month of birth, illness and reason") if item.is_private else ""
+    )
+    yield _("Prohibited columns"), forbidden
 
 
 def check_descriptions(item: DisclosureItem, statutes: Statutes) -> Iterator[str]:
     """Yield one line per check of ``item``: its title, its columns and the articles that it cites."""
     for name, options in item.written_checks.items():
         # Rules as written: their columns are listed in the schema's order.
-        title = _(CHECK_BY_NAME[name].title)
+        title = translate_message(CHECK_BY_NAME[name].title)
         rules = written_rules(options)
         if not rules:
             sources = filter(None, map(statutes.articles.get, cited_by(item, name)))
-            basis = _("、").join(dict.fromkeys(article.citation for article in sources))
-            yield _("{title}（{basis}）").format(title=title, basis=basis) if basis else title
+            basis = _(", ").join(dict.fromkeys(article.citation for article in sources))
+            yield _("{title} ({basis})").format(title=title, basis=basis) if basis else title
             continue
         details = dict.fromkeys(filter(None, (_detail(rule, statutes) for rule in rules)))
-        yield _("{title}：{details}").format(title=title, details=_("；").join(details)) if details else title
+        yield _("{title}: {details}").format(title=title, details=_("; ").join(details)) if details else title
 
 
 def _detail(rule: Mapping[str, Any], statutes: Statutes) -> str:
@@ -185,9 +215,9 @@ def _detail(rule: Mapping[str, Any], statutes: Statutes) -> str:
         columns.update(dict.fromkeys(value if isinstance(value, list) else [value]))
     keys = dict.fromkeys(key for keys in rule.get("articles", {}).values() for key in keys)
     sources = [statutes.articles[key].citation for key in keys] or [rule.get("basis", "")]
-    column_names = _("、").join(map(translate_term, columns))
-    basis = _("、").join(dict.fromkeys(translate_term(source) for source in sources if source))
-    return _("{columns}（{basis}）").format(columns=column_names, basis=basis) if basis else column_names
+    column_names = _(", ").join(map(translate_term, columns))
+    basis = _(", ").join(dict.fromkeys(translate_term(source) for source in sources if source))
+    return _("{columns} ({basis})").format(columns=column_names, basis=basis) if basis else column_names
 
 
 def cited_by(item: DisclosureItem, name: str) -> tuple[str, ...]:

@@ -39,23 +39,39 @@ NO_DOWNLOADS = Downloads()
 def downloads_page(downloads: Downloads, renderer: Renderer) -> Page:
     """Return the page that leads to the files, each with its size and what it is for."""
     words = {
-        SQLITE: (_("一个数据库（SQLite）"), _("各村各表都在里面，金额另有一列以分为单位，可以直接相加")),
-        TABLES: (_("全部表格（ZIP）"), _("每张表一个 CSV，附各列的说明（Data Package）")),
+        SQLITE: (
+            _("One database (SQLite)"),
+            _(
+                "Contains every village's tables; "
+                "each amount also has a column in fen (1/100 yuan) that can be summed directly"
+            ),
+        ),
+        TABLES: (_("All tables (ZIP)"), _("One CSV per table, with notes on the columns (Data Package)")),
     }
     rows = [
         (*words[file.name], f"{DOWNLOADS}{file.name}", size_text(file.size), file.sha256)
         for file in downloads.files
     ]
     content = renderer.content("downloads.html.j2", DOWNLOADS, rows=rows, left_out=_left_out(downloads))
-    return Page(DOWNLOADS, _("下载数据"), _("全县各村公开的数据，供统计和分析"), content, section="")
+    return Page(
+        DOWNLOADS,
+        _("Download data"),
+        _("Data published by all villages of the county, for statistics and analysis"),
+        content,
+        section="",
+    )
 
 
 def _left_out(downloads: Downloads) -> Sequence[str]:
-    notes = [_("补贴、救助等名单不在里面。")]
+    notes = [_("Lists of subsidies, relief and the like are not included.")]
     if downloads.held:
         notes.append(
-            ngettext("有 {count} 张表待更正，内容不在里面。", downloads.held).format(count=downloads.held)
+            ngettext(
+                "{count} table is awaiting correction and is not included.",
+                "{count} tables are awaiting correction and are not included.",
+                downloads.held,
+            ).format(count=downloads.held)
         )
     if downloads.withheld:
-        notes.append(_("暂缺：{villages}。").format(villages="、".join(downloads.withheld)))
+        notes.append(_("Missing for now: {villages}.").format(villages="、".join(downloads.withheld)))
     return notes

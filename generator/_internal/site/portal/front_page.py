@@ -87,7 +87,7 @@ def village_lines(summaries: Sequence[VillageSummary]) -> dict[str, list[ListLin
     """Return the villages of each township, by its folder, as lines of a list."""
     lines: dict[str, list[ListLink]] = {}
     for summary in villages_of(summaries):
-        line = ListLink(summary.name, _("已撤销") if summary.is_closed else "", None, f"{summary.slug}/")
+        line = ListLink(summary.name, _("Dissolved") if summary.is_closed else "", None, f"{summary.slug}/")
         lines.setdefault(summary.township, []).append(line)
     return lines
 

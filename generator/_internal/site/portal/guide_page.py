@@ -8,7 +8,7 @@ from generator._internal.checks.registry import CHECK_BY_NAME
 from generator._internal.config.catalogue.describe_field import kind_of, rules_of
 from generator._internal.config.catalogue.due_dates import DueRule
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.messages import N_, _, ngettext, translate_term
+from generator._internal.messages import N_, _, ngettext, translate_message, translate_term
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.site import Page
 from generator._internal.site.parts.number_text import join_words
@@ -17,11 +17,11 @@ from generator._internal.workbooks.example_rows import example_rows
 
 _PERIODS = {"month": "2026-03", "quarter": "2026Q1", "half": "2026H1", "year": "2026", None: "2026-03-15"}
 _DEADLINE_MESSAGES = {
-    "monthly": N_("每月一次，月底以后 {days} {unit}内公开"),
-    "quarterly": N_("每季度一次，季末以后 {days} {unit}内公开"),
-    "half_yearly": N_("每半年一次，半年末以后 {days} {unit}内公开"),
-    "yearly": N_("每年一次，年末以后 {days} {unit}内公开"),
-    "event": N_("事项发生以后 {days} {unit}内公开"),
+    "monthly": N_("Publish every month, within {days} {unit} of the end of the month"),
+    "quarterly": N_("Publish every quarter, within {days} {unit} of the end of the quarter"),
+    "half_yearly": N_("Publish every half-year, within {days} {unit} of the end of the half-year"),
+    "yearly": N_("Publish every year, within {days} {unit} of the end of the year"),
+    "event": N_("Publish within {days} {unit} of the event"),
 }
 
 
@@ -37,8 +37,8 @@ def guide_page(
 
     ``kinds`` are the titles of those who disclose: village, community and so on.
     """
-    title = _("{item}填报指南").format(item=translate_term(item.title))
-    tables = [(translate_term(item.schema.title) or _("要填的列"), list(_columns(item.schema)))]
+    title = _("Filing guide: {item}").format(item=translate_term(item.title))
+    tables = [(translate_term(item.schema.title) or _("Columns to fill in"), list(_columns(item.schema)))]
     tables += [
         (translate_term(part_schema.title or name), list(_columns(part_schema)))
         for name, part_schema in item.parts.items()
@@ -59,43 +59,53 @@ def guide_page(
     }
     url = guide_url(item)
     content = renderer.content("guide.html.j2", url, view=view)
-    return Page(url, title, _("怎样填、什么时候填、常见的错误"), content, section=section)
+    return Page(url, title, _("How and when to fill it in, and common mistakes"), content, section=section)
 
 
 def _deadline_lines(config: CountyConfig, item: DisclosureItem, kinds: Mapping[str, str]) -> Iterator[str]:
     """Yield when an item is due: by statute, or as a suggestion."""
     if item.cadence == "standing":
-        yield _("长期公开：有变化时更新，没有规定的日子")
+        yield _("This item is always published and has no fixed deadline; update it when something changes")
         return
-    text = _(_DEADLINE_MESSAGES[item.cadence])
+    text = translate_message(_DEADLINE_MESSAGES[item.cadence])
     rule = config.profile.rule_for(item.name, item.cadence)
     if rule is not None:
-        yield _("{text}（{basis}）").format(
+        yield _("{text} ({basis})").format(
             text=_with_deadline(text, rule), basis=config.law.articles[rule.basis].citation
         )
-    unregulated = [_(kinds[kind]) for kind in item.applies_to if rule is None or kind not in rule.applies_to]
+    unregulated = [
+        translate_message(kinds[kind])
+        for kind in item.applies_to
+        if rule is None or kind not in rule.applies_to
+    ]
     if unregulated:
         days = config.profile.suggested_days
-        suggested = text.format(days=days, unit=ngettext("天", days))
-        yield _("{kinds}没有查到规定公开到哪一天的，建议：{text}").format(
-            kinds=join_words(unregulated), text=suggested
-        )
+        suggested = text.format(days=days, unit=ngettext("day", "days", days))
+        yield _(
+            "No rule was found at the {kinds} level that says how long this must be displayed. "
+            "Suggested schedule: {text}"
+        ).format(kinds=join_words(unregulated), text=suggested)
     if item.cadence != "event":
-        yield _("本期没有发生的，也要在公开登记簿写「本期无」")
+        yield _(
+            "If there is nothing to report for a period, "
+            "you must still enter “Nothing this period” in the disclosure register"
+        )
 
 
 def _with_deadline(text: str, rule: DueRule) -> str:
     days = rule.days_after_end
-    unit = ngettext("个工作日", days) if rule.in_workdays else ngettext("天", days)
+    unit = (
+        ngettext("working day", "working days", days) if rule.in_workdays else ngettext("day", "days", days)
+    )
     return text.format(days=days, unit=unit)
 
 
 def _columns(schema: TableSchema) -> Iterator[dict[str, str]]:
     for field in schema.fields:
-        what = _("；").join((kind_of(field), *rules_of(field, schema)))
+        what = _("; ").join((kind_of(field), *rules_of(field, schema)))
         yield {
             "name": translate_term(field.name),
-            "what": _("；").join((what, translate_term(field.description))) if field.description else what,
+            "what": _("; ").join((what, translate_term(field.description))) if field.description else what,
             "example": field.example,
         }
 
@@ -112,25 +122,50 @@ def _steps(item: DisclosureItem) -> Iterator[tuple[str, str]]:
     period = _PERIODS[item.period_kind]
     if item.is_document:
         yield (
-            _("取空白文书（村名、日期换成自己的）："),
-            _("cunwu new 青石村 {item} {period}").format(item=item.name, period=period),
+            _("Get a blank document (use your own village name and date):"),
+            _("cunwu new VILLAGE {item} {period}").format(item=item.name, period=period),
         )
-        yield _("打开新建的文件，照每一行后面的说明填；不会的请乡镇代理记账人员帮忙。"), ""
-        yield _("检查，有错的照提示改："), "cunwu check"
+        yield (
+            _(
+                "Open the new file and follow the instructions at the end of each line. "
+                "If you are unsure, ask the township's bookkeeping staff for help."
+            ),
+            "",
+        )
+        yield _("Run the check and fix any errors:"), "cunwu check"
         return
-    command = _("cunwu template {item} --village 青石村 --period {period}").format(
+    command = _("cunwu template {item} --village VILLAGE --period {period}").format(
         item=item.name, period=period
     )
-    yield _("取空表（村名、期间换成自己的），村名和期间已经填在标题里："), command
-    yield _("用 WPS 或 Excel 打开，从示例行的下一行填起，一行一笔；黄色的列必填。"), ""
     yield (
-        _("已经有自己的表的，不必重抄，直接导入；表头叫法不同的，照提示说明一次，下月不用再说。"),
+        _(
+            "Get a blank table with the village and period already "
+            "in its title (use your own village name and period):"
+        ),
+        command,
+    )
+    yield (
+        _(
+            "Open the file in WPS or Excel and start in the row below the examples. Use one row per entry; "
+            "the yellow columns are required."
+        ),
         "",
     )
-    yield _("保存，导入："), _("cunwu import 表格.xlsx")
     yield (
-        _("有错的，程序会说是哪一格、应当怎样写；也可以让它在你的表上标出来："),
-        _("cunwu import 表格.xlsx --mark 要改的"),
+        _(
+            "If you already have your own table, import it directly; there is no need to retype it. "
+            "If its headings differ, match them to the columns when asked. "
+            "Your answers are remembered for next month."
+        ),
+        "",
+    )
+    yield _("Save and import:"), _("cunwu import sheet.xlsx")
+    yield (
+        _(
+            "If there is an error, the program shows which cell it is in and how to fix it. "
+            "It can also mark the errors in your own table:"
+        ),
+        _("cunwu import sheet.xlsx --mark to-fix"),
     )
 
 
@@ -139,24 +174,38 @@ def mistake_lines(item: DisclosureItem) -> Iterator[str]:
     fields = item.schema.fields
     keys = item.schema.primary_key or tuple(f.name for f in fields if f.constraints.get("unique"))
     if keys:
-        yield _("两行的{columns}相同：这里不能重复").format(columns=_("、").join(map(translate_term, keys)))
+        yield _("Two rows with the same {columns}: duplicates are not allowed").format(
+            columns=_(", ").join(map(translate_term, keys))
+        )
     required = _names(f for f in fields if f.is_required)
     if required:
-        yield _("漏填必填的列：{columns}；确实没有发生的数写 0").format(columns=required)
+        yield _(
+            "Required columns left empty: fill in {columns}, and enter 0 where there is nothing to report"
+        ).format(columns=required)
     words = _names(f for f in fields if "enum" in f.constraints and not f.words)
     if words:
-        yield _("换了说法：{columns}只能写规定的几个词，表格里有下拉可选").format(columns=words)
+        yield _(
+            "Non-standard wording: use only the listed values for {columns}; the table has a drop-down list"
+        ).format(columns=words)
     days = _names(f for f in fields if f.type == "date")
     if days:
-        yield _("日期没有写年份：{columns}要写成 2026-03-05 或 2026年3月5日").format(columns=days)
+        yield _("The date has no year: write {columns} like 2026-03-05 or “2026年3月5日”").format(
+            columns=days
+        )
     money = _names(f for f in fields if f.unit == "元")
     if money:
-        yield _("把元写成万元，或几格合并写一个数：{columns}按元写，每行各写各的").format(columns=money)
+        yield _(
+            "Amounts in units of 10,000 yuan, or one figure spread across merged cells: "
+            "enter {columns} in yuan, one figure per row"
+        ).format(columns=money)
     for name in item.check_names:
-        yield _(CHECK_BY_NAME[name].mistake)
+        yield translate_message(CHECK_BY_NAME[name].mistake)
     if item.is_private:
-        yield _("把身份证号、银行账号、电话、住址写进表里：这些一律不收，请整列删去")
+        yield _(
+            "ID numbers, bank account numbers, phone numbers or addresses in the table: "
+            "these are never accepted, so delete the whole column"
+        )
 
 
 def _names(fields: Iterator[Field]) -> str:
-    return _("、").join(translate_term(field.name) for field in fields)
+    return _(", ").join(translate_term(field.name) for field in fields)

@@ -17,12 +17,16 @@ def codes_link(codes: CodeLists) -> MenuEntry | None:
     """Return the link to the page, or None if the page would be empty."""
     if not codes.disclosures and not codes.accounts:
         return None
-    return MenuEntry(_title(codes), _("每一项在哪里公开，科目现在叫什么、以前叫什么"), CODES)
+    return MenuEntry(
+        _title(codes),
+        _("Where each item is published, and the current and former names of the accounts"),
+        CODES,
+    )
 
 
 def _title(codes: CodeLists) -> str:
     count = sum(1 for disclosure in codes.disclosures if disclosure.number)
-    return _("财务公开 {count} 项和会计科目").format(count=count)
+    return _("{count} financial disclosure items and the chart of accounts").format(count=count)
 
 
 def codes_page(config: CountyConfig, renderer: Renderer, section: str) -> Page:
@@ -37,7 +41,7 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str) -> Page:
         "disclosure_source": translate_term(codes.disclosure_source),
         "disclosures": [
             (
-                _("{number}、{title}").format(number=group, title=translate_term(group_title)),
+                _("{number}. {title}").format(number=group, title=translate_term(group_title)),
                 [
                     {
                         "number": str(disclosure.number or ""),
@@ -45,7 +49,7 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str) -> Page:
                         "items": [
                             (translate_term(titles[item]), f"dictionary/{item}/") for item in disclosure.items
                         ],
-                        "categories": _("、").join(map(translate_term, disclosure.categories)),
+                        "categories": _(", ").join(map(translate_term, disclosure.categories)),
                     }
                     for disclosure in codes.disclosures
                     if disclosure.group == group
@@ -62,11 +66,11 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str) -> Page:
         "retired": [
             (
                 translate_term(old.name),
-                _("、").join(map(translate_term, old.successors)),
+                _(", ").join(map(translate_term, old.successors)),
                 translate_term(old.note),
             )
             for old in codes.retired
         ],
     }
     content = renderer.content("codes.html.j2", CODES, view=view)
-    return Page(CODES, title, _("财务公开的每一项在哪里"), content, section=section)
+    return Page(CODES, title, _("Where to find each financial disclosure item"), content, section=section)

@@ -86,12 +86,14 @@ def progress_note(details: SummaryDetails) -> str:
         reach = _day(until, details)
     elif until and period.end.year == details.year:
         reach = month_of(period.end)
-    return " · ".join(filter(None, (_("账目公开到{period}").format(period=reach), updated_note(details))))
+    return " · ".join(
+        filter(None, (_("Accounts up to {period}").format(period=reach), updated_note(details)))
+    )
 
 
 def updated_note(details: SummaryDetails) -> str:
     """Return when a village last posted or corrected something; "" if that is unknown."""
-    return details.updated and _("{day}更新").format(day=_day(details.updated, details))
+    return details.updated and _("updated {day}").format(day=_day(details.updated, details))
 
 
 def _day(text: str, details: SummaryDetails) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
-from generator._internal.messages import _, join_texts, ngettext
+from generator._internal.messages import NP_, _, join_texts, ngettext, npgettext
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.editions import edition_facts, edition_of
 from generator._internal.site.answers.elections.election_answers import outcome_of, post_name
@@ -27,11 +27,13 @@ def main_figures(village: VillageData, resource: Resource) -> str:
         return edition_facts(village, edition)
     lead = page_lead(village, resource)
     if lead is None:
-        return _("照原文公开")
+        return _("shown as written")
     if lead.name == ROWS:
         # The answer's own sentence would repeat the title that precedes a reading.
         count = entry_count(village, resource)
-        return _("{text}。").format(text=ngettext("{count} 条", count).format(count=count))
+        return _("{text}.").format(
+            text=ngettext("{count} entry", "{count} entries", count).format(count=count)
+        )
     # A longer series of details is a list, of which the first few would mislead.
     details = lead.details if len(lead.details) <= _MOST_DETAILS else ()
     return join_sentences(lead.brief or lead.sentence, *details, _households_in_totals(resource))
@@ -43,25 +45,29 @@ def vote_figures(vote: Vote) -> str:
     persons = []
     for row in rows:
         post = post_name(row["post"]) if row["has_won"] else ""
-        person = ngettext("{name}（{votes} 票）", row["votes"]).format(
+        person = ngettext("{name} ({votes} vote)", "{name} ({votes} votes)", row["votes"]).format(
             name=row["candidate"], votes=row["votes"]
         )
         persons.append(post + " " + person if post else person)
-    return join_texts("，", (outcome_of(vote), *persons))
+    return join_texts(NP_("clauses", ", "), (outcome_of(vote), *persons))
 
 
 def _list_totals(resource: Resource) -> str:
     """Return only the totals that stay public when the names of a list are no longer shown."""
     totals = totals_of_closed(resource)
     if _has_one_row_per_household(resource):
-        count = ngettext("共 {count} 户", totals.rows).format(count=totals.rows)
+        count = npgettext("total", "{count} household", "{count} households", totals.rows).format(
+            count=totals.rows
+        )
     else:
-        count = ngettext("名单共 {count} 条", totals.rows).format(count=totals.rows)
+        count = npgettext("in a list", "{count} entry", "{count} entries", totals.rows).format(
+            count=totals.rows
+        )
     column = resource.item.schema.name_of("amount")
     if column is None or not totals.sums.get(column):
         return count
     unit = resource.item.schema.field_named(column).unit or YUAN
-    return _("{rows}，合计 {total}").format(
+    return _("{rows}, {total} in total").format(
         rows=count, total=in_unit(plain_amount(totals.sums[column]), unit)
     )
 
@@ -87,5 +93,13 @@ def _households_in_totals(resource: Resource) -> str:
         return ""
     total = sum(counts)
     # A household may receive several subsidies, and is then counted once for each.
-    wording = ngettext("共 {count} 户", total) if len(counts) == 1 else ngettext("共 {count} 户次", total)
-    return _("{text}。").format(text=wording.format(count=total))
+    wording = (
+        npgettext("total", "{count} household", "{count} households", total)
+        if len(counts) == 1
+        else ngettext(
+            "{count} household, counted once per subsidy",
+            "{count} households, counted once per subsidy",
+            total,
+        )
+    )
+    return _("{text}.").format(text=wording.format(count=total))

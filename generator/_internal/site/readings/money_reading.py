@@ -9,7 +9,7 @@ from decimal import Decimal
 from generator._internal.checks.arithmetic.balances import flows_of, no_balance_text
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.formats.csv_text import format_csv
-from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages import N_, NP_, _, join_texts, translate_term
 from generator._internal.model.reading import Reading
 from generator._internal.site.ledger_summary import SIDES, EntityTotals, LedgerSummary
 from generator._internal.site.money_sums import MoneySums
@@ -24,9 +24,9 @@ def money_reading(title: str, summary: LedgerSummary) -> Reading:
     for totals in summary.accounts:
         names = [totals.entity] if len(summary.accounts) > 1 else []
         equations.append(_named(names, _equation(totals, summary)))
-    figures = join_texts("；", equations)
+    figures = join_texts(N_("; "), equations)
     if why := no_balance_text(summary.resource):
-        figures += _("。") + why
+        figures += _(". ") + why
     has_closing = all(totals.closing is not None for totals in summary.accounts)
     is_compared = has_closing and summary.resource.item.is_ledger
     reading = Reading(
@@ -46,14 +46,14 @@ def _equation(totals: EntityTotals, summary: LedgerSummary) -> str:
     if totals.opening is None or totals.closing is None or summary.is_opening_assumed:
         known = [money_in, money_out]
         if totals.moved:
-            known.append(_("内部转账") + " " + _figure(totals.moved, summary))
+            known.append(_("internal transfers") + " " + _figure(totals.moved, summary))
         if totals.closing is not None:
-            known.append(_("结余") + " " + _figure(totals.closing, summary))
-        return join_texts("，", known)
+            known.append(_("balance") + " " + _figure(totals.closing, summary))
+        return join_texts(NP_("clauses", ", "), known)
     terms = [_figure(totals.opening, summary), "+", money_in, "−", money_out]
     if totals.moved:
         sign = "+" if totals.moved > 0 else "−"
-        terms += [sign, _("内部转账"), _figure(abs(totals.moved), summary)]
+        terms += [sign, _("internal transfers"), _figure(abs(totals.moved), summary)]
     return join_texts(" ", (*terms, "=", _figure(totals.closing, summary)))
 
 
@@ -63,7 +63,7 @@ def _movements(totals: EntityTotals, summary: LedgerSummary) -> tuple[str, str]:
     went = _figure(totals.money_out, summary)
     item = summary.resource.item
     if item.is_ledger or item.ledger:
-        return _("进账 {figure}").format(figure=came), _("出账 {figure}").format(figure=went)
+        return _("money in {figure}").format(figure=came), _("money out {figure}").format(figure=went)
     return translate_term(summary.income) + " " + came, translate_term(summary.expense) + " " + went
 
 
@@ -76,7 +76,7 @@ def _figure(value: Decimal, summary: LedgerSummary) -> str:
 def _named(names: Sequence[str], equation: str) -> str:
     if not names:
         return equation
-    return _("{title}：{text}").format(title=join_texts(" ", map(translate_term, names)), text=equation)
+    return _("{title}: {text}").format(title=join_texts(" ", map(translate_term, names)), text=equation)
 
 
 def _earnings(summary: LedgerSummary) -> Iterator[str]:
@@ -85,7 +85,7 @@ def _earnings(summary: LedgerSummary) -> Iterator[str]:
         return
     sums = MoneySums([summary])
     passing_sides = {key[0] for key, amount in summary.passing.items() if amount}
-    wordings = (_("进账里记作收入的：{amount}"), _("出账里记作支出的：{amount}"))
+    wordings = (_("Money in booked as income: {amount}"), _("Money out booked as spending: {amount}"))
     for side, wording in zip(SIDES, wordings, strict=True):
         if sums.unknown(side):
             yield from sums.known_part(side)
@@ -112,11 +112,14 @@ def _with_unmapped_words(reading: Reading, summary: LedgerSummary) -> Reading:
     if not words:
         return reading
     listed = words[:_MOST_WORDS]
-    names = join_texts("、", listed)
+    names = join_texts(N_(", "), listed)
     if listed != words:
-        names = qualified(names, [_("另有 {count} 个").format(count=len(words) - len(listed))])
+        names = qualified(names, [_("and {count} more").format(count=len(words) - len(listed))])
     item = summary.resource.item.ledger or summary.resource.item
     column = item.schema.name_of("category") or ""
-    lines = (format_csv([(item.name, column, word, "")]).rstrip() + _("算哪一类") for word in listed)
-    sentence = _("还没有归类的叫法：{words}。这些钱在网页上只叫进账、出账。").format(words=names)
+    lines = (format_csv([(item.name, column, word, "")]).rstrip() + _("CATEGORY") for word in listed)
+    sentence = _(
+        "These categories have not been mapped: {words}. "
+        "The website shows their amounts only as money in and money out."
+    ).format(words=names)
     return replace(reading, unmapped=sentence, word_lines=tuple(lines))

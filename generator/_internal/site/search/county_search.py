@@ -48,12 +48,15 @@ def county_search_page(
         for summary in by_name
     )
     with_villages = {summary.township for summary in summaries}
-    description = _("在{village}公开的内容里找").format(village=config.settings.county_name)
+    description = _("Search what {village} has published").format(village=config.settings.county_name)
     content = renderer.content(
         "search.html.j2",
         url,
         label=description,
-        how=_("村名可以打汉字，也可以打拼音或者拼音首字母，例如 qsc；也可以打要找的事，例如 道路硬化。"),
+        how=_(
+            "Type a village name in Chinese characters, pinyin or pinyin initials (such as qsc). "
+            "You can also search for a topic, such as “election”."
+        ),
         words=search_words() | _county_messages() | (_paged_messages() if names else {}),
         meant=config.everyday_words,
         townships=[
@@ -61,22 +64,22 @@ def county_search_page(
             for township in townships
             if township.folder in with_villages
         ],
-        heading=_("全部村和单位，按拼音排"),
+        heading=_("All villages and units, in pinyin order"),
         letters=by_letter(lines),
         names=names,
-        doors=(ListLink(_("没有网络时怎么看"), "", None, "offline/"),),
+        doors=(ListLink(_("Reading offline"), "", None, "offline/"),),
     )
-    return Page(url, _("搜索"), description, content, section=url)
+    return Page(url, _("Search"), description, content, section=url)
 
 
 def _county_messages() -> dict[str, str]:
     """Return the messages of county.js, and the words that lead to the townships' pages on late records."""
     return {
-        "none": _("没有找到「{query}」。可以少打几个字再试。"),
-        "colon": _("："),
-        "county": _("在全县 {count} 个乡镇的标题里找（约 {size} kB）"),
-        "lateWords": _("按时、逾期、迟公开、迟交、迟了、没公开、更正、改过"),
-        "late": _("哪个村没有按时公开，哪个村改过数？"),
+        "none": _("“{query}” was not found. Try again with fewer characters."),
+        "colon": _(": "),
+        "county": _("Search record titles in all {count} townships (about {size} kB)"),
+        "lateWords": _("on time, overdue, was late, were late, corrected, correction"),
+        "late": _("Which villages were late, and which made corrections?"),
         "lateUrl": f"../{township_figures_url('{folder}')}#{PUNCTUALITY}",
     }
 
@@ -84,8 +87,8 @@ def _county_messages() -> dict[str, str]:
 def _paged_messages() -> dict[str, str]:
     """Return the script's additional messages for a county whose index is loaded in parts."""
     return {
-        "common": _("「{query}」很多村名里都有，请再打一个字。"),
-        "choose": _("要找各村公开的标题，请先选乡镇。"),
+        "common": _("Many village names contain “{query}”. Please type one more character."),
+        "choose": _("To search the titles of village records, choose a township first."),
     }
 
 

@@ -65,20 +65,24 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
 def _total_words(money: MoneySums) -> dict[str, str]:
     """Return the messages with which the script tells a total of ledger rows."""
     return {
-        "totalAsked": _("账里写着{words}的{side}有多少？"),
+        "totalAsked": _("How much {side} in the ledger mentions {words}?"),
         "total": _(
-            "{span}的账里，摘要里有{words}的{side}共 {count} 笔、{amount}；摘要里没有这样写的不在内。"
+            "In the ledger for {span}, {side} with {words} in the description comes "
+            "to {amount} ({count} found). Entries with different wording are not included."
         ),
-        "none": _("{span}的账里，没有找到摘要里有{words}的{side}；可能记成了别的写法。"),
-        "onlyOtherSide": _("摘要里这样写的 {count} 笔是{other}，不是{side}。"),
-        "totalShort": _("{span}，{count} 笔，共 {amount}"),
-        "gross": _("这是收到的钱，没有减去成本，不是净赚的。"),
-        "rest": _("其余 {count} 项"),
-        "month": _("{year}年{first}月"),
-        "months": _("{year}年{first}至{last}月"),
-        "yuan": _("{amount} 元"),
-        "quoted": _("「{word}」"),
-        "and": _("、"),
-        "income": money.choose(_("收入"), _("进账")),
-        "spending": money.choose(_("支出"), _("出账")),
+        "none": _(
+            "The ledger for {span} has no {side} with {words} in the description. "
+            "It may be recorded under different wording."
+        ),
+        "onlyOtherSide": _("Every matching entry ({count} found) is {other}, not {side}."),
+        "totalShort": _("{span}: {amount} ({count} found)"),
+        "gross": _("This is revenue before costs, not profit."),
+        "rest": _("The other {count}"),
+        "month": _("{first_name} {year}"),
+        "months": _("{first_name}–{last_name} {year}"),
+        "yuan": _("{amount} yuan"),
+        "quoted": _("“{word}”"),
+        "and": _(", "),
+        "income": money.choose(_("income"), _("Money in")),
+        "spending": money.choose(_("expense"), _("Money out")),
     }

@@ -30,30 +30,52 @@ def township_answers_file(
     The ``unpublished`` lack periods that have no deadline: they are not late, and not in the clear.
     ``doubts`` are by slug a village's name and why it may be late; the ``unbuilt`` may have corrections too.
     """
-    remarks = {slug: _("：").join(doubt) for slug, doubt in doubts.items()}
-    none_late = _("有的村看不出是否按时。") if doubts else _("没有逾期或迟公开的。")
+    remarks = {slug: _(": ").join(doubt) for slug, doubt in doubts.items()}
+    none_late = (
+        _("For some villages, it is not known whether they published on time.")
+        if doubts
+        else _("Nothing is overdue or late.")
+    )
     behind = (
-        _naming(_("{township}各村里，有过逾期或迟公开的是{names}。"), township, late),
-        _naming(_("{township}各村里，有该公开、还没公开的是{names}。"), township, unpublished),
+        _naming(
+            _("In {township}, these villages have had overdue or late records: {names}."), township, late
+        ),
+        _naming(
+            _("In {township}, these villages have records still to be published: {names}."),
+            township,
+            unpublished,
+        ),
     )
     url = township_figures_url(township.folder)
     entries = (
         _entry(
             township,
             (*late, *unpublished),
-            (_("{township}哪个村没有按时公开？"), *(who + what for who in _WHICH for what in _LATE)),
+            (
+                _("Which villages in {township} did not publish on time?"),
+                *(who + what for who in _WHICH for what in _LATE),
+            ),
             join_sentences(*behind) or none_late,
             *remarks.values(),
             _(
-                "迟没迟，只算有规定期限的，按各村自己登记的张贴日子；没有规定期限的，补上了就不再列出。不排名次。"
+                "A record counts as late only if it has a binding deadline and the posting date "
+                "that the village registered is after that deadline. Records without a deadline are removed "
+                "from this list once they are published. Villages are not ranked."
             ),
         ),
         _entry(
             township,
             corrected,
-            (_("{township}各村哪些数改过？"), *(who + what for who in _WHICH for what in _CORRECTED)),
-            _naming(_("{township}各村里，网页上有更正记录的是{names}。"), township, corrected)
-            or _("暂无更正"),
+            (
+                _("Which figures did the villages of {township} correct?"),
+                *(who + what for who in _WHICH for what in _CORRECTED),
+            ),
+            _naming(
+                _("In {township}, these villages show corrections on their pages: {names}."),
+                township,
+                corrected,
+            )
+            or _("No corrections so far"),
             *(remarks[slug] for slug in unbuilt),
         ),
     )
@@ -62,7 +84,7 @@ def township_answers_file(
 
 def _naming(wording: str, township: Township, villages: Sequence[ListLink]) -> str:
     """Return a sentence that names ``villages``; "" if there are none."""
-    names = _("、").join(line.title for line in villages)
+    names = _(", ").join(line.title for line in villages)
     return wording.format(township=township.name, names=names) if villages else ""
 
 
@@ -78,7 +100,7 @@ def _entry(
         "lines": [(line.title, "", line.note, f"../{line.url}") for line in villages if is_short],
         "remarks": (
             *remarks,
-            _("以各村页面为准。"),
+            _("If figures differ, rely on the village's own pages."),
         ),
-        "source": _("{township}各村的账").format(township=township.name),
+        "source": _("Village accounts in {township}").format(township=township.name),
     }

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.frozen import frozen
 from generator._internal.model.site import File, Page
 from generator._internal.model.village import Township
@@ -66,10 +66,16 @@ def names_parts(townships: Sequence[Township], summaries: Sequence[VillageSummar
 def names_pages(parts: Sequence[NamesPart], renderer: Renderer) -> Iterator[Page]:
     """Yield a page for each of ``parts``, with links to the previous and the next."""
     for position, name_list in enumerate(parts):
-        neighbours = [(_("前一页"), parts[position - 1])] if position else []
-        neighbours += [(_("后一页"), parts[position + 1])] if position + 1 < len(parts) else []
+        neighbours = (
+            [(pgettext("list of villages", "Previous page"), parts[position - 1])] if position else []
+        )
+        neighbours += (
+            [(pgettext("list of villages", "Next page"), parts[position + 1])]
+            if position + 1 < len(parts)
+            else []
+        )
         links = tuple(ListLink(word, other.title, None, other.url) for word, other in neighbours)
-        title = _("村和单位：{letter}").format(letter=name_list.title)
+        title = _("Villages and offices: {letter}").format(letter=name_list.title)
         content = renderer.content(
             "search_names.html.j2", name_list.url, title=title, part=name_list, doors=links
         )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator._internal.messages import _, ngettext
+from generator._internal.messages import _, ngettext, pgettext
 from generator._internal.model.resource import only_held_back
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.event_answers import EVENTS
@@ -51,28 +51,32 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
     shown = [one for one in events if not one.is_held_back and village_data.has_come(one.period.start)]
     count = sum(len(tables[one.path]) if one.path in tables else closed[one.path].rows for one in shown)
     sentence = ngettext(
-        "{year}年的宅基地审批名单有 {lists} 份，共 {total}。"
-        "{day}的一份有 {rows}，正在公示；批给了谁，看原表。",
+        "There is {lists} list of homestead approvals for {year}, with {total}. "
+        "The list dated {day} has {rows} and is on display; see the table for who was approved.",
+        "There are {lists} lists of homestead approvals for {year}, with {total} in total. "
+        "The list dated {day} has {rows} and is on display; see the table for who was approved.",
         len(shown),
     )
-    held = _("{title}待更正，未计入。")
-    hidden = _("{days}的名单不在公示期，不显示姓名。")
-    days = _("、").join(dict.fromkeys(month_day(one.period.end) for one in shown if one.path not in tables))
+    held = _("{title} is awaiting correction and is not included.")
+    hidden = _("The list dated {days} is not on display, so names are not shown.")
+    days = _(", ").join(dict.fromkeys(month_day(one.period.end) for one in shown if one.path not in tables))
     yield Answer(
         item=_HOMESTEADS,
         name=EVENTS,
         asked=(
-            _("{year}年宅基地批了几户，批给了谁？").format(year=year),
+            _("How many homesteads were approved in {year}, and for whom?").format(year=year),
             *(f"{year}年{words}" for words in _ASKED_OF_HOMESTEADS),
         ),
         sentence=sentence.format(
             year=year,
             lists=len(shown),
-            total=ngettext("{count} 条", count).format(count=count),
+            total=ngettext("{count} entry", "{count} entries", count).format(count=count),
             day=month_day(newest.period.end),
-            rows=ngettext("{count} 条", len(newest.table)).format(count=len(newest.table)),
+            rows=ngettext("{count} entry", "{count} entries", len(newest.table)).format(
+                count=len(newest.table)
+            ),
         ),
-        span=_("{year}年").format(year=year),
+        span=pgettext("date", "{year}").format(year=year),
         start=newest.period.start,
         end=newest.period.end,
         source=source_of(village_data, newest),
@@ -95,11 +99,11 @@ def _hospitality(village_data: VillageData) -> Iterator[Answer]:
         url = listing.kind_url(GUESTS)
         lines = [_payment_line(village_data, payment) for payment in payments[:_MOST_PAYMENTS]]
         if rest := payments[_MOST_PAYMENTS:]:
-            lines.append(AnswerLine(_("其余 {count} 项").format(count=len(rest)), url=url))
+            lines.append(AnswerLine(_("The other {count}").format(count=len(rest)), url=url))
         yield Answer(
             item=lead.item,
             name=GUESTS,
-            asked=(_("有没有招待费？"), *_ASKED_OF_GUESTS),
+            asked=(_("Was anything spent on hospitality?"), *_ASKED_OF_GUESTS),
             sentence=listing.guests_sentence(),
             span=lead.span,
             start=lead.start,
@@ -113,6 +117,6 @@ def _hospitality(village_data: VillageData) -> Iterator[Answer]:
 
 
 def _payment_line(village_data: VillageData, payment: Payment) -> AnswerLine:
-    caution = _("这一笔后来全部冲销了") if payment.is_reversed else payment.caution
+    caution = _("This payment was later reversed in full") if payment.is_reversed else payment.caution
     note = f"{payment.day_text} {caution}".strip()
     return money_line(payment.label, payment.amount, note, f"{village_data.url}{payment.url}")

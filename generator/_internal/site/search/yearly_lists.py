@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.event_answers import EVENTS
@@ -49,17 +49,20 @@ def yearly_lists(
 
 def _answer(village_data: VillageData, lists: Sequence[Resource]) -> Answer:
     newest, year = lists[-1], lists[-1].period.end.year
-    sentence = _("{year}年有名单的是{periods}。这里不算全年的数；每份名单的合计，看原表。")
-    periods = _("、").join(dict.fromkeys(one.period.title for one in lists))
+    sentence = _(
+        "In {year} there are lists for {periods}. No annual total is calculated here; "
+        "see the tables for each list's total."
+    )
+    periods = _(", ").join(dict.fromkeys(one.period.title for one in lists))
     return Answer(
         item=newest.item.name,
         name=f"{EVENTS}/{newest.slug}",
         asked=(
-            _("{year}年{title}发了多少？").format(year=year, title=newest.subject),
+            _("How much was paid as {title} in {year}?").format(year=year, title=newest.subject),
             f"{year}年{newest.subject}一共发了多少钱",
         ),
         sentence=sentence.format(year=year, periods=periods),
-        span=_("{year}年").format(year=year),
+        span=pgettext("date", "{year}").format(year=year),
         start=date(year, 1, 1),
         end=date(year, 12, 31),
         source=source_of(village_data, newest),
@@ -71,7 +74,7 @@ def _with_sum(village_data: VillageData, answer: Answer, newest: Resource) -> An
     lead = lead_answer(village_data, newest)
     if lead is None or lead.value is None or lead.unit != YUAN:
         return answer
-    told = _("正在公示的{span}名单合计 {amount}。").format(
+    told = _("The list on display for {span} totals {amount}.").format(
         span=lead.span, amount=number(lead.value, YUAN).text
     )
     return answer._replace(sentence=told, details=(answer.sentence,), remarks=lead.remarks)

@@ -17,7 +17,8 @@ from jinja2.runtime import Macro
 from jinja2.utils import missing
 from markupsafe import Markup
 
-from generator._internal.messages import _
+from generator._internal.messages import translate_message
+from generator._internal.messages.embedded_messages import with_chinese_messages
 from generator._internal.messages.translate import current_language
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.system.cache_file import read_cache, write_cache
@@ -126,7 +127,8 @@ class HashedBytecodeCache(BytecodeCache):
         self._folder = folder
 
     def get_source_checksum(self, source: str) -> str:
-        """Return a hash of a template, and of how templates are compiled."""
+        """Return a hash of a template, of its Chinese messages, and of how templates are compiled."""
+        source = with_chinese_messages(source)
         return hashlib.sha256(f"{_CODE_VERSION}\0{source}".encode()).hexdigest()
 
     def load_bytecode(self, bucket: Bucket) -> None:
@@ -165,7 +167,8 @@ class LocalisedBytecodeCache(HashedBytecodeCache):
 
     def get_source_checksum(self, source: str) -> str:
         """Return a hash of a template and of the translations that it uses."""
-        translations = [_(text[1:-1]) for text in _CALL.findall(source)]
+        source = with_chinese_messages(source)
+        translations = [translate_message(text[1:-1]) for text in _CALL.findall(source)]
         return hashlib.sha256("\0".join((_CODE_VERSION, source, *translations)).encode("utf-8")).hexdigest()
 
 
@@ -193,7 +196,7 @@ def _message_of(child: nodes.Expr) -> tuple[str, dict[str, nodes.Expr]] | None:
     (text,) = child.args
     if not isinstance(text, nodes.Const) or not isinstance(text.value, str):
         return None
-    return _(text.value), {keyword.key: keyword.value for keyword in child.kwargs}
+    return translate_message(text.value), {keyword.key: keyword.value for keyword in child.kwargs}
 
 
 def _split_message(text: str, values: dict[str, nodes.Expr]) -> list[nodes.Expr] | None:

@@ -22,7 +22,7 @@ from jinja2.sandbox import MAX_RANGE, ImmutableSandboxedEnvironment
 from jinja2.utils import Cycler, Joiner, Namespace
 from markupsafe import Markup
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.messages.translate import LazyText, lazy_messages
 from generator._internal.model.finding import SetupError
 
@@ -34,12 +34,15 @@ _CONTAINERS = (list, tuple, frozenset, Cycler, Joiner, Namespace, LoopContext, T
 _TYPES_WITH_METHODS = frozenset((*_VALUES, *_CONTAINERS))
 _CALLABLE_CLASSES = (dict, Cycler, Joiner, Namespace)
 _ERROR_MESSAGES: dict[type[Exception], str] = {
-    ZeroDivisionError: N_("除以了零，先用 {% if %} 判断"),
-    RecursionError: N_("自己引用自己，没有尽头"),
-    OverflowError: N_("数或范围太大"),
-    MemoryError: N_("内容太大，放不下"),
-    TimeoutError: N_("算了很久还没有算完，像是没有尽头"),
-    TypeError: N_("用在了不合适的值上：可能是空的（none），或数和文字混在一起"),
+    ZeroDivisionError: N_("division by zero; check the value with {% if %} first"),
+    RecursionError: N_("it refers to itself in an infinite loop"),
+    OverflowError: N_("a number or range is too large"),
+    MemoryError: N_("its output is too large"),
+    TimeoutError: N_("it ran for too long and may contain an infinite loop"),
+    TypeError: N_(
+        "an operation was used on the wrong type of value: "
+        "the value may be none, or numbers and text may be mixed"
+    ),
 }
 # The limit per page, in processor time: a page takes milliseconds of it, even on a busy machine.
 SECONDS = 20.0
@@ -153,7 +156,10 @@ def has_custom_templates(theme: Path) -> bool:
         if path.is_symlink():
             display_path = path.relative_to(theme.parent.parent).as_posix()
             with lazy_messages():
-                raise SetupError(_("外观的文件夹里不能有链接，请放文件本身"), file=display_path)
+                raise SetupError(
+                    _("the theme folder must not contain links; copy the file into it instead"),
+                    file=display_path,
+                )
     return any(path.is_file() and path.name not in _PLACEHOLDER_FILES for path in entries)
 
 
@@ -203,7 +209,7 @@ def template_error(error: Exception, template: str, theme: Path) -> SetupError |
         return None
     # The current language is the page's, but the error is printed in the user's.
     with lazy_messages():
-        problem = _("模板有误：{problem}").format(problem=_describe_error(error))
+        problem = _("The template has an error: {problem}").format(problem=_describe_error(error))
         return SetupError(problem, file=file, line=line)
 
 
@@ -228,8 +234,8 @@ def _describe_error(error: Exception) -> str:
         return error.message or type(error).__name__
     for kind, message in _ERROR_MESSAGES.items():
         if isinstance(error, kind):
-            return _(message)
-    return _("运行出错（{kind}）").format(kind=type(error).__name__)
+            return translate_message(message)
+    return _("it failed ({kind})").format(kind=type(error).__name__)
 
 
 def with_loop_checks(template: nodes.Template) -> nodes.Template:

@@ -47,11 +47,11 @@ def calendar_page(village_data: VillageData, renderer: Renderer) -> Page:
     url = calendar_url(village_data)
     view = calendar_view(village_data)
     sections = (
-        (_("该公开、还没公开"), view.open),
+        (_("Due but not yet published"), view.open),
         # The tile has the last day of display, which the badge would repeat.
-        (_("公示到哪一天"), tuple(_without_day_badge(line) for line in view.on_display)),
-        (_("最晚哪一天公开"), view.coming),
-        (_("无公开事项的各期"), view.nil),
+        (_("On display until"), tuple(_without_day_badge(line) for line in view.on_display)),
+        (_("To be published by"), view.coming),
+        (_("The village registered that it had nothing to publish"), view.nil),
     )
     content = renderer.content(
         "calendar.html.j2",
@@ -61,8 +61,8 @@ def calendar_page(village_data: VillageData, renderer: Renderer) -> Page:
         dates=coming_dates(village_data),
         dates_file=f"{village_data.url}{_DATES_FILE}",
     )
-    description = _("{village}公开日历").format(village=village_data.village.name)
-    return Page(url, _("公开日历"), description, content, section=url)
+    description = _("{village} disclosure calendar").format(village=village_data.village.name)
+    return Page(url, _("Disclosure calendar"), description, content, section=url)
 
 
 def calendar_url(village_data: VillageData) -> str:
@@ -131,17 +131,17 @@ def _coming_line(
 
 
 def _title(coming: UpcomingPeriod) -> str:
-    return _("{period} {what}").format(period=coming.period.title, what=coming.item.shown_title)
+    return _("{what}, {period}").format(period=coming.period.title, what=coming.item.shown_title)
 
 
 def _note(coming: UpcomingPeriod) -> str:
     if coming.basis:
-        return _("应在{day}前公开（{basis}）").format(
+        return _("Must be published by {day} ({basis})").format(
             day=day(coming.due.day), basis=translate_again(coming.basis)
         )
     if coming.period.kind != coming.item.period_kind:
-        return _("建议在{day}前把本季度的情况补进今年的表").format(day=day(coming.due.day))
-    return _("建议在{day}前公开").format(day=day(coming.due.day))
+        return _("Suggested: add this quarter to the year's table by {day}").format(day=day(coming.due.day))
+    return _("Should be published by {day}").format(day=day(coming.due.day))
 
 
 def calendar_file(village_data: VillageData) -> File:
@@ -156,13 +156,13 @@ def calendar_file(village_data: VillageData) -> File:
     for coming in _upcoming_periods(village_data):
         key = f"{coming.item.name}-{coming.period.text}"
         events.append(_deadline(village_data, key, _title(coming), coming.due.day))
-    name = _("{village}公开日历").format(village=village_data.village.name)
+    name = _("{village} disclosure calendar").format(village=village_data.village.name)
     return File(f"{village_data.url}calendar.ics", icalendar(name, events))
 
 
 def _deadline(village_data: VillageData, key: str, title: str, due: date) -> Event:
     village = village_data.village
-    return Event(f"{village.slug}-{key}@{village.code}", due, _("应公开：{title}").format(title=title))
+    return Event(f"{village.slug}-{key}@{village.code}", due, _("Due: {title}").format(title=title))
 
 
 def dates_file(village_data: VillageData) -> File:
@@ -176,14 +176,14 @@ def dates_file(village_data: VillageData) -> File:
             continue
         key = f"{line.url}{line.day}"
         counts[key] += 1
-        title = _("{village} {title}").format(village=village.name, title=line.title)
+        title = _("{village}, {title}").format(village=village.name, title=line.title)
         events.append(
             Event(
                 uid=f"{key}/{counts[key]}@{village.code}",
                 day=line.day,
-                summary=_("{name}（{unit}）").format(name=title, unit=line.note),
+                summary=_("{name} ({unit})").format(name=title, unit=line.note),
                 description=f"{site_url}/{line.url}" if site_url else "",
             )
         )
-    name = _("{village} {title}").format(village=village.name, title=_("要记住的日子"))
+    name = _("{village}, {title}").format(village=village.name, title=_("Dates to remember"))
     return File(f"{village_data.url}{_DATES_FILE}", icalendar(name, events))

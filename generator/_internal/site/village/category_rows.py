@@ -90,7 +90,7 @@ def _row(
         name = resource_title(resource)
     # This page outlasts the display of a list of persons, so it has only the total that stays public.
     if resource is not None and (total := list_total(resource)):
-        name = _("{span}，{text}").format(span=name, text=total)
+        name = _("{span}: {text}").format(span=name, text=total)
     if answer is not None and (answer.name == ROWS or (item.is_private and answer.name != NIL)):
         answer = None
     is_usual = line.chip is not None and line.chip.tone is Tone.OK and (answer or not line.chip.due)
@@ -99,6 +99,6 @@ def _row(
         icon=_ICONS.get(item.name) or category_icon(item.category),
         url=answer.url if answer is not None and not (resource and resource.is_held_back) else line.url,
         answer=answer,
-        note=name if resource is not None else _("{span}，{text}").format(span=name, text=line.note),
+        note=name if resource is not None else _("{span}: {text}").format(span=name, text=line.note),
         chip=None if is_usual or (answer is not None and answer.name == NIL) else line.chip,
     )

@@ -60,7 +60,7 @@ def correction_news(village_data: VillageData) -> list[CorrectionNews]:
                 title=view.title,
                 day=correction.since.isoformat(),
                 commit=_entry_id(correction),
-                text=_("；").join(filter(None, (view.heading, change))),
+                text=_("; ").join(filter(None, (view.heading, change))),
                 change=change,
                 briefs=briefs,
                 withdrawn_titles=titles if is_withdrawn else {},
@@ -81,7 +81,7 @@ def quotable_rows(correction: Correction, view: CorrectionView) -> tuple[str, ..
 
 def _change(view: CorrectionView) -> str:
     """Return the reason for a correction, and what it changed."""
-    return _("；").join(filter(None, (reason_line(view.reason), *view.sums)))
+    return _("; ").join(filter(None, (reason_line(view.reason), *view.sums)))
 
 
 def _briefs_and_outlines(
@@ -105,7 +105,7 @@ def _brief(correction: Correction, view: CorrectionView) -> str:
     # Removed text may be a name that no detector recognises.
     rows = () if any(map(_removes_text, correction.changes.tables)) else quotable_rows(correction, view)
     if rows and len(rows[0]) <= _LONGEST_BRIEF:
-        return rows[0] if len(rows) == 1 else _("{title} 等").format(title=rows[0])
+        return rows[0] if len(rows) == 1 else _("{title} and others").format(title=rows[0])
     return next(iter(view.sums), correction.kind_title)
 
 
@@ -141,7 +141,7 @@ def correction_feed(village_data: VillageData) -> Iterator[File]:
     url = corrections_url(village_data)
     base = f"{settings.site_url.rstrip('/')}/{village_data.url}" if settings.site_url else "../"
     relative_url = url.removeprefix(village_data.url)
-    title = feed_title(village.name, _("更正"))
+    title = feed_title(village.name, _("Corrections"))
     header = FeedHeader(title, village.name, feed_id(settings, url), base, relative_url, relative_url)
     entries = [
         _entry(village_data.config, village_data.url, "", news, relative_url)
@@ -166,7 +166,7 @@ def county_correction_feed(config: CountyConfig, corrected: Iterable[Corrected])
     settings = config.settings
     base = f"{settings.site_url.rstrip('/')}/" if settings.site_url else "../"
     entries = nlargest(NEWEST_OF_COUNTY, corrected)
-    title = feed_title(settings.title, _("更正"))
+    title = feed_title(settings.title, _("Corrections"))
     header = FeedHeader(title, settings.county_name, feed_id(settings, CORRECTIONS), base, "", CORRECTIONS)
     since = settings.disclosure_start.isoformat()
     subtitle = _subtitle(NEWEST_OF_COUNTY)
@@ -174,7 +174,7 @@ def county_correction_feed(config: CountyConfig, corrected: Iterable[Corrected])
 
 
 def _subtitle(most: int) -> str:
-    return _("公开以后改过的，最多 {count} 条；名单不在里面").format(count=most)
+    return _("Changes made after publication (up to {count}), excluding lists of names").format(count=most)
 
 
 def _entry(
@@ -184,5 +184,5 @@ def _entry(
     entry_id = feed_id(config.settings, f"{home}{news.record}/{news.commit}")
     relative_url = news.url or (CORRECTIONS if village_label else fallback_url)
     address = f"{home}{relative_url}" if village_label else relative_url
-    title = _("{title} 更正").format(title=f"{village_label}{news.title}")
+    title = _("{title}: correction").format(title=f"{village_label}{news.title}")
     return news.day, entry_id, feed_entry(entry_id, title, address, news.day, news.day, news.text)

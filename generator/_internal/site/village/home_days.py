@@ -103,8 +103,8 @@ def _without_day(village_data: VillageData, document: Resource, last: date | Non
     posted = day_of(document)
     is_notice = document.item.name == NOTICE
     when = near_day(village_data, posted)
-    hint = (_("{day}的通知") if is_notice else _("{day}开的会")).format(day=when)
-    title = _("待更正，内容暂不显示")
+    hint = (_("Notice of {day}") if is_notice else _("meeting of {day}")).format(day=when)
+    title = _("Hidden until it is corrected")
     if document.path in village_data.tables:
         title = _marked(village_data, document, head_cell(document, "lead") or document.title)
     line = ListLink(title, hint, None, village_data.resource_url(document), posted, last)
@@ -112,7 +112,7 @@ def _without_day(village_data: VillageData, document: Resource, last: date | Non
 
 
 def _marked(village_data: VillageData, resource: Resource, text: str) -> str:
-    return qualified(text, [_("已有变更")] if changes_of(village_data, resource) else [])
+    return qualified(text, [_("since changed")] if changes_of(village_data, resource) else [])
 
 
 def in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
@@ -177,7 +177,7 @@ def _reminder_text(
     if rate and f"{{{rate}}}" in reminder.text:
         text = as_average(text)
     if own_name := document_name(village_data, resource):
-        return _("{name}（{unit}）").format(name=text, unit=own_name)
+        return _("{name} ({unit})").format(name=text, unit=own_name)
     return resource.as_part(text) if resource.item.period_kind is not None else text
 
 
@@ -197,4 +197,4 @@ def near_day(village_data: VillageData, value: date) -> str:
 
 
 def _when(kind: str, day: str) -> str:
-    return {"from": _("{day}起"), "until": _("{day}截止")}.get(kind, "{day}").format(day=day)
+    return {"from": _("from {day}"), "until": _("until {day}")}.get(kind, "{day}").format(day=day)

@@ -150,7 +150,7 @@ def poster_view(
         proof=_digest_text(published.digest),
         address=address,
         explained=f"{site}about-qr/" if site else "",
-        code=qr_svg(address, _("本页网址的二维码")) if address else Markup(""),
+        code=qr_svg(address, _("QR code of this page's address")) if address else Markup(""),
         reference=reference_of(resource),
         contacts=tuple((c.title, c.phone, c.hours) for c in contacts[:1]),
         log_head=_grouped(log_head[:_HEAD_DIGITS]),
@@ -176,10 +176,14 @@ def _table_html(resource: Resource, table: Table, layout: TableLayout) -> Markup
 
 def _left_out(rows: int, address: str) -> str:
     if address:
-        return _("共 {count} 条，纸上列不下，这里只印合计；{count} 条都在网页上，扫二维码看。").format(
-            count=rows
-        )
-    return _("共 {count} 条，纸上列不下，这里只印合计；{count} 条都在村务公开的网页上。").format(count=rows)
+        return _(
+            "There are {count} entries, too many for this sheet, so only totals are printed. "
+            "Scan the QR code to see all {count}."
+        ).format(count=rows)
+    return _(
+        "There are {count} entries, too many for this sheet, so only totals are printed. "
+        "All {count} are on the village affairs disclosure website."
+    ).format(count=rows)
 
 
 def _totals(resource: Resource, table: Table) -> Iterator[str]:
@@ -194,8 +198,8 @@ def _totals(resource: Resource, table: Table) -> Iterator[str]:
         if field.role == "amount" and field.is_numeric:
             column = table.column(field.name)
             if amounts := [column[row] for row in rows if column[row] is not None]:
-                yield _("{name}合计 {total} {unit}").format(
-                    name=field.name, total=exact_amount(sum(amounts, ZERO)), unit=field.unit or _("元")
+                yield _("{name} total {total} {unit}").format(
+                    name=field.name, total=exact_amount(sum(amounts, ZERO)), unit=field.unit or _("yuan")
                 )
 
 
@@ -212,10 +216,10 @@ def _signatures(obligation: Obligation | None) -> Iterator[Signature]:
     reviewed = f"{line.reviewed_by} {day(line.reviewed_on)}".strip() if line else ""
     start = day(line.posted_from) if line else ""
     end = day(line.posted_to) if line else ""
-    yield Signature(_("编制"), prepared.removeprefix(UNREGISTERED), _("签字"))
-    yield Signature(_("审核"), reviewed.removeprefix(UNREGISTERED), _("签字"))
-    yield Signature(_("张贴起"), start, _("张贴人签字"))
-    yield Signature(_("张贴止"), end, _("揭下人签字"))
+    yield Signature(_("Prepared by"), prepared.removeprefix(UNREGISTERED), _("Signature"))
+    yield Signature(_("Review"), reviewed.removeprefix(UNREGISTERED), _("Signature"))
+    yield Signature(_("Posted from"), start, _("Posted by (signature)"))
+    yield Signature(_("Posted until"), end, _("Taken down by (signature)"))
 
 
 def _display_notice(village_data: VillageData, resource: Resource) -> str:
@@ -225,7 +229,10 @@ def _display_notice(village_data: VillageData, resource: Resource) -> str:
         return ""
     if obligation is None or obligation.display is None:
         return ""
-    return _("本名单公示到{end}，到期揭下收回，不得拍照转发。").format(end=day(obligation.display.end))
+    return _(
+        "This list is on display until {end}. It will then be taken down and collected; "
+        "do not photograph or share it."
+    ).format(end=day(obligation.display.end))
 
 
 def _digest_text(digest: str) -> DigestText | None:

@@ -53,5 +53,5 @@ def _is_for(village_data: VillageData, tender: Resource, project: Thing) -> bool
 
 def _bid(row: Entry) -> Bid:
     verdict = translate_term("不合格") if row.cell("是否合格") == "不合格" else ""
-    note = _("：").join(filter(None, (verdict, row.cell("原因"))))
+    note = _(": ").join(filter(None, (verdict, row.cell("原因"))))
     return Bid(row.text("lead"), row.figure("报价"), row.cell("结果") == "中选", note)

@@ -8,7 +8,7 @@ from itertools import accumulate
 from typing import NamedTuple
 
 from generator._internal.checks.books.meetings import Result
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import AnswerLine
@@ -96,7 +96,7 @@ def project_story(village_data: VillageData, project_id: ThingId) -> ProjectStor
         url=village_data.thing_url(project_id),
         state=state,
         is_finished=is_finished(project.rule, row),
-        note=_("，").join(notes),
+        note=pgettext("clauses", ", ").join(notes),
         span=answer.span if answer else row.resource.period.title,
         remarks=answer.remarks if answer else (),
         photographs=_photographs(village_data, project),
@@ -136,7 +136,9 @@ def _progress(project: Thing) -> Progress | None:
     if paid < price and _may_be_cancelled(project):
         return None
     price_name = translate_term(price_column)
-    label = _("比{price}多付").format(price=price_name) if paid > price else _("还没付")
+    label = (
+        _("Paid above the price ({price})").format(price=price_name) if paid > price else _("Not yet paid")
+    )
     unit = row.table.schema.field_named(price_column).unit
     return Progress(
         price=AnswerLine(price_name, row.figure(price_column)),

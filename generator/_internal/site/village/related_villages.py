@@ -15,9 +15,9 @@ if TYPE_CHECKING:
 
 _KINDS = ("village", "community")
 # Translated later, when the page is rendered.
-_SUCCESSOR = N_("接续本村，以后的公开在这里")
-_PREDECESSOR = N_("以前的公开在这里")
-_CLOSED = N_("已撤销")
+_SUCCESSOR = N_("This village's successor, where later disclosures are published")
+_PREDECESSOR = N_("Earlier disclosures are here")
+_CLOSED = N_("Dissolved")
 
 
 class VillageLink(NamedTuple):

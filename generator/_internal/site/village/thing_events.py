@@ -10,7 +10,7 @@ from operator import itemgetter
 from generator._internal.checks.arithmetic.row_arithmetic import Counts
 from generator._internal.checks.books.meetings import Result
 from generator._internal.checks.phrases.wording import citation_pattern
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.spoken_references import is_sayable
 from generator._internal.site.answers.documents import head_cell, meetings_named, title_notes
@@ -92,7 +92,7 @@ def _dated_events(village_data: VillageData, thing: Thing) -> Iterator[_Dated]:
             continue
         # A step with an outcome was taken, whatever the state; a contract's future days are agreed.
         if (word in untaken and not note) or (is_project and not village_data.has_come(when)):
-            yield when, ThingEvent("", _("计划{step}").format(step=word), note, "", True)
+            yield when, ThingEvent("", _("Planned: {step}").format(step=word), note, "", True)
         # A document of the same day, such as the tender, belongs to this step.
         elif document := next((entry for entry in documents if entry_day(entry) == when), None):
             documents.remove(document)
@@ -114,7 +114,7 @@ def _sharing_notes(village_data: VillageData, thing: Thing, entry: Entry) -> lis
         return []
     cited = village_data.things.cited_by(entry)
     others = [one.title for one in cited if one.id[0] == thing.id[0] and one.key != thing.key]
-    return [_("和{others}合记一笔").format(others=_("、").join(others))] if others else []
+    return [_("this amount also covers {others}").format(others=_(", ").join(others))] if others else []
 
 
 def _period_events(village_data: VillageData, thing: Thing) -> Iterator[_Dated]:
@@ -123,7 +123,7 @@ def _period_events(village_data: VillageData, thing: Thing) -> Iterator[_Dated]:
     for entry in thing.own:
         period = entry.resource.period
         # The title marks these amounts as totals, which include the ledger entries listed before them.
-        event = _record_event(village_data, entry, _("合计"))
+        event = _record_event(village_data, entry, _("Total"))
         if event.note:
             yield period.end, replace(event, when=period.title)
 
@@ -178,7 +178,7 @@ def _votes(entry: Entry) -> Iterator[str]:
             if len(entry.table) > 1:
                 body = qualified(body, [head_cell(minutes, "lead")])
             if counts:
-                yield _("：").join(filter(None, (body, _("，").join(counts))))
+                yield _(": ").join(filter(None, (body, pgettext("clauses", ", ").join(counts))))
 
 
 def _with_thumbnails(events: Sequence[ThingEvent]) -> tuple[ThingEvent, ...]:
@@ -203,10 +203,10 @@ def _document_note(village_data: VillageData, entry: Entry, stated: str = "") ->
         terms = (
             translate_term(result),
             amounts_text(entry),
-            until and _("截至{day}").format(day=day(until)),
+            until and _("As of {day}").format(day=day(until)),
         )
-        note = _("：").join((entry.text("lead"), _("，").join(filter(None, terms))))
-    return _("；").join(filter(None, (note, *title_notes(village_data, entry.resource))))
+        note = _(": ").join((entry.text("lead"), pgettext("clauses", ", ").join(filter(None, terms))))
+    return _("; ").join(filter(None, (note, *title_notes(village_data, entry.resource))))
 
 
 def _part_counts(entry: Entry) -> str:
@@ -217,7 +217,7 @@ def _part_counts(entry: Entry) -> str:
         if part is not None and rule.stated in entry.table.values:
             unit = entry.table.schema.field_named(rule.stated).unit
             counts.append(f"{translate_term(part.schema.title)} {in_unit(str(len(part)), unit)}".strip())
-    return _("，").join(counts)
+    return pgettext("clauses", ", ").join(counts)
 
 
 def steps_of(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
@@ -228,7 +228,7 @@ def steps_of(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
     states = [thing.newest.cell(name) for name in thing.rule.now]
     for word, found in cells.items():
         when = next((when for when, _note in found if when is not None), None)
-        note = _("，").join(note for _when, note in found if note)
+        note = pgettext("clauses", ", ").join(note for _when, note in found if note)
         if when is None and not note and f"已{word}" in states:
             note = translate_term(f"已{word}")
         yield when, translate_term(word), note

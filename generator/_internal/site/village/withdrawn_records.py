@@ -9,7 +9,7 @@ from generator._internal.diff.plain_cells import CellFields
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.former_rows import omitted_lines
 from generator._internal.history.corrections.row_sentences import row_sentences, value_text
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.shown_records import aspect_digest
@@ -45,9 +45,9 @@ def _withdrawal_view(village_data: VillageData, correction: Correction) -> Forme
     gone = public_correction(village_data, correction).gone
     notes = list(omitted_lines(correction.gone, gone))
     if any(row.hidden for table in gone.tables for row in table.entered.removed):
-        notes.append(_("撤下的文字不再显示"))
+        notes.append(_("Withdrawn text is no longer shown"))
     if gone.refusal is not None:
-        notes.append(_("原来公开的那一版现在读不到，列不出原来的数"))
+        notes.append(_("The previously published version cannot be read, so its figures cannot be shown"))
     paths = {subject.path for subject in withdrawal.successors}
     successors = tuple(
         (resource.title, village_data.resource_url(resource))
@@ -81,9 +81,11 @@ def _row_lines(table: TableChange, item: DisclosureItem) -> Iterator[str]:
             # An article is cited by the number that its text gave it, and not by its position.
             cells = [(field, text) for field, text in cells if field.role != "number"]
             cells.sort(key=lambda cell: cell[0].role != "label")
-        line = _("，").join(_cell_text(field, text) for field, text in cells if text != field.default)
+        line = pgettext("clauses", ", ").join(
+            _cell_text(field, text) for field, text in cells if text != field.default
+        )
         if line and table.part:
-            yield _("{row}：{cells}").format(row=translate_term(table.part), cells=line)
+            yield _("{row}: {cells}").format(row=translate_term(table.part), cells=line)
         elif line:
             yield line
 

@@ -13,7 +13,7 @@ from typing import Any
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.receipt_checks import receipts_of
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import _, ngettext, pgettext, translate_term
 from generator._internal.model.table import ZERO, Table, known_sum
 from generator._internal.site.answers.ledger_payments import payments_of
 from generator._internal.site.answers.named_persons import names_somebody
@@ -78,7 +78,7 @@ class BillRows:
             self._classes[row] += f" k{min(ranks[names[row]], _BARS - 1)}"
         bars = [(category_name(name), sums[name]) for name in ranks]
         if len(rest := [value for _name, value in bars[_BARS - 1 :]]) > 1:
-            bars[_BARS - 1 :] = [(_("其余 {count} 项").format(count=len(rest)), sum(rest, ZERO))]
+            bars[_BARS - 1 :] = [(_("The other {count}").format(count=len(rest)), sum(rest, ZERO))]
         for name, value in bars:
             percent = share_of(value, max(one for _name, one in bars))
             yield BillRow(name, amount(value), percent, tone, url=urls.get(name, ""))
@@ -89,8 +89,12 @@ class BillRows:
         unit = self._summary.unit
         if kept := [rows[0] for rows in self._ledger.rows.values() if not (came[rows[0]] or went[rows[0]])]:
             names = {self._column("lead")[row] for row in kept}
-            name = translate_term(names.pop()) if len(names) == 1 and all(names) else _("期初")
-            label = _("{name}，{count} 个账户").format(name=name, count=len(kept))
+            name = (
+                translate_term(names.pop())
+                if len(names) == 1 and all(names)
+                else pgettext("short", "Opening balance")
+            )
+            label = _("{name}, {count} accounts").format(name=name, count=len(kept))
             total = known_sum(self._ledger.balance[row] for row in kept)
             figure = "" if total is None else in_unit(amount(total), unit)
             yield self._fold(kept, "kept"), BillRow(label if kept[1:] else name, figure)
@@ -98,8 +102,12 @@ class BillRows:
         sent = [went[row] for row in moved if went[row]]
         # Money that left for an account outside this ledger stays in sight.
         if sent and sum(sent) == sum(came[row] for row in moved):
-            label = ngettext("内部转账 {count} 笔", len(sent)).format(count=len(sent))
-            figure = _("{amount}，不计收支").format(amount=in_unit(amount(sum(sent, ZERO)), unit))
+            label = ngettext("{count} internal transfer", "{count} internal transfers", len(sent)).format(
+                count=len(sent)
+            )
+            figure = _("{amount}, neither income nor spending").format(
+                amount=in_unit(amount(sum(sent, ZERO)), unit)
+            )
             yield self._fold(moved, "moved"), BillRow(label, figure)
 
     def _fold(self, rows: Sequence[int], name: str) -> str:
@@ -111,9 +119,11 @@ class BillRows:
     def marks(self, village_data: VillageData, replied: Iterable[int]) -> Iterator[tuple[int, str]]:
         """Yield rows with the HTML of a mark beside their name."""
         resource = self._summary.resource
-        marks = [(row, "ok", _("有票据")) for row in receipts_of(self._table)]
-        marks += ((row, "due", _("有答复")) for row in replied)
-        marks += ((row, "", _("不计收支")) for row, names in enumerate(self._classes) if "apart" in names)
+        marks = [(row, "ok", _("Receipt")) for row in receipts_of(self._table)]
+        marks += ((row, "due", _("Reply")) for row in replied)
+        marks += (
+            (row, "", _("Not in the totals")) for row, names in enumerate(self._classes) if "apart" in names
+        )
         marks += (
             (one.row, "due", one.caution) for one in payments_of(village_data, [resource]) if one.refunded
         )

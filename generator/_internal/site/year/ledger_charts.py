@@ -14,7 +14,7 @@ from typing import NamedTuple
 from generator._internal.checks.arithmetic.continuity import first_gap, left_behind
 from generator._internal.checks.arithmetic.village_balance import closing_balances
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.period import Period, month_name
 from generator._internal.model.resource import Resource, publishable
 from generator._internal.model.table import ZERO
@@ -116,7 +116,7 @@ def short_title(period: Period) -> str:
     """Return a month without its year, and any other period's title."""
     month = period.start.month
     if period.kind == "month":
-        return _("{month}月").format(month=month, month_name=month_name(month))
+        return pgettext("date", "{month_name}").format(month=month, month_name=month_name(month))
     return period.title
 
 
@@ -174,7 +174,9 @@ def balance_line(
     since = day(known[0].resource.period.start - timedelta(days=1))
     until = day(covered_until(known[-1].resource)) or known[-1].resource.period.title
     return BalanceLine(
-        title=_("每月底账上的钱") if _kinds(periods) == {"month"} else _("每期末账上的钱"),
+        title=_("The balance at the end of each month")
+        if _kinds(periods) == {"month"}
+        else _("The balance at the end of each period"),
         finding=_comparison(known, since),
         line="".join(f"M{path}" for path in paths),
         area="".join(f"M{path}V{zero}H{run[0][0]}z" for path, run in zip(paths, runs, strict=True)),
@@ -194,11 +196,15 @@ def _comparison(ledgers: Sequence[LedgerSummary], since: str) -> str:
     for compared in (everyone, steady):
         if compared and not sum(_joined(before, after, compared) for before, after in pairwise(ledgers)):
             difference = _rise(ledgers[0], ledgers[-1], compared)
-            wording = "{change}" if compared is everyone else _("不算中途并入或没有再列的账，{change}")
+            wording = (
+                "{change}"
+                if compared is everyone
+                else _("Excluding accounts added or omitted since then: {change}")
+            )
             return wording.format(change=_change(difference, since))
     if any(left_behind(one.resource) for one in ledgers):
-        return _("中途有的账接不上，前后不好比")
-    return _("中途有账并入或没有再列，前后不好比")
+        return _("Some opening balances do not match the previous period, so balances are not compared")
+    return _("Some books were added or dropped during this time, so the balances cannot be compared")
 
 
 def _joined(before: LedgerSummary, after: LedgerSummary, entities: set[str]) -> Decimal:
@@ -225,8 +231,8 @@ def _totals_of(ledger: LedgerSummary, entities: set[str]) -> EntityTotals:
 
 def _change(difference: Decimal, since: str) -> str:
     if not difference:
-        return _("和{day}一样多").format(day=since)
-    wording = _("比{day}多 {amount}") if difference > 0 else _("比{day}少 {amount}")
+        return _("The same as on {day}").format(day=since)
+    wording = _("{amount} more than on {day}") if difference > 0 else _("{amount} less than on {day}")
     return wording.format(day=since, amount=rounded_amount(abs(difference)))
 
 
@@ -300,9 +306,9 @@ def flow_chart(
         axis=axis,
         height=_COLUMNS_HEIGHT + 2 * _LABEL_HEIGHT,
         is_monthly=is_monthly,
-        title=sums.choose(_("每月收支"), _("每月进出"))
+        title=sums.choose(_("Monthly income and spending"), _("Money in and out by month"))
         if is_monthly
-        else sums.choose(_("每期收支"), _("每期进出")),
+        else sums.choose(_("Income and spending by period"), _("Money in and out by period")),
     )
 
 
@@ -317,10 +323,22 @@ def _findings(
     is_one_year = periods[0][0].start.year == periods[-1][0].start.year
     names = [short_title(period) if is_one_year else period.title for period, _summary in periods]
     if parts := [names[index] for index in totals if periods[index][0] in partial]:
-        yield _("{period}的账不全，图上只是已公开的部分").format(period=_("、").join(parts))
+        yield _("The accounts for {period} are incomplete; the chart shows what is published").format(
+            period=_(", ").join(parts)
+        )
     for figure, most, wording in (
-        ("income", most_in, sums.choose(_("{period}收得最多：{amount}"), _("{period}进账最多：{amount}"))),
-        ("expense", most_out, sums.choose(_("{period}花得最多：{amount}"), _("{period}出账最多：{amount}"))),
+        (
+            "income",
+            most_in,
+            sums.choose(_("Highest income: {amount} in {period}"), _("Most money in: {amount} in {period}")),
+        ),
+        (
+            "expense",
+            most_out,
+            sums.choose(
+                _("Highest spending: {amount} in {period}"), _("Most money out: {amount} in {period}")
+            ),
+        ),
     ):
         peaks = [names[index] for index, own in totals.items() if getattr(own, figure) == most]
         if (
@@ -329,9 +347,11 @@ def _findings(
             and len(_kinds(periods)) == 1
             and len(peaks) < min(len(totals), _MOST_PEAKS + 1)
         ):
-            yield wording.format(period=_("、").join(peaks), amount=rounded_amount(most))
+            yield wording.format(period=_(", ").join(peaks), amount=rounded_amount(most))
     if negative := [names[index] for index, own in totals.items() if min(own.income, own.expense) < 0]:
-        yield _("{period}有合计是负数，图上不画，见下面的表").format(period=_("、").join(negative))
+        yield _("A total for {period} is negative and is not shown in the chart; see the table below").format(
+            period=_(", ").join(negative)
+        )
 
 
 def peak_label(tone: str, text: str, left: int, width: int, y: int) -> PeakLabel:

@@ -10,7 +10,7 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.own_words import set_apart
 from generator._internal.checks.arithmetic.village_balance import unit_of
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.resource import Resource, only_held_back, publishable
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.remarks.caveats import entities_of
@@ -136,7 +136,7 @@ def _has_address(village_data: VillageData) -> bool:
 def span_of(village_data: VillageData, year: LedgerYear) -> str:
     """Return the published months in words."""
     if not year.summaries:
-        return _("{year}年").format(year=year.year)
+        return pgettext("date", "{year}").format(year=year.year)
     return year_span(village_data, [summary.resource for summary in year.summaries])
 
 
@@ -144,7 +144,12 @@ def left_out(village_data: VillageData, year: LedgerYear) -> Iterator[str]:
     """Yield the note on what the year's sums leave out."""
     counted = [summary.resource for summary in year.summaries]
     if not counted:
-        yield from (_("{title}待更正，更正前不公布数字").format(title=r.title) for r in year.held_back)
+        yield from (
+            _("{title} is awaiting correction; its figures are not published until then").format(
+                title=r.title
+            )
+            for r in year.held_back
+        )
         return
     yield from year_remarks(village_data, counted, year.held_back)[:1]
 

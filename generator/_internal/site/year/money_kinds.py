@@ -53,7 +53,7 @@ class MoneyKind(NamedTuple):
     def name(self) -> str:
         """Return the category as a page prints it."""
         if self.is_misplaced:
-            return _("类别写作「{category}」的").format(category=translate_term(self.category))
+            return _("Entries filed under “{category}”").format(category=translate_term(self.category))
         return translate_term(self.category)
 
     def choose(self, *, earned: str, spent: str, came: str, went: str) -> str:

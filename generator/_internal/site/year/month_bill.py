@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
@@ -70,12 +70,14 @@ class MonthBill(NamedTuple):
     @property
     def out_title(self) -> str:
         """Return the heading of the bars that show where the money went."""
-        return self.sums.choose(_("钱花在哪"), _("钱去了哪"))
+        return self.sums.choose(
+            pgettext("short", "Where it went"), pgettext("short, unclassified", "Where it went")
+        )
 
     @property
     def largest_title(self) -> str:
         """Return the heading of the largest payments."""
-        return self.sums.choose(_("最大的几笔支出"), _("最大的几笔出账"))
+        return self.sums.choose(_("The largest payments"), pgettext("unclassified", "The largest payments"))
 
     @property
     def figure_form(self) -> str:
@@ -112,11 +114,11 @@ def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | Non
         parts=parts,
         largest=tuple(payment_row(village_data, p, largest[0].amount, p.note) for p in largest),
         categories=tuple(
-            (side, _("；").join(f"{category_name(name)} {plain_amount(value)}" for name, value in sums))
+            (side, _("; ").join(f"{category_name(name)} {plain_amount(value)}" for name, value in sums))
             for side, sums in categories
             if sums
         ),
-        year=ListLink(_("{year}年的账单").format(year=year), "", None, url) if url else None,
+        year=ListLink(_("Accounts for {year}").format(year=year), "", None, url) if url else None,
         balance="" if total.closing is None else rounded_amount(total.closing),
         is_earlier=village_data.items[resource.item.name][-1].period > resource.period,
         rows=BillRows(summary, table, kind_url) if has_entries else None,
@@ -141,7 +143,9 @@ def _kind_rows(
         for side in SIDES
     ]
     [summary] = money.summaries
-    for side, title in zip(SIDES, (_("收进来、不算收入的"), _("付出去、不算支出的")), strict=True):
+    for side, title in zip(
+        SIDES, (_("Received, but not income"), _("Paid out, but not spending")), strict=True
+    ):
         sums: dict[str, Decimal] = {}
         for (own_side, _entity, category), value in summary.passing.items():
             if own_side == side:

@@ -37,4 +37,4 @@ def leave_parts_of_amount(draft: BlockDraft) -> None:
     if total in draft.unplaced:
         draft.take(total, schema.field_named(amount))
     for label in parts:
-        draft.leave(label, _("只是其中一项的数，金额是几项的合计"))
+        draft.leave(label, _("The figure of one part only, while the amount is the sum of several"))

@@ -196,12 +196,12 @@ class BlockDraft:
 
     def ask(self, code: str, label: HeadingLabel, **facts: object) -> None:
         """Ask about a column, which is not read until the clerk has answered."""
-        self.leave(label, _("还不知道这一列是什么，没有读入"))
+        self.leave(label, _("not read until it is known what this column is"))
         self.say(code, label, None, **facts)
 
     def ask_for_field(self, label: HeadingLabel) -> None:
         """Ask the clerk which schema field a column belongs to."""
-        names = _("、").join(column.name for column in self.vocabulary.schema.fields)
+        names = _(", ").join(column.name for column in self.vocabulary.schema.fields)
         self.ask("sheet-heading-unknown", label, columns=names)
 
     def compare_unit(self, label: HeadingLabel, column: Field) -> None:
@@ -210,7 +210,7 @@ class BlockDraft:
         is_money = bool(unit) and money_factor(unit) is not None
         is_other = unit in MEASURES and bool(column.unit) and normalise_label(column.unit) != unit
         if label.text.removeprefix("每").startswith("月") and column.name.startswith("年"):
-            unit = _("每月")
+            unit = _("Every month")
             is_other = True
         if (is_money and column.unit not in ("元", "", None)) or is_other:
             message_args = {

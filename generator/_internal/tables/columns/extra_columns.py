@@ -71,7 +71,7 @@ def extra_findings(
         elif meant := next((field for field in absent if _is_slip_for(word, texts, field)), None):
             yield Finding.of("key-unknown", extra.place, key=extra.shown, known=meant.name)
         elif holds := _bearing(name, texts, schema):
-            columns = _("、").join(field.name for field in schema.columns_of(present))
+            columns = _(", ").join(field.name for field in schema.columns_of(present))
             yield Finding.of("header-unknown", extra.place, column=extra.shown, holds=holds, columns=columns)
         elif COUNTER_ACCOUNT.fullmatch(name) and any(field.role == "category" for field in absent):
             yield Finding.of("counter-account-unused", extra.place, column=extra.shown)
@@ -79,7 +79,7 @@ def extra_findings(
             left_off.append(extra)
     if left_off:
         names = list(dict.fromkeys(extra.shown for extra in left_off))
-        listed = _("、").join(names[:_MOST_NAMED]) + ("…" if names[_MOST_NAMED:] else "")
+        listed = _(", ").join(names[:_MOST_NAMED]) + ("…" if names[_MOST_NAMED:] else "")
         yield Finding.of("extra-unshown", left_off[0].place, names=listed)
 
 
@@ -132,16 +132,16 @@ def _bearing(name: str, texts: Sequence[str], schema: TableSchema) -> str:
     words = set(texts)
     figures = {row: found for row, text in enumerate(texts) if (found := figure_in(text_cell(text)))}
     if holds_money(HeadingLabel(0, "", name), figures, {}):
-        return _("金额")
+        return _("Amount")
     if questions_payment(name, words):
-        return _("状态")
+        return _("Status")
     if schema.name_of("income") and 2 * sum(bool(mark_of(text)) for text in texts) > len(texts):
-        return _("收支方向")
+        return _("Income or expense")
     # Units of quantity matter only if the schema has a quantity field. A ledger holds only money, so 台
     # (machines) beside an amount changes nothing.
     counted = {field.unit for field in schema.fields if field.is_numeric and field.unit != "元"}
     for word in words:
         is_other_measure = counted and word not in counted and measure_in(f"1{word}")
         if is_other_measure or money_factor(word) not in (None, 1) or FOREIGN_MONEY.fullmatch(word):
-            return _("单位")
+            return _("Office")
     return ""

@@ -16,7 +16,7 @@ from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.header_names import ColumnMapping, Vocabulary, is_serial
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.formats.cells.units import unit_counted, unit_of_heading
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.answers import Answers
 from generator._internal.tables.cell_findings import FindingFactory
@@ -135,10 +135,10 @@ def _map_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
     vocabulary = draft.vocabulary
     column = vocabulary.field_of(label.upper, label.lower)
     if vocabulary.is_left_out(label.upper, label.lower):
-        draft.leave(label, _("记住的对应：这一列不收"))
+        draft.leave(label, _("remembered choice: this column is left out"))
     elif not draft.answers.is_record and (kind := vocabulary.personal_kind(label.upper, label.lower)):
-        draft.leave(label, _("个人信息，没有读入"))
-        draft.report("sheet-personal-column", None, label.column, kind=_(_PERSONAL[kind]))
+        draft.leave(label, _("personal information, not read"))
+        draft.report("sheet-personal-column", None, label.column, kind=translate_message(_PERSONAL[kind]))
     elif column is None and vocabulary.is_confirmed(label.upper, label.lower):
         # The clerk mapped this heading to a field that the schema lacks. Ask again, because a guess would
         # look like a confirmed mapping.
@@ -178,9 +178,9 @@ def _ignore_serial_and_empty(draft: BlockDraft) -> None:
     rows = [row for row in draft.table.rows if sum(not cell.is_blank for cell in draft.grid.rows[row]) > 1]
     for label in list(draft.unplaced):
         if is_serial_heading(label) and holds_figures_alone(draft.grid, rows, label.column):
-            draft.leave(label, _("只是行次，本项没有这一列"))
+            draft.leave(label, _("only a row number, this item has no such column"))
         elif not has_content(draft.grid, draft.table.rows, label.column):
-            draft.leave(label, _("有表头，没有内容"))
+            draft.leave(label, _("has a heading but no content"))
 
 
 def _read_units(draft: BlockDraft, converted: Collection[int]) -> None:
@@ -214,9 +214,11 @@ def _join_voucher_number(draft: BlockDraft) -> None:
         draft.take(number, draft.vocabulary.schema.field_named(name))
         # If the number column has a complete heading of its own, add the voucher type only if types differ.
         if number == mapped and not number.upper and len(set(kinds.values())) < 2:
-            draft.leave(kind, _("经手、审批、票据等，网页上没有这一列"))
+            draft.leave(
+                kind, _("Handled by, approved by, receipts and the like: the pages have no such column")
+            )
             continue
-        draft.leave(kind, _("和右边的号合成了凭证号"))
+        draft.leave(kind, _("joined with the number on its right into the voucher number"))
         for row in kinds.keys() & numbers.keys():
             if numbers[row].isdigit():
                 draft.plan.cells[row, number.column] = text_cell(f"{kinds[row]}-{numbers[row]}")
@@ -229,7 +231,7 @@ def _with_year(draft: BlockDraft, split_date: SplitDate | None) -> SplitDate | N
     for label in list(draft.unplaced):
         years = set(draft.cells.texts(label).values()) if normalise_label(label.lower) == "年" else set()
         if len(years) == 1 and (match := _YEAR.fullmatch(years.pop())):
-            draft.leave(label, _("和月、日合成了日期"))
+            draft.leave(label, _("joined with month and day into the date"))
             return replace(split_date, year=int(match[1]))
     return split_date
 
@@ -298,11 +300,11 @@ def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, p
 
 
 _PERSONAL = {
-    "citizen-id": N_("证件号码"),
-    "account": N_("银行账号"),
-    "phone": N_("电话"),
-    "address": N_("住址"),
-    "birth-date": N_("年龄、生日"),
-    "health": N_("身体状况"),
-    "reason": N_("家庭情况"),
+    "citizen-id": N_("ID number"),
+    "account": N_("bank account number"),
+    "phone": N_("Phone"),
+    "address": N_("home address"),
+    "birth-date": N_("age or birthday"),
+    "health": N_("state of health"),
+    "reason": N_("family circumstances"),
 }

@@ -162,7 +162,7 @@ def _unmapped_findings(draft: BlockDraft) -> list[Finding]:
 def _extra(draft: BlockDraft, label: HeadingLabel) -> Extra:
     # In a list of persons an unknown heading may be somebody's name, so refer to the column by position.
     name = None if draft.reporter.hides_all else draft.heading(label)
-    shown = name or _("第 {position} 列").format(position=label.column + 1)
+    shown = name or _("column {position}").format(position=label.column + 1)
     place = Place(draft.reporter.file, draft.table.heading.row + 1, name)
     return Extra(label.text, shown, place, list(draft.cells.texts(label).values()))
 

@@ -125,7 +125,9 @@ def _merge_amount_columns(draft: BlockDraft, *, kind: str, amount_field: str) ->
             draft.plan.cells[row, first.column] = other
         if row in draft.cells.entries and left.is_blank != other.is_blank:
             draft.plan.label_values.setdefault((row, draft.first), {})[kind] = sides[left.is_blank]
-    draft.leave(second, _("和 {letters} 列合成一列读了").format(letters=column_name(first.column)))
+    draft.leave(
+        second, _("Read as one column with column {letters}").format(letters=column_name(first.column))
+    )
 
 
 def _side_of(text: str) -> str:

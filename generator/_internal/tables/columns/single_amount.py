@@ -237,7 +237,7 @@ def _by_marks(
     draft: BlockDraft, label: HeadingLabel, marks: Mapping[int, str], changes: Mapping[int, Decimal]
 ) -> int:
     """Replace each mark, such as "debit", by the word for income or expense. Return the marks' column."""
-    draft.leave(label, _("用来分收入和支出"))
+    draft.leave(label, _("used to tell income from expense"))
     side_by_mark = {side: side for side in _WORDS}
     if {DEBIT, CREDIT} & set(marks.values()):
         debit = _side_of_debit(draft, label, marks, changes)

@@ -222,7 +222,7 @@ def _put_on_side(context: ReadContext, block: TableBlock, cells: dict[str, str],
         cells[income] = ""
     elif not side:
         column = MappedColumn(block.sides, expense, context.schema.field_named(expense))
-        message_args = {"allowed": _("收入、支出")}
+        message_args = {"allowed": _("Income, expenses")}
         cells[income] = odd_cell(context, CellProblem("cell-enum", text, message_args), row, column)
 
 
@@ -238,7 +238,7 @@ def _compare_measure(context: ReadContext, block: TableBlock, cells: dict[str, s
     if block.column_of(measure) is None and unit in allowed:
         cells[measure] = unit
     if unit and unit != cells[measure]:
-        message_args = {"unit": unit, "expected": cells[measure] or _("、").join(allowed)}
+        message_args = {"unit": unit, "expected": cells[measure] or _(", ").join(allowed)}
         cells[column.field.name] = odd_cell(
             context, CellProblem("sheet-cell-unit", text, message_args), row, column
         )
@@ -288,7 +288,7 @@ def opening_record(
     if filled:
         problems = (
             *problems,
-            context.reporter.finding("sheet-opening", record.row, columns=_("、").join(filled)),
+            context.reporter.finding("sheet-opening", record.row, columns=_(", ").join(filled)),
         )
     return replace(record, cells=cells, is_opening=True), problems
 
@@ -378,7 +378,7 @@ def problem_finding(
     message_args = {
         "value": reporter.shown(problem.value),
         "column": field_.name,
-        "example": _("，例如 {example}").format(example=example) if example else "",
+        "example": _(", such as {example}").format(example=example) if example else "",
         **problem.facts,
     }
     return reporter.finding(problem.code, row, index, under=field_.name, **message_args)

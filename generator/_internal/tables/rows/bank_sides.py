@@ -77,7 +77,7 @@ def settle_sides(
     if income is debit and account_vote and as_mapped == swapped:
         context.report("sheet-subject-sides")
     elif income is debit:
-        reason = _("余额") if as_mapped != swapped else _("表的样子和摘要")
+        reason = _("the balances") if as_mapped != swapped else _("the form and the descriptions")
         context.report("sheet-bank-sides", reason=reason)
     return _with_swapped_fields(block, pair)
 

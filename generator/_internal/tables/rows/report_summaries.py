@@ -13,7 +13,7 @@ from typing import Any
 
 from generator._internal.formats.cells.grid import Kind, column_name, parse_cell_name
 from generator._internal.formats.cells.row_words import ANSWERS, Role, answer_word
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, stored_word, translate_message
 from generator._internal.tables.cell_findings import answer_address
 from generator._internal.tables.heading.header_rows import TableBlock
 from generator._internal.tables.heading.row_kinds import closing_word, shown_total, total_word
@@ -30,19 +30,19 @@ from generator._internal.tables.sums.run_sums import Run
 _ROUNDING = Decimal("0.01")
 # What to type after --row, in the language of the message.
 _TYPED_ANSWERS = {
-    Role.TOTAL: N_("{cell}=合计"),
-    Role.OPENING: N_("{cell}=期初"),
-    Role.CLOSING: N_("{cell}=期末"),
-    Role.PART: N_("{cell}=其中"),
-    Role.OTHER: N_("{cell}=不收"),
+    Role.TOTAL: N_("{cell}=total"),
+    Role.OPENING: N_("{cell}=opening"),
+    Role.CLOSING: N_("{cell}=closing"),
+    Role.PART: N_("{cell}=part"),
+    Role.OTHER: N_("{cell}=skip"),
 }
 _ROLE_DESCRIPTIONS = {
-    Role.OPENING: N_("上期的结余"),
-    Role.CLOSING: N_("本期的结余"),
-    Role.BALANCE: N_("结余"),
-    Role.TOTAL: N_("合计或结余"),
-    Role.PART: N_("上面一笔里的一部分"),
-    Role.OTHER: N_("累计数或附注"),
+    Role.OPENING: N_("the last period's balance"),
+    Role.CLOSING: N_("this period's balance"),
+    Role.BALANCE: stored_word("结余", "balance"),
+    Role.TOTAL: N_("a total or a balance"),
+    Role.PART: N_("a part of the entry above"),
+    Role.OTHER: N_("a cumulative figure or a note"),
 }
 
 
@@ -61,9 +61,9 @@ class Summaries:
         assert line is not None
         role = self._structure.roles[line]
         cells = self._context.grid.rows[line.row][block.first : block.last + 1]
-        usual_word = N_("结余") if role is Role.CLOSING else N_("合计")
+        usual_word = stored_word("结余", "balance") if role is Role.CLOSING else stored_word("合计", "Total")
         # English labels were replaced by Chinese ones when the sheet was read, so translate them back.
-        word = _(shown_total(total_word(cells) or closing_word(cells)) or usual_word)
+        word = translate_message(shown_total(total_word(cells) or closing_word(cells)) or usual_word)
         is_dropped = role is Role.PART or (role is Role.OTHER and "累计" not in line.label)
         if not is_dropped:
             self._report_unread(found)
@@ -89,20 +89,36 @@ class Summaries:
         stated = {name: f"{amount:f}" for name, amount in line.amounts.items()}
         is_understood = True
         if role is Role.PART:
-            why = _("其中的一部分，已经算在上面一行里")
+            why = _("a part that the row above already includes")
         elif role is Role.CLOSING:
-            why = _("{word}：用来核对期末的结余") if balance is not None else _("{word}：没有数字")
+            why = (
+                _("{word}: used to check the closing balance")
+                if balance is not None
+                else _("{word}: no figures")
+            )
             stated = {}
         elif line in self._totals.missed:
             why = self._report_total(line, word, block)
         elif line in self._totals.fitting:
             run = self._totals.fitting[line]
             is_below = run.size and run.lines[0].row > line.row
-            why = _("{word}：与下面各行核对相符") if is_below else _("{word}：与上面各行核对相符")
+            why = (
+                _("{word}: agrees with the rows below")
+                if is_below
+                else _("{word}: checked, matches the rows above")
+            )
         elif not line.amounts:
-            why = _("{word}：用来核对期末的结余") if balance is not None else _("{word}：没有数字")
+            why = (
+                _("{word}: used to check the closing balance")
+                if balance is not None
+                else _("{word}: no figures")
+            )
         else:
-            why = _("您说了这一行不收") if is_dropped else _("{word}：含表外各期，没有核对")
+            why = (
+                _("left out at your request")
+                if is_dropped
+                else _("{word}: includes periods outside the table, not checked")
+            )
             is_understood = False
         self._context.skip(
             line.row, why.format(word=word), stated, block=block, is_understood=is_understood, role=role
@@ -115,9 +131,9 @@ class Summaries:
             self._context.report("sheet-figure-unread", row, column)
         for line in loose.lines:
             if line in self._totals.missed:
-                self._report_total(line, _("合计"))
+                self._report_total(line, _("Total"))
         for row, figure in loose.balances:
-            word = _("上期结余") if figure.role is Role.OPENING else _("本期结余")
+            word = _("Opening balance") if figure.role is Role.OPENING else _("Closing balance")
             self._claim(row, figure.column, figure.role, figure.amount, figure.label, word)
         for row, figure in loose.mentioned:
             self._claim(row, figure.column, None, figure.amount, figure.label, "")
@@ -140,10 +156,10 @@ class Summaries:
             cell = answer_address(self._context.reporter.sheet, line.row, line.column)
             message_args: dict[str, Any] = {
                 "amount": line.sole_figure or line.figure or 0,
-                "what": _(_ROLE_DESCRIPTIONS[role]),
+                "what": translate_message(_ROLE_DESCRIPTIONS[role]),
                 "cell": cell,
                 "answer": answer_word(role),
-                "likely": _(_TYPED_ANSWERS[ANSWERS[answer_word(role)]]).format(cell=cell),
+                "likely": translate_message(_TYPED_ANSWERS[ANSWERS[answer_word(role)]]).format(cell=cell),
             }
             self._context.report("sheet-row-doubt", line.row, line.column, **message_args)
 
@@ -164,7 +180,7 @@ class Summaries:
                 )
                 if _ROUNDING * run.size < abs(stated - counted) < abs(counted) / 5:
                     message_args: dict[str, Any] = {"stated": f"{stated:f}", "counted": f"{counted:f}"}
-                    column = _("{column} 列").format(column=column_name(index))
+                    column = _("column {column}").format(column=column_name(index))
                     self._context.report(
                         "sheet-total", line.row, index, word=word, column=column, **message_args
                     )
@@ -221,9 +237,9 @@ class Summaries:
                 amounts = ((entry.row, entry.amounts.get(name, Decimal(0))) for entry in run.lines)
                 self._context.reading.findings.append(with_likely_row(finding, stated - counted, amounts))
         return (
-            _("{word}：与上面各行不符")
+            _("{word}: does not match the rows above")
             if any(map(run.counted.get, run.differing()))
-            else _("{word}：用来核对")
+            else _("{word}: used as a check")
         )
 
     def _claim(

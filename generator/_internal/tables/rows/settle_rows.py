@@ -14,7 +14,7 @@ from dataclasses import replace
 from generator._internal.formats.cells.grid import Cell, Kind
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role, proposed_role, total_name
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.heading.footers import read_footer
 from generator._internal.tables.heading.header_rows import TableBlock
@@ -42,9 +42,9 @@ from generator._internal.tables.sums.find_structure import Structure
 from generator._internal.tables.sums.run_sums import Run
 
 _SKIP_REASONS = {
-    RowKind.NUMBERED: N_("只有序号的空行"),
-    RowKind.CAPTION: N_("分段的小标题"),
-    RowKind.PAGE: N_("页码"),
+    RowKind.NUMBERED: N_("blank row with only a number"),
+    RowKind.CAPTION: N_("Heading of a section"),
+    RowKind.PAGE: N_("page number"),
 }
 _DIVIDING = (Role.TOTAL, Role.OPENING, Role.CLOSING, Role.BALANCE)
 _PAGES = lazy_regex("第([0-9]+)页.?共([0-9]+)页")
@@ -101,7 +101,7 @@ def _settle_block(
                 sheet_row.kind = RowKind.NOTHING
             elif facts.sides and not entries and says_nothing(cells[block.first : block.last + 1]):
                 # Only this one of two side-by-side lists is empty, not the whole period.
-                context.skip(sheet_row.row, _("写明本期无"), block=block)
+                context.skip(sheet_row.row, _("Say “nothing this period”"), block=block)
                 continue
             is_below = sheet_row.row > last
             # A running balance may be a formula, which would not reveal an entry whose amount was forgotten.
@@ -114,7 +114,12 @@ def _settle_block(
         if role is Role.TOTAL and (run := structure.totals.fitting.get(line)) and run.size:
             _note_subtotal(context, line, block, run)
         if role is Role.ENTRY and _is_unpaid(context, line):
-            context.skip(line.row, _("金额是 0，不算一户"), block=block, is_understood=False)
+            context.skip(
+                line.row,
+                _("the amount is 0, so the row does not count as a household"),
+                block=block,
+                is_understood=False,
+            )
             context.report("sheet-unpaid-row", line.row, line.column)
         elif role in (Role.ENTRY, Role.OPENING):
             _add_record(context, sheet_row, block, groups, structure)
@@ -204,38 +209,45 @@ def _skip_text_row(
     is_remark = (is_below and is_sentence(cells)) or (is_proved and _is_only_words(context, row))
     if kind is RowKind.FOOTER:
         reading.footer = reading.footer.over(read_footer(row_texts(grid, row), context.options.year))
-        context.skip(row, _("表尾：制表、审核、公示期等，供公开登记簿用"), block=block)
+        context.skip(
+            row,
+            _(
+                "table footer: prepared by, reviewed by, display period and the like, "
+                "for the disclosure register"
+            ),
+            block=block,
+        )
     elif kind is RowKind.BLANK:
         # Record a blank row only once, and only if it is blank in all of the side-by-side tables.
         if not sheet_row.block and is_empty(cells):
-            context.skip(row, _("空行"))
+            context.skip(row, _("blank row"))
     elif row in block.captions:
-        context.skip(row, _("分段的小标题，下面各行照它填"), block=block)
+        context.skip(row, _("Label of a section; the rows below are filled in from it"), block=block)
     elif kind in _SKIP_REASONS:
-        context.skip(row, _(_SKIP_REASONS[kind]), block=block)
+        context.skip(row, translate_message(_SKIP_REASONS[kind]), block=block)
     elif kind is RowKind.NOTHING:
         reading.says_nothing = True
-        context.skip(row, _("写明本期无"), block=block)
+        context.skip(row, _("Say “nothing this period”"), block=block)
     elif kind is RowKind.EXAMPLE:
-        context.skip(row, _("示例行"), block=block, is_understood=False)
+        context.skip(row, _("example row"), block=block, is_understood=False)
     elif row in loose.rows:
-        context.skip(row, _("写明的结余、合计，用来核对"), block=block)
+        context.skip(row, _("a stated balance or total, used as a check"), block=block)
     elif loose.answers.of_row(row, block) is Role.OTHER:
-        context.skip(row, _("您说了这一行不收"), block=block, is_understood=False)
+        context.skip(row, _("left out at your request"), block=block, is_understood=False)
     elif row in context.unit_rows:
-        context.skip(row, _("写明金额的单位"), block=block)
+        context.skip(row, _("states the unit of the amounts"), block=block)
     elif kind is RowKind.LONE and groups.opens(cells):
-        context.skip(row, _("小组的标题，下面各行是这个组的"), block=block)
+        context.skip(row, _("Heading of a group; the rows below belong to it"), block=block)
     elif kind is RowKind.LONE and _is_bare_total(cells[block.first : block.last + 1]):
-        context.skip(row, _("{word}：没有数字").format(word=_("合计")), block=block)
+        context.skip(row, _("{word}: no figures").format(word=_("Total")), block=block)
     elif kind is RowKind.LONE and is_below and is_signature(cells):
-        context.skip(row, _("落款"), block=block)
+        context.skip(row, _("signature"), block=block)
     elif kind is RowKind.NOTE or (kind is RowKind.LONE and is_remark):
         is_boilerplate = is_usual_note(whole_row_text(grid, row))
         reading.findings.append(
             replace(context.reporter.finding("sheet-note", row), is_routine=is_boilerplate)
         )
-        context.skip(row, _("说明文字"), block=block, is_understood=False)
+        context.skip(row, _("explanatory text"), block=block, is_understood=False)
     else:
         context.report("sheet-row-unplaced", row)
 

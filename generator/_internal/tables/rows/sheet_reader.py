@@ -114,14 +114,14 @@ def read_rows_of(
 def _skip_titles(context: ReadContext, table: SheetTable) -> None:
     table_rows = context.reading
     for row in table.title_rows:
-        context.skip(row, _("标题"), kind=SkippedKind.TITLE)
+        context.skip(row, _("Title"), kind=SkippedKind.TITLE)
         table_rows.footer = table_rows.footer.over(
             read_footer(row_texts(context.grid, row), context.options.year)
         )
     for row in range(table.heading.row, table.heading.row + table.heading.depth):
-        context.skip(row, _("表头"), kind=SkippedKind.HEADING)
+        context.skip(row, _("heading"), kind=SkippedKind.HEADING)
     for row in table.repeated:
-        context.skip(row, _("重复的标题或表头"), kind=SkippedKind.HEADING)
+        context.skip(row, _("repeated title or heading"), kind=SkippedKind.HEADING)
 
 
 def _parse_rows(

@@ -61,7 +61,7 @@ def plan_statement(draft: BlockDraft, adviser: Adviser) -> None:
     adviser.finish(draft, villages)
     report_unheaded(draft)
     for label in list(draft.unplaced):
-        draft.leave(label, _("网页上没有这一列"))
+        draft.leave(label, _("the page has no such column"))
     plan.numbered = schema.field_named(schema.rows.counter) if schema.rows.counter else None
     if draft.in_role("entity") is None:
         plan.added[draft.grid.width] = entity
@@ -83,11 +83,11 @@ def _map_column(draft: BlockDraft, label: HeadingLabel, *, lead: Field, amount: 
         or is_village(label)
         or draft.vocabulary.is_left_out(label.upper, label.lower)
     ):
-        draft.leave(label, _("网页上没有这一列"))
+        draft.leave(label, _("the page has no such column"))
     elif is_money and _is_of_these_days(draft, label):
         draft.take(label, amount)
     elif is_money and _is_of_other_days(draft, label, is_known=field is not None):
-        draft.leave(label, _("不是本期的数"))
+        draft.leave(label, _("not a figure of this period"))
     elif field is None:
         draft.unplaced.append(label)
     else:

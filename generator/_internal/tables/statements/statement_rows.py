@@ -40,7 +40,7 @@ def read_statement(reading: TableReading, vocabulary: Vocabulary, constants: Map
             for line, counted in faults[:1]:
                 code = "statement-row" if counted is None else "sheet-total"
                 facts = {
-                    "word": _("合计"),
+                    "word": _("Total"),
                     "column": name,
                     "stated": str(line.amount),
                     "counted": str(counted),
@@ -53,7 +53,7 @@ def read_statement(reading: TableReading, vocabulary: Vocabulary, constants: Map
             continue
         rows.footer = rows.footer.over(read_footer(texts, reading.options.year))
         is_understood = row in read or not any(map(amounts_in_words, texts))
-        skipped = SkippedCells(reporter.sheet, row + 1, None, _("合计") if row in read else _("标题"))
+        skipped = SkippedCells(reporter.sheet, row + 1, None, _("Total") if row in read else _("Title"))
         for number, block in enumerate(plan.blocks):
             if (row, number) not in taken:
                 bounds = block.first, block.last

@@ -6,13 +6,22 @@ from collections.abc import Iterable
 from dataclasses import replace
 from decimal import Decimal
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.tables.cell_findings import CellFinding
 
-_LEFT_OUT = N_("差的正好是第 {row} 行的数：请看这一行是不是多写了，或者没有算进去")
-_TWICE = N_("差的正好是第 {row} 行的数：请看这一行是不是算了两遍，或者漏了同样的一笔")
-_OTHER_SIDE = N_("差的正好是第 {row} 行的两倍：请看这一行的收入、支出是不是写反了")
-_MISTYPED = N_("第 {row} 行的 {amount} 如果是 {fits} 就对上了：请看这一格是不是写错了")
+_LEFT_OUT = N_(
+    "That is exactly the amount in row {row}; check whether the row is extra or was left out of the total"
+)
+_TWICE = N_(
+    "That is exactly the amount in row {row}; "
+    "check whether it was counted twice, or an identical entry is missing"
+)
+_OTHER_SIDE = N_(
+    "That is exactly twice the amount in row {row}; check whether its income and expense are swapped"
+)
+_MISTYPED = N_(
+    "The figures would agree if {amount} in row {row} were {fits}: check whether that cell is mistyped"
+)
 
 
 def with_likely_row(
@@ -30,17 +39,19 @@ def with_likely_row(
         (_TWICE, lambda amount: amount == difference),
         (_MISTYPED, lambda amount: _is_mistyped(amount, amount + difference)),
     )
-    words = _("相差 {difference}").format(difference=abs(difference))
+    words = _("The difference is {difference}").format(difference=abs(difference))
     for wording, explains in typos:
         found = [entry for entry in entries if explains(entry[1])]
         if len(found) == 1:
             row, amount = found[0]
-            likely = _(wording).format(row=row + 1, amount=abs(amount), fits=abs(amount + difference))
-            words = _("{first}。{second}").format(first=words, second=likely)
+            likely = translate_message(wording).format(
+                row=row + 1, amount=abs(amount), fits=abs(amount + difference)
+            )
+            words = _("{first}. {second}").format(first=words, second=likely)
             return replace(finding, finding=replace(finding.finding, hint=words))
         if found:
             break
-    hint = _("{first}。{second}").format(first=words, second=finding.finding.hint)
+    hint = _("{first}. {second}").format(first=words, second=finding.finding.hint)
     return replace(finding, finding=replace(finding.finding, hint=hint))
 
 

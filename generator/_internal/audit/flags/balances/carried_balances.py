@@ -26,20 +26,28 @@ class BalanceNotCarried(RedFlag):
     """A debt appears with an opening balance and is repaid, or a balance is gone from the next table."""
 
     name = "balance-not-carried"
-    kind = N_("借款和账不符")
-    title = N_("余额和上一期的表接不上")
-    question = N_("这笔余额是从哪里来的，或者到哪里去了？")
+    kind = N_("Loans differ from the ledger")
+    title = N_("A balance does not match the previous table")
+    question = N_("Where did this balance come from, or where did it go?")
     rule = N_(
-        "村里欠的一笔债，上一期的表里没有，却带着期初余额出现，又还了 {least} 元以上。"
-        "或者一笔余额在以后的表里不见了，减去账上此后收付的和会议减免的，还差 {least} 元以上。"
+        "This rule flags a village debt that appears with an opening balance although it was not "
+        "in the previous table, if {least} yuan or more is then repaid. "
+        "It also flags a balance that disappears from later tables while {least} yuan "
+        "or more is still outstanding, after allowing for later ledger entries and waivers."
     )
     example = N_(
-        "第二季度的表里多出一笔旧债，当季就还了一部分。"
-        "上一期的表里没有这笔 23,000.00 元的债，却已经还了 6,500.00 元。"
+        "An old debt of 23,000 yuan first appears in the second quarter's table, "
+        "and 6,500 yuan is repaid in the same quarter."
     )
-    why = N_("凭空添一笔旧债，就可以用还债的名义付钱；把一笔欠款从表里拿掉，就没有人再去收。")
-    innocent = N_("清查时才发现的旧账；没有变动的行漏抄了；换了编号或名称。")
-    look_at = N_("原始的借据、欠条和入账凭证，并向对方核对余额。")
+    why = N_(
+        "An invented debt allows money to be paid out as a repayment. "
+        "A receivable that is removed from the table is never collected."
+    )
+    innocent = N_(
+        "An old debt was discovered during a review of the books; an unchanged row was not copied over; "
+        "the number or name changed."
+    )
+    look_at = N_("The original loan notes, IOUs and vouchers; confirm the balance with the other party.")
     needs = (LEDGER,)
     also_reads = (*breaks.CARRIED, "receivables", "meeting")
 
@@ -66,11 +74,13 @@ class BalanceNotCarried(RedFlag):
         repaid = min(opening, sum((one.number("本期减少") or ZERO for one in repaying), ZERO))
         subject = f"{row.resource.stem}/{lasting_name(row)}/opening"
         if repaid < self.least:
-            said = _("期初余额 {opening} 元，上一期的表里没有。").format(opening=money(opening))
+            said = _("The previous table does not include this opening balance of {opening} yuan.").format(
+                opening=money(opening)
+            )
             return self.gap([row], opening, said, subject=subject)
-        said = _("上一期的表里没有这笔 {opening} 元的债，却已经还了 {amount} 元。").format(
-            opening=money(opening), amount=money(repaid)
-        )
+        said = _(
+            "The previous table does not include this debt of {opening} yuan, yet {amount} yuan was repaid."
+        ).format(opening=money(opening), amount=money(repaid))
         return self.flag(list(dict.fromkeys((row, *repaying))), repaid, said, subject=subject, is_dated=False)
 
     def _of_dropped(self, books: Books, gone: breaks.Dropped) -> Iterator[Flag | NotCompared]:
@@ -87,9 +97,9 @@ class BalanceNotCarried(RedFlag):
         # A fund may be spent under any category.
         pool = set(links.pool(thing) if thing and row.text("对方") else later)
         loose = [one for one in later if one in pool and one not in own and one.day <= table.period.end]
-        said = _("还有余额 {amount} 元，「{table}」里却没有这一行了。").format(
-            amount=money(balance), table=table.title
-        )
+        said = _(
+            "A balance of {amount} yuan was outstanding, but this row is no longer in “{table}”."
+        ).format(amount=money(balance), table=table.title)
         rows = [row, *(one.row for one in own)]
         subject = f"{row.resource.stem}/{lasting_name(row)}/closing"
         if (

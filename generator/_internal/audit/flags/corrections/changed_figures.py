@@ -12,7 +12,7 @@ from generator._internal.diff.table_diff import CellChange
 from generator._internal.history.corrections.changed_parties import PARTIES
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.moved_money import changed_cells
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_message, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.receipt import ROLE
 
@@ -24,8 +24,12 @@ _LONGEST_QUOTE = 60
 def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
     """Return the sentences on the changed rows, and on columns that came or went; "" if there are none."""
     kept = (one.difference for one in correction.changes.tables if one.difference.columns.common)
-    columns = _("，").join(redact_text(line) for one in kept for line in column_lines(one.columns))
-    said = _("{columns}；整列的内容没有逐行列出。").format(columns=columns) if columns else ""
+    columns = pgettext("clauses", ", ").join(
+        redact_text(line) for one in kept for line in column_lines(one.columns)
+    )
+    said = (
+        _("{columns}; a whole column is not listed row by row. ").format(columns=columns) if columns else ""
+    )
     return _changed_rows(correction, books) + said
 
 
@@ -38,20 +42,24 @@ def _changed_rows(correction: Correction, books: CorrectedBooks) -> str:
     rest: list[list[CellChange]] = []
     for table in books.masked(correction).tables:
         for row in sorted(table.entered.changed, key=lambda x: -weight_of(x, table.difference, table.schema)):
-            cells = [x for x in changed_cells(row, table) if x.column not in (LIST_DIGEST, _(LIST_DIGEST))]
+            cells = [
+                x
+                for x in changed_cells(row, table)
+                if x.column not in (LIST_DIGEST, translate_message(LIST_DIGEST))
+            ]
             if cells and len(said) == _MOST_ROWS:
                 rest.append(cells)
-            elif words := _("，").join(_change_of(cell, item, books) for cell in cells):
-                place = translate_term(table.part) or _("原第 {line} 行").format(line=row.before.line)
+            elif words := pgettext("clauses", ", ").join(_change_of(cell, item, books) for cell in cells):
+                place = translate_term(table.part) or _("formerly line {line}").format(line=row.before.line)
                 is_head = not (table.part or table.schema.fields)
-                said.append(words if is_head else _("{place}（{words}）").format(place=place, words=words))
-    listed = _("；").join(said)
+                said.append(words if is_head else _("{place} ({words})").format(place=place, words=words))
+    listed = _("; ").join(said)
     others = ""
     if rest:
-        listed = _("{rows}等 {count} 处").format(rows=listed, count=len(said) + len(rest))
+        listed = _("{rows} and others, {count} in total").format(rows=listed, count=len(said) + len(rest))
         columns = dict.fromkeys(_column_of(cell) for cells in rest for cell in cells)
-        others = _("其余几处改的栏：{columns}。").format(columns=_("、").join(columns))
-    return _("改过的：{rows}。").format(rows=listed) + others if said else ""
+        others = _("Columns changed in the others: {columns}.").format(columns=_(", ").join(columns))
+    return _("Changed: {rows}. ").format(rows=listed) + others if said else ""
 
 
 def _is_quoted(cell: CellChange, item: DisclosureItem) -> bool:
@@ -69,7 +77,7 @@ def _column_of(cell: CellChange) -> str:
 
 def _change_of(cell: CellChange, item: DisclosureItem, books: CorrectedBooks) -> str:
     if not _is_quoted(cell, item):
-        return _("{column}改了").format(column=_column_of(cell))
+        return _("{column} changed").format(column=_column_of(cell))
     texts = (redact_text(text, cell.column) for text in (cell.before, cell.after))
-    old, new = (quoted(books, text, ()) or _("（空）") for text in texts)
+    old, new = (quoted(books, text, ()) or _("(empty)") for text in texts)
     return f"{_column_of(cell)} {old} → {new}"

@@ -9,7 +9,7 @@ from generator._internal.audit.flags.corrections.correction_flag import Correcti
 from generator._internal.checks.figures import money
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.history.corrections.moved_money import moved_money
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, NP_, _
 
 
 class VanishedRows(CorrectionFlag):
@@ -17,12 +17,23 @@ class VanishedRows(CorrectionFlag):
 
     name = "vanished-rows"
     key = "vanished"
-    title = N_("公开过的行不见了")
-    question = N_("公开过的行（或整份内容）后来没有了。删去的依据是什么？")
-    rule = N_("公开过的行或整份记录后来没有了，而且涉及金额。写了原因的，{least:,} 元以上才列。")
-    example = N_("公开过的「买水管」1210 元，后来从账上删去了。")
-    why = N_("删去一笔收入或支出，以后看账的人就不知道有过这笔钱。")
-    innocent = N_("同一笔记了两次；记错了月份或村，已经挪到该在的地方；表因为有错暂不公开")
+    title = N_("Published rows disappeared")
+    question = N_(
+        "Published rows (or the whole record) were later removed. On what grounds were they deleted?"
+    )
+    rule = N_(
+        "Published rows that involve money, or a whole record, were later removed. "
+        "If a reason is given, this is flagged only if the amount is at least {least:,} yuan."
+    )
+    example = N_("A published payment of ¥1210 for pipes was later deleted.")
+    why = N_(
+        "Once an income or expense entry is deleted, "
+        "later readers have no way of knowing that the money existed."
+    )
+    innocent = N_(
+        "it was entered twice; it was in the wrong month or village and was moved; "
+        "the table is being withheld because of an error"
+    )
 
     least: Decimal = Decimal(100)
 
@@ -40,12 +51,20 @@ class BackDatedRows(CorrectionFlag):
     name = "back-dated-rows"
     key = "back-dated"
     yields_to = (VanishedRows,)
-    title = N_("公开后补进以前的行")
-    question = N_("公开以后新增了行，行里的日期却在公开以前。这一笔当时为什么没有列出来？")
-    rule = N_("张贴以后新增了行，行里的日期在张贴以前，而且涉及金额。写了原因的，{least:,} 元以上才列。")
-    example = N_("9 月的账张贴以后，补进了 9 月 20 日的运费 420 元。")
-    why = N_("村民看过的那张表上没有这一笔。")
-    innocent = N_("票据交来得晚；银行的利息、手续费对账时才知道")
+    title = N_("Backdated rows added after publication")
+    question = N_(
+        "A row was added after publication, but it is dated before the record was published. "
+        "Why was this entry not listed at the time?"
+    )
+    rule = N_(
+        "A row that involves money was added after the record was posted, but is dated before the posting. "
+        "If a reason is given, it is flagged only if the amount is at least {least:,} yuan."
+    )
+    example = N_("After September's ledger was posted, a ¥420 freight charge dated 20 September was added.")
+    why = N_("This entry was not in the table that villagers saw.")
+    innocent = N_(
+        "the receipt was submitted late; bank interest or fees were only discovered during reconciliation"
+    )
 
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether an added row is older than the posting."""
@@ -67,14 +86,18 @@ class ClosedPeriodChanged(CorrectionFlag):
     name = "closed-period-changed"
     key = "closed"
     yields_to = (VanishedRows, BackDatedRows)
-    title = N_("后一期公开后改前一期")
+    title = N_("Earlier period changed after a later one was published")
     question = N_(
-        "后面一期已经公开，前面一期又改了。依据是什么？改了金额或账户的，后面各期的结余有没有跟着改？"
+        "A later period was already published when an earlier one was changed. On what grounds? "
+        "If an amount or account changed, were the later balances changed too?"
     )
-    rule = N_("后一期张贴以后改了前一期，而且涉及金额。写了原因的，{least:,} 元以上才列。")
-    example = N_("10 月的账已经张贴，9 月的一笔 1210 元又改成了 3210 元。")
-    why = N_("很少有人回头看旧账，以后各期的结余却都跟着变。")
-    innocent = N_("对账或审计时发现了以前抄错的数")
+    rule = N_(
+        "A change that involves money was made to one period after the next period had been posted. "
+        "If a reason is given, it is flagged only if the amount is at least {least:,} yuan."
+    )
+    example = N_("After October was posted, a September entry was changed from ¥1210 to ¥3210.")
+    why = N_("Few people look at old ledgers, but changing one alters every later balance.")
+    innocent = N_("a reconciliation or an audit found a figure that was miscopied")
 
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether the next period of the same item was posted before the change."""
@@ -88,12 +111,21 @@ class LateCorrection(CorrectionFlag):
     name = "late-correction"
     key = "late"
     yields_to = (*ClosedPeriodChanged.yields_to, ClosedPeriodChanged)
-    title = N_("张贴期满后才改")
-    question = N_("张贴结束以后，内容又改了。为什么当时没有发现？改过以后有没有重新张贴？")
-    rule = N_("第一次张贴结束以后才改，而且涉及金额。写了原因的，{least:,} 元以上才列。")
-    example = N_("张贴期满以后，「买水管」从 1210 元改成了 3210 元。")
-    why = N_("村民在公开栏上看到的，和现在账上的不是同一个数。")
-    innocent = N_("村民看了张贴的表提出来，核实以后才改；已经重新张贴")
+    title = N_("Changed only after the display period ended")
+    question = N_(
+        "The content was changed after the display period ended. Why was the mistake not found at the time? "
+        "Was the record posted again after the change?"
+    )
+    rule = N_(
+        "A change that involves money was made after the first posting had ended. "
+        "If a reason is given, it is flagged only if the amount is at least {least:,} yuan."
+    )
+    example = N_("After the display period ended, a payment for pipes was changed from ¥1210 to ¥3210.")
+    why = N_("The figure that villagers saw on the notice board differs from the one now in the books.")
+    innocent = N_(
+        "a villager queried the posted table, and checking the query took time; "
+        "the corrected table has been posted"
+    )
 
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether the first posting was over; a running register's update is no correction."""
@@ -108,14 +140,20 @@ class RepeatedCorrection(CorrectionFlag):
     name = "repeated-correction"
     key = "repeated"
     yields_to = (*LateCorrection.yields_to, LateCorrection)
-    title = N_("同一份改了几次")
-    question = N_("同一份内容公开以后改过 2 次或更多。前一次更正为什么没有改全？")
-    rule = N_(
-        "一份记录的第 {times} 次或以后的更正，而且涉及金额。写了原因的，几次合计 {least:,} 元以上才列。"
+    title = N_("The same record was changed several times")
+    question = N_(
+        "The same content was changed 2 or more times after publication. "
+        "Why did the earlier correction not fix everything?"
     )
-    example = N_("张贴期内，「买水管」先从 1210 元改成 1810 元，又改成 2410 元。")
-    why = N_("一笔大的改动可以分成几次，每次都不显眼。")
-    innocent = N_("几处错是先后发现的；改错了又改回来")
+    rule = N_(
+        "A record is corrected {times} or more times, and money is involved. "
+        "If a reason is given, it is flagged only if the changes total at least {least:,} yuan."
+    )
+    example = N_(
+        "During the display period, a payment for pipes was changed from ¥1210 to ¥1810, and then to ¥2410."
+    )
+    why = N_("A large change can be made in steps, none of which stands out.")
+    innocent = N_("the mistakes were found one after another; a wrong correction was undone")
 
     times: int = 2
 
@@ -135,7 +173,9 @@ class RepeatedCorrection(CorrectionFlag):
         """Return the sum of the small corrections, where that is why it is asked about."""
         if super().raises(case):
             return ""
-        return _("连同此前几次小的改动，共涉及 {amount} 元。").format(amount=money(self._small_total(case)))
+        return _("Including earlier small changes, {amount} yuan is involved. ").format(
+            amount=money(self._small_total(case))
+        )
 
     def _small_total(self, case: CorrectionCase) -> Decimal:
         if not (self.marks(case) and moved_money(case.correction)):
@@ -150,12 +190,18 @@ class UnexplainedCorrection(CorrectionFlag):
     name = "unexplained-correction"
     key = "unexplained"
     yields_to = (*RepeatedCorrection.yields_to, RepeatedCorrection)
-    title = N_("没有说明原因")
-    question = N_("改动没有写更正原因。请补充说明。")
-    rule = N_("公开以后的改动涉及金额，提交里和登记簿里都没有写原因。")
-    example = N_("张贴期内，「买水管」从 1210 元改成 1120 元，没有写原因。")
-    why = N_("没有原因，就分不清是改正错误，还是改掉不想让人看的数。")
-    innocent = N_("忘了写；原因写在纸面的更正说明上")
+    title = NP_("red flag", "No reason given")
+    question = N_("No reason was given for this correction. Please add an explanation.")
+    rule = N_(
+        "A change that involves money was made after publication, "
+        "and neither the commit nor the register gives a reason."
+    )
+    example = N_(
+        "During the display period, a payment for pipes was changed from ¥1210 to ¥1120, "
+        "and no reason was given."
+    )
+    why = N_("Without a reason, fixing a mistake looks the same as removing an unwelcome figure.")
+    innocent = N_("the reason was left out by mistake; the reason is on the printed correction notice")
 
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether a file was changed without a reason."""
@@ -167,12 +213,24 @@ class LargeCorrection(CorrectionFlag):
 
     name = "large-correction"
     key = "large"
-    title = N_("改动的金额较大或不明")
-    question = N_("公开过的内容改了，涉及的钱不少，或者算不出。改后的数和原始凭证对得上吗？")
-    rule = N_("公开以后的改动涉及 {least:,} 元以上，又不属于别的几条。还在张贴期内、写了原因的也列。")
-    example = N_("张贴期内，「买水管」从 1210 元改成 3210 元，原因写的是抄错。")
-    why = N_("把一笔收入改得很小，和删去它差不多；先看过表的村民不一定再看一遍。")
-    innocent = N_("多写或少写了一位数；小数点点错了")
+    title = N_("A large or unknown amount was changed")
+    question = N_(
+        "Published content was changed by a large or unknown amount. "
+        "Do the new figures agree with the vouchers?"
+    )
+    rule = N_(
+        "A change after publication involves {least:,} yuan or more and is not covered by another rule. "
+        "It is flagged even if it was made while the record was still posted and a reason was given."
+    )
+    example = N_(
+        "During the display period, a payment for pipes was changed from ¥1210 to ¥3210, "
+        "to fix a copying error."
+    )
+    why = N_(
+        "Reducing an income entry to almost nothing is much like deleting it, "
+        "and villagers who saw the table early may not look again."
+    )
+    innocent = N_("An extra or missing digit; a misplaced decimal point")
 
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether a file was changed by what may be much, and no weightier rule asks about it."""
@@ -190,12 +248,24 @@ class IndirectChange(CorrectionFlag):
     name = "indirect-change"
     key = "indirect"
     yields_to = (VanishedRows,)
-    title = N_("表没有改，网页变了")
-    question = N_("公开过的网页变了：是表有错暂不公开，还是登记、票据、名单、规则或外观改了？为什么？")
-    rule = N_("记录的文件没有改，公开过的网页却变了，涉及 {least:,} 元以上。")
-    example = N_("账没有动，县里改了表格的规则，网页上的收入合计跟着变了。")
-    why = N_("不动表，改规则或模板也能改变村民看到的数。")
-    innocent = N_("县里统一改了算法；前面一期更正以后，空着的余额跟着变")
+    title = N_("The page changed but the table did not")
+    question = N_(
+        "Why did this published page change? Is its table being withheld because of an error, "
+        "or did the register, a receipt, a list, a rule or the theme change?"
+    )
+    rule = N_("A published page changed by {least:,} yuan or more, although its file did not.")
+    example = N_(
+        "The ledger stayed the same, "
+        "but the county changed its schema and the total income shown on the page changed."
+    )
+    why = N_(
+        "Changing a rule or template can alter the figures that villagers see without any change "
+        "to the table."
+    )
+    innocent = N_(
+        "the county changed a calculation for all villages; "
+        "blank balances were recalculated after an earlier period was corrected"
+    )
 
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether something other than the data file changed the page."""

@@ -16,7 +16,7 @@ from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.manual_changes import largest_of, weight_of
 from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.table_diff import RowAt
-from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages import _, join_texts, pgettext, translate_term
 from generator._internal.model.flag import FlaggedRow
 from generator._internal.model.receipt import ROLE
 
@@ -38,10 +38,13 @@ def corrected_rows(case: CorrectionCase, books: CorrectedBooks) -> tuple[list[Fl
     said += _added(case, books)
     standing, lost = _standing(case, books)
     if standing and any(table.entered.removed for table in case.correction.changes.tables):
-        said += _("{rows}是同时改过或添上的，还在表里。").format(rows=title_of_rows(standing))
+        said += _("{rows}: edited or added at the same time, and still in the table. ").format(
+            rows=title_of_rows(standing)
+        )
     if lost:
         said += _(
-            "当时改过或添上的行，有 {count} 行在现在的表里没有找到：可能后来又改过、删去了，或者表暂不公开。"
+            "Of the rows edited or added at that time, {count} could not be found in the current table. "
+            "They may have been edited or deleted since, or the table may be withheld. "
         ).format(count=lost)
     return [*deleted, *map(flagged_row, standing)] or [whole], said
 
@@ -72,18 +75,25 @@ def _deleted(case: CorrectionCase, books: CorrectedBooks, whole: FlaggedRow) -> 
         own = sorted(not_rewritten(table), key=lambda row: -weight_of(row, table.difference, table.schema))
         gone += ((table, as_shown[row]) for row in own)
     rewritten = sum(len(table.entered.removed) for table in correction.changes.tables) - len(gone)
-    rest = _("改写以前的 {count} 行没有列出。").format(count=rewritten) if rewritten else ""
+    rest = (
+        _("Earlier versions of rewritten rows are not listed ({count} in total). ").format(count=rewritten)
+        if rewritten
+        else ""
+    )
     if not gone:
-        return [], _("不见的行都有日期和名称相同的新行，像是改写，不是删去。") + rest
+        return [], _(
+            "Each missing row matches a new row with the same date and name, "
+            "so the rows appear to have been rewritten rather than deleted. "
+        ) + rest
     rows = []
     names = []
     for table, row in gone[:_MOST_NAMED]:
-        place = _place(table, row, _("原第 {line} 行"))
+        place = _place(table, row, _("formerly line {line}"))
         cells = _quoted_cells(table, row, books)
-        title = _("{table}（已删去：{place}）").format(table=whole.title, place=place)
+        title = _("{table} (deleted: {place})").format(table=whole.title, place=place)
         rows.append(whole._replace(title=title, cells=cells))
         names.append(_named(place, table, cells))
-    return rows, _("删去的：{rows}。").format(rows=_listed(names, len(gone))) + rest
+    return rows, _("Deleted: {rows}. ").format(rows=_listed(names, len(gone))) + rest
 
 
 def _added(case: CorrectionCase, books: CorrectedBooks) -> str:
@@ -94,10 +104,10 @@ def _added(case: CorrectionCase, books: CorrectedBooks) -> str:
     added.sort(key=lambda one: -weight_of(one[1], one[0].difference, one[0].schema))
     names = []
     for table, row in added[:_MOST_NAMED]:
-        place = _place(table, row, _("当时第 {line} 行"))
+        place = _place(table, row, _("then line {line}"))
         cells = _quoted_cells(table, row, books)
         names.append(_named(place, table, cells))
-    return _("添上的：{rows}。").format(rows=_listed(names, len(added)))
+    return _("Added: {rows}. ").format(rows=_listed(names, len(added)))
 
 
 def _place(table: TableChange, row: RowAt, by_line: str) -> str:
@@ -108,13 +118,17 @@ def _place(table: TableChange, row: RowAt, by_line: str) -> str:
 
 
 def _named(place: str, table: TableChange, cells: tuple[tuple[str, str], ...]) -> str:
-    words = _("，").join(_naming(table, cells))
-    return _("{place}（{words}）").format(place=place, words=words) if words else place
+    words = pgettext("clauses", ", ").join(_naming(table, cells))
+    return _("{place} ({words})").format(place=place, words=words) if words else place
 
 
 def _listed(names: list[str], count: int) -> str:
-    listed = _("；").join(names)
-    return _("{rows}等 {count} 处").format(rows=listed, count=count) if count > len(names) else listed
+    listed = _("; ").join(names)
+    return (
+        _("{rows} and others, {count} in total").format(rows=listed, count=count)
+        if count > len(names)
+        else listed
+    )
 
 
 def _quoted_cells(table: TableChange, row: RowAt, books: CorrectedBooks) -> tuple[tuple[str, str], ...]:

@@ -22,7 +22,7 @@ from generator._internal.history.corrections.moved_money import (
     may_hide_money,
     moved_money,
 )
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.model.flag import Flag, NotCompared, short_digest
 
 
@@ -36,8 +36,10 @@ class CorrectionFlag(RedFlag):
 
     key: ClassVar[str]
     yields_to: ClassVar[tuple[type[CorrectionFlag], ...]] = ()
-    kind = N_("公开以后改账")
-    look_at = N_("这份记录的「更正记录」，改动的那几行的原始凭证，重新张贴的照片")
+    kind = N_("Changes after publication")
+    look_at = N_(
+        "The record's corrections, the vouchers of the changed rows, and a photograph of the new posting"
+    )
     needs = ()
 
     least: Decimal = Decimal(1000)
@@ -45,7 +47,10 @@ class CorrectionFlag(RedFlag):
     @property
     def stated_rule(self) -> str:
         """Return the rule, and the changes whose money is not known."""
-        return super().stated_rule + _("改了面积、数量、单价、标准或到户名单的，算不出金额，写了原因也列。")
+        return super().stated_rule + _(
+            " A change to an area, quantity, price, rate or household list has no calculable amount, "
+            "so it is flagged even if a reason is given."
+        )
 
     @abstractmethod
     def marks(self, case: CorrectionCase) -> bool:
@@ -77,9 +82,17 @@ class CorrectionFlag(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each correction that has this mark and is worth a question."""
         if not isinstance(books, CorrectedBooks) or not books.corrections.has_history:
-            yield self.not_compared(books, _("记录没有版本历史（不在 git 仓库里），公开以后的改动没有比对"))
+            yield self.not_compared(
+                books,
+                _(
+                    "The records have no history (they are not in a git repository), "
+                    "so changes after publication were not compared"
+                ),
+            )
         elif books.corrections.is_shallow:
-            yield self.not_compared(books, _("这份克隆只有最近一段历史，更早的改动没有比对"))
+            yield self.not_compared(
+                books, _("This clone has only recent history, so earlier changes were not compared")
+            )
         if isinstance(books, CorrectedBooks):
             yield from (self._flag_on(case, books) for case in books.cases if self.raises(case))
 
@@ -89,17 +102,25 @@ class CorrectionFlag(RedFlag):
         # What it replaced is known before the correction is published, and stays the same afterwards.
         version = f"{before.line}:{before.digest}" if before else "".join(correction.commits[:1])
         subject = f"{record.name}/{record.stem}/{correction.kind}/{version or correction.day}"
-        message = _("{record}在 {day} 改过，{money}。").format(
+        message = _("{record} was changed on {day}: {money}. ").format(
             record=record.title, day=correction.day, money=_moved(correction)
         )
         shown, said = corrected_rows(case, books)
-        reason = _("写的原因是「{reason}」") if correction.reason else _("没有说明原因")
+        reason = (
+            _("the reason given is “{reason}”")
+            if correction.reason
+            else pgettext("red flag", "No reason given")
+        )
         if correction.is_withheld and not correction.reason:
-            reason = _("表里有错，改好才显示")
+            reason = _("The table has an error and will be shown once it is fixed")
         details = (
-            _(self.title) + _("。"),
-            reason.format(reason=correction.reason) + _("。"),
-            _("名单只比了户数和合计，看不出各户之间挪了多少") + _("。")
+            translate_message(self.title) + _(". "),
+            reason.format(reason=correction.reason) + _(". "),
+            _(
+                "Only the list's household count and totals were compared, "
+                "so amounts moved between households cannot be detected"
+            )
+            + _(". ")
             if is_list_rewritten(correction)
             else "",
             said,
@@ -118,9 +139,11 @@ class CorrectionFlag(RedFlag):
 
 def _moved(correction: Correction) -> str:
     if not (amount := abs(moved_money(correction))):
-        return _("金额不明")
+        return _("amount unknown")
     is_open = is_list_rewritten(correction) or has_uncounted(correction)
-    return (_("至少涉及 {amount} 元") if is_open else _("涉及 {amount} 元")).format(amount=money(amount))
+    return (_("at least {amount} yuan involved") if is_open else _("{amount} yuan involved")).format(
+        amount=money(amount)
+    )
 
 
 def _digest(case: CorrectionCase) -> str:

@@ -34,20 +34,21 @@ def passed_corrections(books: Books) -> Iterator[NotCompared]:
         and not any(one.raises(case) for one in rules)
     ]
     for correction in filter(_changes_terms, passed):
-        reason = _("{record}在 {day} 改了日期，或者补写、改写了决议、开标日，没有列为疑点。").format(
-            record=correction.subject.title, day=correction.day
-        )
+        reason = _(
+            "{record}: on {day} a date was changed, "
+            "or a decision or bid opening day was filled in or rewritten; no flag is raised. "
+        ).format(record=correction.subject.title, day=correction.day)
         yield rule.not_compared(books, reason + _changes(correction, books))
     for correction in (one for one in passed if not (one.is_update or _changes_terms(one))):
         if changes := _changes(correction, books):
-            reason = _("{record}在 {day} 改过，没有列为疑点；别的规则只看改过以后的。").format(
-                record=correction.subject.title, day=correction.day
-            )
+            reason = _(
+                "{record} was changed on {day} and raises no flag; the other rules see only the new version. "
+            ).format(record=correction.subject.title, day=correction.day)
             yield rule.not_compared(books, reason + changes)
     if days := sorted(correction.since for correction in passed):
         reason = _(
-            "公开以后的更正和更新，有 {count} 处没有列为疑点；见各份记录的「更正记录」，"
-            "或者运行 cunwu diff --corrections {first} {last}。"
+            "Corrections and updates after publication that raise no flag: {count}. "
+            "See each record's corrections, or run cunwu diff --corrections {first} {last} to list them. "
         )
         # The report begins after its first day.
         first = days[0] - timedelta(days=1)
@@ -59,7 +60,11 @@ def _changes(correction: Correction, books: CorrectedBooks) -> str:
     entered = [table.entered for table in correction.changes.tables]
     removed = sum(len(one.removed) for one in entered)
     added = sum(len(one.added) for one in entered)
-    rows = _("删去 {removed} 行、添上 {added} 行（改了姓名、编号的行也这样数）。") if removed or added else ""
+    rows = (
+        _("{removed} rows were deleted and {added} added (a row whose name or key changed counts as both). ")
+        if removed or added
+        else ""
+    )
     return changed_figures(correction, books) + rows.format(removed=removed, added=added)
 
 

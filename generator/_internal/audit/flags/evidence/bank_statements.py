@@ -29,14 +29,14 @@ _Found = Iterator[Flag | NotCompared]
 
 
 class _BankFlag(RedFlag):
-    kind = N_("账和银行对不上")
+    kind = N_("The ledger and the bank disagree")
     needs = (LEDGER,)
     reads_parties = False
 
     def find(self, books: Books) -> _Found:
         """Name the months that lack a statement, and yield the flags of the statements on file."""
         if not books.package.bank_files:
-            yield self.not_compared(books, _("没有银行对账单，没有比对"))
+            yield self.not_compared(books, _("There is no bank statement; not compared"))
             return
         try:
             missing = books.once(missing_months)
@@ -44,8 +44,8 @@ class _BankFlag(RedFlag):
             yield self.not_compared(books, str(error))
             return
         for entity, months in missing.items():
-            said = _("{entity}缺这几个月的对账单，没有比对：{months}")
-            named = _("、").join(month.text for month in months)
+            said = _("{entity} is missing bank statements, so these months were not compared: {months}")
+            named = _(", ").join(month.text for month in months)
             yield self.not_compared(books, said.format(entity=translate_term(entity), months=named))
         for result in books.once(reconciliations):
             yield from self.look(books, result)
@@ -62,7 +62,7 @@ def _is_overdue(books: Books, result: Reconciliation) -> bool:
 
 
 def _said(result: Reconciliation, line: Line) -> str:
-    return _("{entity}的账户 {day} 有一笔 {amount} 元：{side}。").format(
+    return _("The account of {entity} has a transaction of {amount} yuan on {day}: {side}. ").format(
         entity=translate_term(result.entity), day=line.day, amount=money(abs(line.amount)), side=side_of(line)
     )
 
@@ -75,17 +75,29 @@ class OnlyAtBank(_BankFlag):
     """The bank moved money that the ledger lacks."""
 
     name = "only-at-bank"
-    title = N_("银行有，账上没有")
-    question = N_("银行的这一笔，为什么账上没有，或者记的不一样？")
+    title = N_("On the bank statement but not in the ledger")
+    question = N_("Why is this bank transaction missing from the ledger, or recorded differently?")
     rule = N_(
-        "对账单上的一笔，账上没有，有说明的也算；月底十天里不到 {large_expense} 元的等下个月的账，"
-        "一个月不到 {petty} 元的手续费、利息等两个月，过了 {late} 天才记账的只列出来。"
-        "金额对上而收款人明显不同、又没有人核实的，是大额、取现金或和村干部同名的才问。"
+        "A transaction on the bank statement is not in the ledger, even if an explanation was given. "
+        "For a transaction under ¥{large_expense} in the last ten days of the month, "
+        "the rule waits for next month's ledger. For fees and interest under ¥{petty} a month, "
+        "it waits two months. A transaction booked more than {late} days late is noted but not flagged. If "
+        "the amount matches but the payee is clearly different and no one has verified it, the transaction "
+        "is flagged only if it is large, is a cash withdrawal, or the payee has the same name as an official."
     )
-    example = N_("1 月 12 日银行收到租金 900 元，账上没有。")
-    why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
-    innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的单位的账或现金账上。")
-    look_at = N_("向银行调这一笔的凭证，看是谁办的、钱到了哪里；核对支票存根和印鉴由谁保管。")
+    example = N_("On 12 January the bank received ¥900 of rent that the ledger does not include.")
+    why = N_(
+        "If money is taken secretly, or received but not recorded, the ledger still adds up. "
+        "The only trace is at the bank."
+    )
+    innocent = N_(
+        "The receipt has not been submitted yet; fees or interest were not entered; "
+        "it was entered under another entity or as cash."
+    )
+    look_at = N_(
+        "Ask the bank for the voucher: who made the payment, and where it went. "
+        "Check who keeps the cheque stubs and seals."
+    )
 
     large_expense: Decimal = LARGE_EXPENSE
     petty: Decimal = Decimal(10)
@@ -105,9 +117,11 @@ class OnlyAtBank(_BankFlag):
                 may_be_booked = result.is_last and any(x.amount == line.amount for x in ahead.lines)
                 yield replace(flag, is_likely=is_early or may_be_booked)
         if (charges := [line for line in lines if line.kind in CHARGES]) and _is_overdue(books, result):
-            said = ngettext("{month}有 {count} 笔手续费、利息，账上没有。", len(charges)).format(
-                month=result.month.title, count=len(charges)
-            )
+            said = ngettext(
+                "The ledger is missing {count} fee or interest entry for {month}.",
+                "The ledger is missing {count} fee or interest entries for {month}.",
+                len(charges),
+            ).format(month=result.month.title, count=len(charges))
             if size_of(charges) >= self.petty or (books.last_day - result.month.end).days > FAR_DAYS:
                 yield self._on(books, result, charges, said)
         yield from self._other_payees(books, result)
@@ -117,9 +131,11 @@ class OnlyAtBank(_BankFlag):
         for one in (one for one in result.payees if not one.answer):
             first = one.lines[0]
             said = (
-                _("{amount} 元在银行是取现金，账上记的是付款。")
+                _("{amount} yuan was drawn in cash, but booked as a payment.")
                 if first.is_cash
-                else _("{amount} 元的金额对得上，银行的对方和账上的不一样。")
+                else _(
+                    "The amounts match ({amount} yuan), but the bank and the ledger name different parties."
+                )
             )
             flag = self._on(books, result, one.lines, said.format(amount=money(one.amount)))
             flag = replace(flag, amount=one.amount, is_likely=True)
@@ -133,14 +149,27 @@ class OnlyAtBank(_BankFlag):
             if first.row or first.kind in CHARGES or first.day < result.month.start:
                 continue
             if not any(line.row for line in match):
-                flag = self._on(books, result, match, _("银行有一出一进，正好相抵，账上都没有。"))
+                flag = self._on(
+                    books,
+                    result,
+                    match,
+                    _(
+                        "The bank statement shows a payment and a receipt that cancel out, "
+                        "and neither is in the ledger."
+                    ),
+                )
                 flag = replace(flag, subject=f"{first.day}/{flag.amount:.2f}", is_likely=True)
                 yield (
                     flag if days and flag.details and size_of(match) >= self.large_expense else _as_gap(flag)
                 )
             elif days >= self.late:
                 yield _as_gap(
-                    self._on(books, result, match, _("银行收付以后 {days} 天才记账。").format(days=days))
+                    self._on(
+                        books,
+                        result,
+                        match,
+                        _("It was booked {days} days after the bank transaction.").format(days=days),
+                    )
                 )
 
     def _on(self, books: Books, result: Reconciliation, lines: Sequence[Line], said: str) -> Flag:
@@ -155,17 +184,29 @@ class OnlyInLedger(_BankFlag):
     """The ledger has a bank row that the bank lacks."""
 
     name = "only-in-ledger"
-    title = N_("账上有，银行没有")
-    question = N_("账上记在银行存款里的这一笔，银行为什么没有？")
+    title = N_("In the ledger but not on the bank statement")
+    question = N_("Why is this ledger entry missing from the bank statement?")
     rule = N_(
-        "账上银行存款的一笔，这个月和下个月的对账单里都没有。"
-        "下个月的账公开或到期了、对账单还没有交来的，月底十天里的和有说明的只列出来，"
-        "记账 {late} 天以后才到银行的收入也是。"
+        "A ledger entry for the bank account appears on neither this month's statement nor next month's. "
+        "If next month's ledger is published or due but its statement has not been submitted, "
+        "entries that have an explanation or fall in the last ten days of the month are noted but not "
+        "flagged. Income that reached the bank more than {late} days after it was booked is also only noted."
     )
-    example = N_("账上 1 月 28 日收场地费 18000 元，到 2 月底也没有进银行。")
-    why = N_("虚记的支出能抵掉取走的钱；记了收入却没有存进去的钱，还在个人手里。")
-    innocent = N_("支票还没有兑付；其实是现金收付；走的是另一个账户。")
-    look_at = N_("看这一笔的银行回单；没有回单的，问对方收到或交过没有。")
+    example = N_(
+        "The ledger has ¥18000 of rent on 28 January that had not reached the bank by the end of February."
+    )
+    why = N_(
+        "A fictitious payment can cover up money that was taken. "
+        "Income that was booked but not deposited is still in someone's hands."
+    )
+    innocent = N_(
+        "A cheque has not been cashed yet; the transaction was actually in cash; "
+        "it went through another account."
+    )
+    look_at = N_(
+        "Check the bank slip for this entry. "
+        "If there is none, ask the other party whether they received or paid the money."
+    )
 
     late: int = 30
 
@@ -186,20 +227,36 @@ class OnlyInLedger(_BankFlag):
         for match, line in ((own, x) for own in result.matches for x in own if x.amount > 0):
             days = max(((x.day - line.day).days for x in match if not x.row), default=0)
             if line.row and days >= self.late and line in result.ledger.lines:
-                yield self.gap([line.row], line.amount, _("记账以后 {days} 天才到银行。").format(days=days))
+                yield self.gap(
+                    [line.row],
+                    line.amount,
+                    _("It reached the bank {days} days after it was booked.").format(days=days),
+                )
 
 
 class BankBalanceDiffers(_BankFlag):
     """The balances differ by more than the outstanding lines."""
 
     name = "bank-balance-differs"
-    title = N_("调节后的余额不符")
-    question = N_("算上未达账项，账上和银行的余额为什么还不一样？")
-    rule = N_("账面余额和对账单余额各自算上未达账项以后，还有差额。连着几个月同样的差额只算一条。")
-    example = N_("每一笔都对得上，银行的余额却少 9000 元。")
-    why = N_("差额来自交对账单以前的月份：那时取走的钱，一直留在余额里。")
-    innocent = N_("还有一个账户或定期存款没有交对账单；更早开出的支票还没有兑付。")
-    look_at = N_("请银行列出本村的全部账户，再要更早月份的对账单，找到差额出现的那个月。")
+    title = N_("The adjusted balances differ")
+    question = N_("Why do the ledger and the bank still differ after allowing for outstanding items?")
+    rule = N_(
+        "The ledger and bank balances still differ after allowing for outstanding items. "
+        "The same difference in consecutive months counts as one flag."
+    )
+    example = N_("Every line matches, yet the bank's balance is ¥9000 short.")
+    why = N_(
+        "The difference dates from before the first statement was submitted. "
+        "Money taken at that time still shows as a gap between the balances."
+    )
+    innocent = N_(
+        "Another account or a time deposit has no statement on file; "
+        "an earlier cheque has not been cashed yet."
+    )
+    look_at = N_(
+        "Have the bank list all the village's accounts, "
+        "and get earlier statements to find the month in which the difference appeared."
+    )
 
     def look(self, books: Books, result: Reconciliation) -> _Found:
         """Yield a flag where a difference first appears."""
@@ -210,7 +267,8 @@ class BankBalanceDiffers(_BankFlag):
         day = result.month.end
         amount = abs(result.difference)
         said = _(
-            "{entity} {day} 账面余额 {book} 元，银行余额 {bank} 元，算上未达账项还差 {amount} 元。"
+            "On {day}, the ledger balance of {entity} was {book} yuan and the bank balance was {bank} yuan. "
+            "After allowing for outstanding items, they still differ by {amount} yuan."
         ).format(
             entity=translate_term(result.entity),
             day=day,
@@ -226,7 +284,10 @@ class BankBalanceDiffers(_BankFlag):
 
 def _said_of_officer(books: Books, lines: Sequence[Line]) -> tuple[str, ...]:
     """Return the sentence that the bank names somebody like an officer of any time, if it does."""
-    said = _("对账单上的对方户名里，有和现任或曾任村干部相同的姓名；同名的不一定是本人。")
+    said = _(
+        "The other party on the statement has the same name as a current or former official, "
+        "but may be a different person."
+    )
     return (said,) * any(x.party and not x.row and officers_named(books, x.party, None) for x in lines)
 
 
@@ -252,7 +313,7 @@ def _statement_row(books: Books, statement: Statement, line: Line | None = None)
         books.config.display_path(bank_folder(books) / statement_name(statement)),
         line.line if line else 0,
         "",
-        _("{period} {what}").format(period=statement.month.title, what=_("银行对账单")),
+        _("{what}, {period}").format(period=statement.month.title, what=_("bank statement")),
         short_digest(*(text for _column, text in cells), *((line.text, line.party) if line else ())),
         tuple(cells),
         lead_column=cells[-1][0] if line and line.shown_kind else "",

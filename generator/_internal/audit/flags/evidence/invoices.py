@@ -21,7 +21,7 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.nature import Nature
 from generator._internal.model.table import ZERO
 
-GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
+GENUINE = N_("The original invoice, and its number on the tax authority's verification site.")
 
 
 def _share(entry: LedgerEntry, invoices: Iterable[Invoice]) -> Decimal:
@@ -33,17 +33,21 @@ class InvoiceShort(RedFlag):
     """A payment whose invoices are for less than was paid."""
 
     name = "invoice-short"
-    kind = N_("虚列支出")
-    title = N_("发票比付的钱少")
-    question = N_("多付的部分有什么凭据？")
+    kind = N_("Invented spending")
+    title = N_("The invoice is for less than was paid")
+    question = N_("What supports the rest of the payment?")
     rule = N_(
-        "一笔支出比它所附各张发票的价税合计多 {least} 元以上，只读到不含税金额的按税率 13% 算。"
-        "另附着读不出金额的票据的，和差额不超过 {fee} 元的，只列出来。"
+        "A payment exceeds the total of its invoices, including tax, by {least} yuan or more. If only the "
+        "pre-tax amount could be read, a tax rate of 13% is assumed. The payment is noted but not flagged if "
+        "it has another receipt whose amount could not be read, or if the difference is at most {fee} yuan."
     )
-    example = N_("付了 1300 元，发票是 1000 元。")
-    why = N_("发票只能证明它写的那个数。")
-    innocent = N_("还有发票没有附；一部分是付给农户的，没有发票。")
-    look_at = N_("记账凭证后面的全部单据，和收款方实际收到的数。")
+    example = N_("1,300 yuan is paid on an invoice for 1,000 yuan.")
+    why = N_("An invoice proves only the amount that it states.")
+    innocent = N_(
+        "Other invoices have not been attached yet; "
+        "part of the money went to farmers, who do not issue invoices."
+    )
+    look_at = N_("All documents attached to the voucher, and what the payee really received.")
     needs = (LEDGER,)
     reads_parties = False
     names_persons = True
@@ -59,7 +63,10 @@ class InvoiceShort(RedFlag):
             covered = paid if most is None else max(sum(most.values(), ZERO), ZERO)
             if (excess := paid - covered) >= self.least:
                 said = ngettext(
-                    "付了 {paid} 元，所附 {count} 张发票至多 {covered} 元，差 {excess} 元。",
+                    "{paid} yuan was paid; "
+                    "its {count} invoice covers at most {covered} yuan, {excess} yuan less.",
+                    "{paid} yuan was paid; "
+                    "its {count} invoices cover at most {covered} yuan, {excess} yuan less.",
                     len(one.invoices),
                 ).format(
                     paid=money(paid), count=len(one.invoices), covered=money(covered), excess=money(excess)
@@ -72,17 +79,23 @@ class InvoiceOtherBuyer(RedFlag):
     """An invoice that is made out to somebody other than the village."""
 
     name = "invoice-other-buyer"
-    kind = N_("转嫁费用")
-    title = N_("发票不是开给本村的")
-    question = N_("别人名下的发票为什么由村里付钱？")
+    kind = N_("Costs shifted to the village")
+    title = N_("The invoice is not made out to the village")
+    question = N_("Why did the village pay somebody else's invoice?")
     rule = N_(
-        "发票的购买方不是本村的村委会、集体经济组织、党组织或村民小组，一年里同一个购买方算一条。"
-        "代收代付的不算；二维码里没有购买方，只有照片的不比。"
+        "The buyer on an invoice is not the village committee, the collective, "
+        "the party branch or a villagers' group. Each buyer produces one flag per year. "
+        "Money collected or paid on behalf of others is excluded. "
+        "Invoices attached only as photos are not checked, because the QR code does not contain the buyer."
     )
-    example = N_("村里付的 1000 元，发票开给了一家建材公司。")
-    why = N_("别的单位或个人的开支，可能拿到村里来报。")
-    innocent = N_("替别的单位代付；电表、电话还登记在别人或并村、撤并乡镇以前的名下；开票时写错了名称。")
-    look_at = N_("发票上的购买方，买的东西在哪里、谁在用。")
+    example = N_("The village pays 1,000 yuan on an invoice made out to a building supplier.")
+    why = N_("The expenses of another organisation or an individual may have been charged to the village.")
+    innocent = N_(
+        "It was paid on another organisation's behalf; "
+        "a meter or phone line is still registered to somebody else, "
+        "or under the name from before villages or townships merged; the name was mistyped on the invoice."
+    )
+    look_at = N_("The buyer on the invoice, where the goods are and who uses them.")
     needs = (LEDGER,)
     reads_parties = False
     names_persons = True
@@ -99,7 +112,10 @@ class InvoiceOtherBuyer(RedFlag):
             amount = sum(map(_share, group, group.values()), ZERO)
             first = next(iter(group.values()))[0]
             said = ngettext(
-                "尾号 {number} 的发票，购买方不是本村；开给这个购买方的有 {count} 笔，共 {amount} 元。",
+                "The buyer on the invoice ending in {number} is not the village; "
+                "{count} payment totalling {amount} yuan has this buyer.",
+                "The buyer on the invoice ending in {number} is not the village; "
+                "{count} payments totalling {amount} yuan have this buyer.",
                 len(group),
             )
             said = said.format(number=first.short_number, count=len(group), amount=money(amount))
@@ -110,16 +126,21 @@ class InvoiceOtherSeller(RedFlag):
     """An invoice from another firm than the one that its payment names."""
 
     name = "invoice-other-seller"
-    kind = N_("虚列支出")
-    title = N_("发票不是收款的那一家开的")
-    question = N_("付给这一家的钱，为什么用别家的发票？")
+    kind = N_("Invented spending")
+    title = N_("An invoice is not from the firm that was paid")
+    question = N_("Why is a payment to one firm supported by an invoice from another?")
     rule = N_(
-        "账上的对方是一家单位，所附发票的销售方明显不是它。对方是个人或没有记的，和税务、财政代开的，不比。"
+        "The payee in the ledger is an organisation, and the seller on the invoice is clearly a different "
+        "one. The rule does not apply if the payee is an individual or is not recorded, "
+        "or if a tax or finance office issued the invoice on the seller's behalf."
     )
-    example = N_("钱付给电脑公司，发票是酒店开的。")
-    why = N_("不能报的开支，可能换一个名目入账。")
-    innocent = N_("附错了文件；账上写的是店名，发票上是登记的名称。")
-    look_at = N_("发票上的销售方和货物，银行回单上的收款人。")
+    example = N_("A computer firm is paid, but the invoice is from a hotel.")
+    why = N_("Spending that is not allowed may be booked under another name.")
+    innocent = N_(
+        "The wrong file was attached; "
+        "the ledger uses the shop's trading name, while the invoice uses its registered name."
+    )
+    look_at = N_("The seller and goods on the invoice, and the payee on the bank's slip.")
     needs = (LEDGER,)
     parties_ahead = 0
     names_persons = True
@@ -129,9 +150,9 @@ class InvoiceOtherSeller(RedFlag):
         for one in books.once(invoiced):
             payee = parties_of(books, one.entry).payee
             if is_firm(payee) and (others := [x for x in one.invoices if is_another(payee, x.seller)]):
-                said = _("尾号 {number} 的发票，销售方不是账上写的那一家。").format(
-                    number=others[0].short_number
-                )
+                said = _(
+                    "The seller of the invoice ending in {number} is not the firm that the ledger names."
+                ).format(number=others[0].short_number)
                 yield self.flag([one.entry.row], _share(one.entry, others), said)
 
 
@@ -139,14 +160,19 @@ class InvoiceLate(RedFlag):
     """An invoice that is dated long after its payment."""
 
     name = "invoice-late"
-    kind = N_("虚列支出")
-    title = N_("发票是付款很久以后开的")
-    question = N_("付款的时候凭的是什么？")
-    rule = N_("开票日期比付款晚 {invoice_days} 天以上，分次付的从最后一次算起。")
-    example = N_(" 1 月 10 日付的钱，发票是 5 月 20 日开的。")
-    why = N_("事后补开的发票，可能只是为了把账做平。")
-    innocent = N_("先付款，完工或年底才开票；原来的发票开错了，重开过。")
-    look_at = N_("付款时的合同、收据和验收单。")
+    kind = N_("Invented spending")
+    title = N_("The invoice is dated long after the payment")
+    question = N_("What was the payment based on at the time?")
+    rule = N_(
+        "An invoice is dated more than {invoice_days} days after its payment, or after the last instalment."
+    )
+    example = N_("Money was paid on 10 January, and its invoice is dated 20 May.")
+    why = N_("An invoice issued after the event may have been obtained only to balance the books.")
+    innocent = N_(
+        "The payment was made first and invoiced on completion or at the end of the year; "
+        "an incorrect invoice was reissued."
+    )
+    look_at = N_("The contract, receipt and acceptance note from the time of payment.")
     needs = (LEDGER,)
     reads_parties = False
     names_persons = True
@@ -163,7 +189,10 @@ class InvoiceLate(RedFlag):
             if late := [invoice for invoice, days in waits.items() if days > self.invoice_days]:
                 days, number = max((waits[invoice], invoice.short_number) for invoice in late)
                 whose = self.whose("invoice_days", books.config)
-                said = _("尾号 {number} 的发票是付款 {days} 天以后开的，超过 {line} 天（{whose}）。")
+                said = _(
+                    "The invoice ending in {number} was issued {days} days after the payment, "
+                    "more than {line} days ({whose})."
+                )
                 said = said.format(number=number, days=days, line=self.invoice_days, whose=whose)
                 yield self.flag([one.entry.row], _share(one.entry, late), said)
 
@@ -172,15 +201,19 @@ class InvoiceInDoubt(RedFlag):
     """An invoice whose QR code, text and XML do not say the same."""
 
     name = "invoice-in-doubt"
-    kind = N_("虚列支出")
-    title = N_("一张发票几处写的不一样")
-    question = N_("这张发票改动过吗？")
+    kind = N_("Invented spending")
+    title = N_("An invoice contradicts itself")
+    question = N_("Has this invoice been altered?")
     rule = N_(
-        "同一张发票的二维码、票面文字、大写金额和 XML，或者它的几份之间，写的号码、日期、金额或名称不一样。"
+        "The number, date, amount or name on an invoice differs between its QR code, printed text, "
+        "amount in words and XML, or between copies of the invoice."
     )
-    example = N_("票面上的金额和二维码里的不同。")
-    why = N_("改了票面的发票，二维码里往往还是原来的数。")
-    innocent = N_("票面的版式少见，程序读错了。")
+    example = N_("The printed amount differs from that in the QR code.")
+    why = N_(
+        "When the printed text of an invoice is altered, "
+        "the QR code often still contains the original figure."
+    )
+    innocent = N_("The layout is unusual, and the program misread it.")
     look_at = GENUINE
     needs = (LEDGER,)
     reads_parties = False
@@ -188,7 +221,7 @@ class InvoiceInDoubt(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each payment with such an invoice, and for each number whose copies differ."""
-        said = _("尾号 {number} 的发票，几处写的{fields}不一样。")
+        said = _("The invoice ending in {number} gives conflicting values for the {fields}.")
         doubted = dict[LedgerEntry, Invoice]()
         copies = dict[str, dict[LedgerEntry, Invoice]]()
         for entry, invoice in _attached(books):

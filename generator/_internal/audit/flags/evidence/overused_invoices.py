@@ -27,16 +27,18 @@ class InvoiceOverused(CountyRedFlag[PackedRows]):
     """One invoice number on payments that together exceed it, in one village or in several."""
 
     name = "invoice-overused"
-    kind = N_("重复报销")
-    title = N_("一张发票报了不止它的金额")
-    question = N_("这几笔支出为什么用同一张发票？")
+    kind = N_("Claiming twice")
+    title = N_("The claims on an invoice exceed its total")
+    question = N_("Why do these payments use the same invoice?")
     rule = N_(
-        "同一个发票号码附在几笔支出上，不论哪个月、哪个村，这几笔加起来超过发票的价税合计。"
-        "只读到不含税金额的，按税率 13% 算。"
+        "The same invoice number is attached to several payments, in any month or village, and together they "
+        "exceed the invoice total. If only the pre-tax amount could be read, a tax rate of 13% is assumed."
     )
-    example = N_("一张 1000 元的发票，1 月和 3 月各报了 1000 元。")
-    why = N_("电子发票可以反复打印，每一份都像原件。")
-    innocent = N_("附错了文件；其中一笔另有发票，还没有附。")
+    example = N_("An invoice for 1,000 yuan is claimed in full in January and again in March.")
+    why = N_("An electronic invoice can be printed again and again, and each copy looks like the original.")
+    innocent = N_(
+        "The wrong file was attached; one payment has another invoice that has not been attached yet."
+    )
     look_at = GENUINE
     needs = (LEDGER,)
     reads_parties = False
@@ -89,8 +91,20 @@ def _cited(use: SharedUse) -> FlaggedRow:
 
 def _said(number: str, count: int, paid: Decimal, covered: Decimal | None) -> str:
     said = (
-        ngettext("{count} 笔支出共付 {paid} 元，所附尾号 {number} 等发票的金额不明。", count)
+        ngettext(
+            "{count} payment totals {paid} yuan; "
+            "the amount of the invoices, one ending in {number}, is unknown.",
+            "{count} payments total {paid} yuan; "
+            "the amount of the invoices, one ending in {number}, is unknown.",
+            count,
+        )
         if covered is None
-        else ngettext("{count} 笔支出共付 {paid} 元，所附尾号 {number} 等发票至多 {covered} 元。", count)
+        else ngettext(
+            "{count} payment totals {paid} yuan; "
+            "the invoices, one ending in {number}, cover at most {covered} yuan.",
+            "{count} payments total {paid} yuan; "
+            "the invoices, one ending in {number}, cover at most {covered} yuan.",
+            count,
+        )
     )
     return said.format(count=count, paid=money(paid), number=number[-8:], covered=money(covered or ZERO))

@@ -32,17 +32,28 @@ class DebtDiffers(SumFlag):
     """A loan or a repayment is in only one of the ledger and the table of debts."""
 
     name = "debt-differs"
-    kind = N_("借款和账不符")
-    title = N_("借的钱、还的钱，和账上不一样")
-    question = N_("这笔借款或还款，钱从哪里来，到了哪里？")
+    kind = N_("Loans differ from the ledger")
+    title = N_("What was borrowed or repaid differs from the ledger")
+    question = N_("Where did this loan or repayment come from, and where did it go?")
     rule = N_(
-        "债权债务表里借款的增减和账上相差、应付款的减少比账上付的多 {least} 元以上；会议决定减免的，减去。"
-        "账上借入、归还的钱当期的表里没有，或者还的比欠的多，也要问。记下的收款方不是表里的对方的，同样要问。"
+        "The change in a loan in the table of debts differs from the ledger by {least} yuan or more, "
+        "or a payable fell by at least that much more than the ledger shows was paid. "
+        "Amounts waived by a meeting are deducted. "
+        "The rule also flags loans and repayments that are in the ledger but not in the period's table, "
+        "repayments that exceed the debt, and payments to someone other than the party named in the table."
     )
-    example = N_("向信用社借的钱没有入账。「本期增加」30,000.00 元，账上有 0.00 元，少 30,000.00 元。")
-    why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
-    innocent = N_("贷款直接付给了供货方；借新还旧；对方委托别人收款；利息和本金记成了一笔；债务被减免。")
-    look_at = N_("借款合同、还款凭证，并向对方核对余额。")
+    example = N_(
+        "A debt to the credit union grew by 30,000.00 yuan, but none of the money appears in the ledger."
+    )
+    why = N_(
+        "The collective bears the debt even if the borrowed money never reaches its books. "
+        "Money can also be paid out as repayment of a loan that never existed."
+    )
+    innocent = N_(
+        "The loan went straight to a supplier; a new loan replaced an old one; the creditor had someone else "
+        "collect the money; interest and principal were booked as one entry; the debt was waived."
+    )
+    look_at = N_("The loan contract and proof of repayment; confirm the balance with the other party.")
     needs = (LEDGER, "debts")
     also_reads = ("meeting",)
     tables = ("debts",)
@@ -88,13 +99,16 @@ class DebtDiffers(SumFlag):
     def _lacks_row(self, books: Books, entry: LedgerEntry, amount: Decimal) -> Flag | NotCompared:
         link = links_of(books)[entry]
         if "nature" not in link.guessed:
-            said = _("记作{category}的 {amount} 元，当期的债权债务表里没有。")
+            said = _("The period's table of debts does not include the {amount} yuan booked as {category}.")
             return self.flag(
                 [entry.row],
                 amount,
                 said.format(category=translate_term(entry.category), amount=money(amount)),
             )
-        said = _("{amount} 元像是借款或还款，当期的债权债务表里没有。").format(amount=money(amount))
+        said = _(
+            "{amount} yuan looks like a loan or a repayment, "
+            "and the period's table of debts does not include it."
+        ).format(amount=money(amount))
         # Small sums of such words are mostly advances.
         if amount < LARGE_EXPENSE:
             return self.gap([entry.row], amount, said)
@@ -115,7 +129,9 @@ class DebtDiffers(SumFlag):
                 left[e] for e in later if e.is_income
             )
             if (excess := sum(left[entry] for entry in entries) - owed) >= self.least:
-                said = _("还了 {paid} 元，欠的只有 {owed} 元，多还 {excess} 元。")
+                said = _(
+                    "{paid} yuan was repaid but only {owed} yuan was owed, an overpayment of {excess} yuan."
+                )
                 said = said.format(paid=money(owed + excess), owed=money(owed), excess=money(excess))
                 is_likely = any("nature" in links[entry].guessed for entry in entries)
                 yield self.flag([*(entry.row for entry in entries), *rows], excess, said, is_likely=is_likely)

@@ -17,19 +17,24 @@ class DividendDiffers(SumFlag):
     """The ledger paid another dividend than was decided."""
 
     name = "dividend-differs"
-    kind = N_("分红和账不符")
-    title = N_("账上发的分红，和分配方案不一样")
-    question = N_("分红实际发了多少，发给了谁？")
+    kind = N_("Dividends differ from the ledger")
+    title = N_("The ledger's dividends differ from the plan")
+    question = N_("How much was paid in dividends, and to whom?")
     rule = N_(
-        "账上的分红比分配方案多 {least} 元以上。"
-        "或者开始发放两个月以后（没有写发放日的，通过半年以后）还少这么多，债权债务表里也没有这个数的应付款。"
+        "The dividends in the ledger exceed the distribution plan by {least} yuan or more. "
+        "The rule also flags a shortfall of that size two months after payment began (or six months after "
+        "the vote, if no payment date is given), unless the table of debts lists a payable for that amount."
     )
     example = N_(
-        "4 月开始发的分红，到年底还没有发完。「成员分配」50,000.00 元，账上有 42,000.00 元，少 8,000.00 元。"
+        "Payment of a 50,000.00 yuan dividend began in April, "
+        "but the ledger shows only 42,000.00 yuan paid by the end of the year."
     )
-    why = N_("多发的没有经过成员同意，少发的可能被截留了。")
-    innocent = N_("补发往年的分红；有的成员还没有领；由乡镇代发。")
-    look_at = N_("分红的签领表和银行代发清单。")
+    why = N_("Any excess was paid without the members' approval, and any shortfall may have been withheld.")
+    innocent = N_(
+        "Dividends for earlier years were paid late; some members have not collected theirs; "
+        "the township paid them."
+    )
+    look_at = N_("The signed list of dividends and the bank's payment list.")
     needs = (LEDGER, "distribution")
     also_reads = ("debts",)
     tables = ("distribution",)

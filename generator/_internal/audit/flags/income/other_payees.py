@@ -22,17 +22,28 @@ class PaidToOther(RedFlag):
     """The ledger paid a project's price to a party that the table does not have as its builder."""
 
     name = "paid-to-other"
-    kind = N_("中标的不是施工的")
-    title = N_("工程款没有付给施工单位")
-    question = N_("收款的一方和施工单位是什么关系？有没有委托收款的手续？")
-    rule = N_(
-        "算在一项工程「已付」里的付款，记下的收款方明显不是工程表里的施工单位。"
-        "名称相近的，和经财政所、银行或本村转付的，不问。"
+    kind = N_("Work done by someone other than the winning bidder")
+    title = N_("A project payment did not go to the builder")
+    question = N_(
+        "How is the payee related to the builder? Did the builder authorise the payee to collect the money?"
     )
-    example = N_("路是建筑队修的，钱却付给了商贸公司。1 笔、共 50,000.00 元，收款方不是表里写的那一方。")
-    why = N_("表上写的是中选的单位，钱却给了别人，真正做的人可能是借了别人的资质。")
-    innocent = N_("施工单位委托别人收款；收款的是施工队的负责人；村里代付工资或材料款。")
-    look_at = N_("合同上的收款账户、委托收款的函、发票的开票方和银行回单。")
+    rule = N_(
+        "The recorded payee of a project's payment is clearly not its builder. "
+        "Similar names, and payments through a finance office, a bank or the village, are not flagged."
+    )
+    example = N_("A construction crew built the road, but the 50,000.00 yuan was paid to a trading company.")
+    why = N_(
+        "If the table names the winning bidder but someone else is paid, "
+        "the actual builder may have borrowed the winning bidder's licence."
+    )
+    innocent = N_(
+        "The builder had someone else collect the money; the payee heads the crew; "
+        "the village paid wages or materials on the builder's behalf."
+    )
+    look_at = N_(
+        "The account in the contract, the letter that authorises another payee, "
+        "the invoice's seller and the bank slip."
+    )
     needs = (LEDGER, "projects")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -52,9 +63,13 @@ def paid_to_others(
     paid = one.linked | {entry: share for entry, share in one.guessed.items() if share == entry.amount}
     asked = {e: share for e, share in paid.items() if _is_other(books, parties_of(books, e).payee, party)}
     if total(asked) > 0:
-        said = ngettext("{count} 笔、共 {amount} 元，收款方不是表里写的那一方。", len(asked)).format(
-            count=len(asked), amount=money(total(asked))
-        )
+        said = ngettext(
+            "{count} payment totalling {amount} yuan went to someone other than the party named "
+            "in the table.",
+            "{count} payments totalling {amount} yuan went to someone other than the party named "
+            "in the table.",
+            len(asked),
+        ).format(count=len(asked), amount=money(total(asked)))
         rows = [*(entry.row for entry in asked), one.stated.row]
         is_likely = not asked.keys() <= one.linked.keys()
         # Beside payments to the right party, another payee speaks against the guess.

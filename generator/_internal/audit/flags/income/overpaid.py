@@ -21,19 +21,28 @@ class ProjectOverpaid(SumFlag):
     """The ledger's payments on a project exceed its 已付 or its price."""
 
     name = "project-overpaid"
-    kind = N_("一份合同付两次")
-    title = N_("账上付的工程款，比工程表里的多")
-    question = N_("多出来的工程款付的是什么？")
+    kind = N_("One contract paid twice")
+    title = N_("The ledger shows more paid for a project than the project table does")
+    question = N_("What was the extra payment for?")
     rule = N_(
-        "账上一项工程的付款加上「不经村账」，比它的「已付」或「结算价」（没有结算的看「合同价」）"
-        "多 {least} 元以上。工程表公布以后才付的，只和价款比。会议决定追加的，加在合同价上。"
+        "A project's payments, including those made outside the village's books, "
+        "exceed the amount reported as paid, or the final price (the contract price, if there is no final "
+        "price yet), by {least} yuan or more. Payments made after the table was prepared are compared only "
+        "with the price. Increases approved by a meeting are added to the contract price."
     )
     example = N_(
-        "同一条路，7 月和 9 月各付了一次。「已付」50,000.00 元，账上有 100,000.00 元，多 50,000.00 元。"
+        "The same road was paid for in July and again in September. "
+        "The project table shows 50,000.00 yuan paid, but the ledger shows 100,000.00 yuan."
     )
-    why = N_("同一项工程换个说法再付一次，每一笔单看都有手续。")
-    innocent = N_("经过批准的变更；工程表还没有更新；别的开支也写了这个项目号。")
-    look_at = N_("合同、结算书、变更签证和每一笔付款的发票。")
+    why = N_(
+        "When a project is paid for twice under different descriptions, "
+        "each payment looks correct on its own."
+    )
+    innocent = N_(
+        "An approved change; the table of projects is not yet up to date; "
+        "other costs cite this project's number too."
+    )
+    look_at = N_("The contract, the settlement, change orders and each payment's invoice.")
     needs = (LEDGER, "projects")
     also_reads = ("meeting",)
 

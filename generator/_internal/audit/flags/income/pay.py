@@ -23,20 +23,25 @@ class PayAboveTable(RedFlag):
     """The ledger paid officers and helpers more than the pay table discloses."""
 
     name = "pay-above-table"
-    kind = N_("违规津补贴")
-    title = N_("账上发的报酬和补贴，比报酬表里的多")
-    question = N_("多出来的报酬或补贴发给了谁，依据是什么？")
+    kind = N_("Improper allowances")
+    title = N_("The ledger shows more pay and allowances than the pay table does")
+    question = N_("Who received the extra pay or allowance, and on what basis?")
     rule = N_(
-        "一期里账上的干部报酬和误工补贴，比报酬表的合计多 {least} 元以上。"
-        "记在别的类别、摘要写着干部的报酬或补贴的也算。有所属期的算在那一期；付款那一期和它前后两期少发的可以抵。"
+        "The officials' pay and allowances in the ledger "
+        "for a period exceed the pay table's total by {least} yuan or more. "
+        "Entries in other categories are included if their description mentions officials' pay "
+        "or allowances. An entry that states which period it covers is counted in that period. "
+        "Underpayments in the period of payment and the adjacent periods are offset against the excess."
     )
     example = N_(
-        "巡山的误工补贴以外，又发了一笔值班的。"
-        "账上这一期发了 1,900.00 元，报酬表合计 1,000.00 元，有 900.00 元前后的表里也没有。"
+        "The pay table shows 1,000.00 yuan for patrols. The ledger shows another 900.00 yuan "
+        "for duty shifts, which is not in the tables for the adjacent periods either."
     )
-    why = N_("报酬表按标准填，账上另外再发，只看一张表看不出来。")
-    innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
-    look_at = N_("出工记录、签领表和发放的依据。")
+    why = N_("A pay table that shows only the standard rates can hide extra payments in the ledger.")
+    innocent = N_(
+        "The work was done but left out of the table; pay for another quarter was paid late or in advance."
+    )
+    look_at = N_("Work records, signed lists and the basis of the payments.")
     needs = (LEDGER, "cadre_pay")
     reads_parties = False
 
@@ -67,7 +72,7 @@ class PayAboveTable(RedFlag):
         if away := [
             e for e, own in places.items() if own[0] not in tables and Period.holding(e.day, kind) in tables
         ]:
-            said = _("{rows}是别的期间的报酬，那一期没有可用的报酬表，没有比对。")
+            said = _("{rows} are pay for another period, which has no usable pay table; not compared.")
             yield self.not_compared(
                 books, said.format(rows=title_of_rows([e.row for e in away])), total_of(away)
             )
@@ -77,7 +82,10 @@ class PayAboveTable(RedFlag):
         oddest = sorted(
             entries, key=lambda entry: (entry.amount != excess, times[entry.amount], -entry.amount)
         )
-        said = _("账上这一期发了 {booked} 元，报酬表合计 {stated} 元，有 {excess} 元前后的表里也没有。")
+        said = _(
+            "The ledger shows {booked} yuan paid for the period, but the pay table totals {stated} yuan. "
+            "{excess} yuan is not in the tables for the adjacent periods either."
+        )
         return self.flag(
             [*(entry.row for entry in oddest), *rows],
             excess,

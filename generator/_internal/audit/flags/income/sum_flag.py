@@ -66,10 +66,34 @@ class SumFlag(RedFlag):
             ]
             elsewhere = [(row, off_books(row)) for row in books.rows(item) if off_books(row)]
             for said, rows in (
-                (_("{rows}有 {amount} 元账上没有找到；它可能记在的月份，账不在这里，没有比对。"), unknown),
-                (_("{rows}也少 {amount} 元，算成了别的表里已经提出的同一笔钱。"), again),
-                (_("{rows}的 {amount} 元没有写关联，是按名称、对方或金额算给「{table}」的。"), guessed),
-                (_("{rows}写明有 {amount} 元不经村账，要向付款或代管的单位核对。"), elsewhere),
+                (
+                    _(
+                        "{amount} yuan from {rows} was not found in the ledger. The ledgers "
+                        "for the months in which it may have been booked are missing, so it was not compared."
+                    ),
+                    unknown,
+                ),
+                (
+                    _(
+                        "{rows} are also short by {amount} yuan, "
+                        "which is assumed to be the money already flagged in another table."
+                    ),
+                    again,
+                ),
+                (
+                    _(
+                        'The {amount} yuan in {rows} has no link, and was matched to "{table}" by name, '
+                        "party or amount."
+                    ),
+                    guessed,
+                ),
+                (
+                    _(
+                        "{rows} state that {amount} yuan bypassed the village's books; "
+                        "check with the body that paid or holds it."
+                    ),
+                    elsewhere,
+                ),
             ):
                 if rows:
                     yield self._note(books, item, said, rows)
@@ -87,9 +111,12 @@ class SumFlag(RedFlag):
         """Return the flag that the ledger has less than a sum."""
         stated = one.stated
         said = (
-            _("{stated}，账上连同没有写关联的同类的钱只有 {booked} 元，少 {missing} 元。")
+            _(
+                "{stated}; even including unlinked entries in the same category, "
+                "the ledger shows only {booked} yuan, which is {missing} less."
+            )
             if one.pooled
-            else _("{stated}，账上有 {booked} 元，少 {missing} 元。")
+            else _("{stated}; the ledger shows {booked} yuan, which is {missing} less.")
         ).format(
             stated=_figure(stated.column, stated.amount, stated.elsewhere + one.missing - missing),
             booked=money(one.booked + total(one.pooled)),
@@ -117,7 +144,7 @@ class SumFlag(RedFlag):
         times = Counter(entry.amount for entry in one.entries)
         first = max(reversed(one.entries), key=lambda e: (e.amount == excess, times[e.amount] > 1))
         rows = [first.row, one.stated.row, *(entry.row for entry in one.entries if entry is not first)]
-        said = _("{stated}，账上有 {booked} 元，多 {excess} 元。").format(
+        said = _("{stated}; the ledger shows {booked} yuan, which is {excess} more.").format(
             stated=_figure(column, limit, one.stated.elsewhere),
             booked=money(one.booked),
             excess=money(excess),
@@ -131,7 +158,10 @@ class SumFlag(RedFlag):
     def _unlinked(self, one: BookedSum) -> NotCompared:
         stated = one.stated
         pooled = total(one.pooled)
-        said = _("「{column}」里有 {amount} 元不知道是账上的哪几笔，同类的钱没有写关联。")
+        said = _(
+            '{amount} yuan of "{column}" cannot be traced to specific ledger entries, '
+            "because the entries in that category have no links."
+        )
         said = said.format(column=translate_term(stated.column), amount=money(pooled))
         rows = [*(entry.row for entry in one.pooled), stated.row]
         return self.gap(rows, pooled, said, subject=subject_of_sum(stated))
@@ -146,9 +176,9 @@ class SumFlag(RedFlag):
 
 def _figure(column: str, amount: Decimal, less: Decimal) -> str:
     said = (
-        _("「{column}」{amount} 元（其中 {less} 元不用记在这些账里）")
+        _('"{column}" is {amount} yuan (of which {less} need not be in these ledgers)')
         if less
-        else _("「{column}」{amount} 元")
+        else _('"{column}" is {amount} yuan')
     )
     return said.format(column=translate_term(column), amount=money(amount), less=money(less))
 

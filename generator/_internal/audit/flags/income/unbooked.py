@@ -29,17 +29,28 @@ class IncomeNotBooked(SumFlag):
     """Rent, a collected debt or the price of an asset is not in the ledger."""
 
     name = "income-not-booked"
-    kind = N_("收入不入账")
-    title = N_("表里已收的钱，账上没有")
-    question = N_("这笔钱是哪天收的，记在哪一笔账上？")
+    kind = N_("Income not booked")
+    title = N_("Money reported as received is missing from the ledger")
+    question = N_("When was this money received, and which ledger entry records it?")
     rule = N_(
-        "合同的「已收」、收回的应收款或资产的「处置收入」，比账上的多 {least} 元以上。"
-        "没有写关联的同类收入也全算上，一笔钱在一张表里只算一次。会议决定减免的应收款，减去。"
+        "The rent received under a contract, "
+        "a collected debt or the proceeds from selling an asset exceed the amount "
+        "in the ledger by {least} yuan or more. The ledger amount includes all unlinked income in the same "
+        "category, with each entry counted only once per table. Any amount waived by a meeting is deducted."
     )
-    example = N_("鱼塘的承包费只记了一部分。「已收」8,000.00 元，账上有 5,000.00 元，少 3,000.00 元。")
-    why = N_("收了租金不记账，账本自己照样是平的，只有和合同对照才看得出来。")
-    innocent = N_("上一年预收的；几笔并成一笔记了；用工程款或工资抵了；表填错了。")
-    look_at = N_("承包人手里的收据、收据存根和银行流水。")
+    example = N_(
+        "Only part of the rent for a pond is booked. "
+        "The table shows 8,000.00 yuan received, but the ledger shows 5,000.00 yuan, which is 3,000.00 less."
+    )
+    why = N_(
+        "A ledger still balances when rent is left out, "
+        "so the omission shows only when the ledger is compared with the contracts."
+    )
+    innocent = N_(
+        "The money was received in advance last year; several amounts were booked as one entry; "
+        "it was offset against construction costs or wages; the table is wrong."
+    )
+    look_at = N_("The tenant's receipts, the receipt stubs and the bank statement.")
     needs = (LEDGER,)
     tables = ("contracts", "receivables", "assets", "debts")
     also_reads = ("meeting", *tables)
@@ -53,17 +64,32 @@ class CompensationNotBooked(SumFlag):
     """The ledger lacks the collective's part of a land compensation, or keeps some of the households'."""
 
     name = "compensation-not-booked"
-    kind = N_("坐收坐支、公款私存")
-    title = N_("补偿费没有入账，或者没有付足给农户")
-    question = N_("少的补偿费现在存在哪个账户，或者付给了谁？")
+    kind = N_("Money spent or kept outside the books")
+    title = N_("Compensation not booked, or not paid to households in full")
+    question = N_("In which account is the missing compensation now, or to whom was it paid?")
     rule = N_(
-        "征地补偿的「集体留用」减去「不经村账」，比公布前半年到公布后三个月账上的多 {least} 元以上。"
-        "「分配到户」的钱进了村里的账，两个月以后还没有付足、也没有列为应付的，也要问。"
+        "The collective's share of a land compensation payment, "
+        "less amounts handled outside the village's books, "
+        "exceeds the amount in the ledger by {least} yuan or more. The ledger is checked from six months "
+        "before publication to three months after. The rule also flags money for households that entered the "
+        "village's accounts and, two months later, has been neither paid in full nor listed as payable."
     )
-    example = N_("县道占地的补偿费没有入账。「集体留用」30,000.00 元，账上有 0.00 元，少 30,000.00 元。")
-    why = N_("补偿费数目大、不常有，不进账就可以不经审批花掉，或者存进个人的账户。")
-    innocent = N_("在最早的一个月以前已经入账；由乡镇代管；钱还没有拨到；有的农户还没有领。")
-    look_at = N_("征地协议、拨款凭证、银行流水、乡镇的代管账和农户的签领表。")
+    example = N_(
+        "The collective kept 30,000.00 yuan of compensation for land taken for a county road, "
+        "but none of it appears in the ledger."
+    )
+    why = N_(
+        "Compensation payments are large and infrequent. "
+        "If kept off the books, they can be spent without approval or held in a private account."
+    )
+    innocent = N_(
+        "The money was booked before the first month on record; the township holds it; "
+        "it has not been transferred yet; some households have not collected their share."
+    )
+    look_at = N_(
+        "The requisition agreement, the payment vouchers, the bank statements, "
+        "the township's custody account and the households' signed receipts."
+    )
     needs = (LEDGER, "land_compensation")
     also_reads = ("debts",)
     tables = ("land_compensation",)
@@ -82,18 +108,25 @@ class FundNotBooked(SumFlag):
     """A grant or a donation is not in the ledger, or more was passed on than came in."""
 
     name = "fund-not-booked"
-    kind = N_("小金库")
-    title = N_("收到的拨款或捐款，账上没有")
-    question = N_("这笔拨款或捐款进了哪个账户？")
+    kind = N_("Slush fund")
+    title = N_("A grant or donation is missing from the ledger")
+    question = N_("Which account did this grant or donation go to?")
     rule = N_(
-        "专项资金、运转经费、委托经费或捐款的本期收到数减去「不经村账」，"
-        "比当期和前后各一个月账上的多 {least} 元以上。没有写关联的同类收入也全算上。"
-        "代收代付的钱，付出的比收到的多，也要问。"
+        "The grants or donations received in a period, less amounts handled outside the village's books, "
+        "exceed the amount in the ledger by {least} yuan or more. The ledger is checked for that period "
+        "and one month on either side, including all unlinked income in the same category. "
+        "For money handled on behalf of others, the rule also flags paying out more than was received."
     )
-    example = N_("水毁修复补助只写在专项资金表里。「收到」9,000.00 元，账上有 0.00 元，少 9,000.00 元。")
-    why = N_("账外的钱没有人审核，怎么花的也不会公开。")
-    innocent = N_("乡镇直接付给了施工单位或农户；记在了别的季度；摘要写的是另一个名称。")
-    look_at = N_("拨款单位的凭证、捐款收据和银行流水。")
+    example = N_(
+        "The table of special funds shows a flood repair grant of 9,000.00 yuan, "
+        "but none of it appears in the ledger."
+    )
+    why = N_("Nobody reviews money outside the books, and its use is never disclosed.")
+    innocent = N_(
+        "The township paid the builder or the households directly; "
+        "the money was booked in another quarter or under another name."
+    )
+    look_at = N_("The grantor's vouchers, donation receipts and the bank statement.")
     needs = (LEDGER,)
     tables = ("special_funds", "donations", "operating_funds", "assist_government", "relief_funds")
     also_reads = tables
@@ -108,9 +141,9 @@ class FundNotBooked(SumFlag):
         if one.stated.row.resource.item.name != "relief_funds":
             return super().lacking(books, one, missing)
         missing += total(one.pooled)
-        said = _("救灾资金有 {amount} 元账上没有找到，不知道是不是由拨款单位直接发的。").format(
-            amount=money(missing)
-        )
+        said = _(
+            "{amount} yuan of relief was not found in the ledger; the provider may have paid it out directly."
+        ).format(amount=money(missing))
         return self.gap([one.stated.row], missing, said, subject=subject_of_sum(one.stated))
 
 
@@ -118,19 +151,27 @@ class ProjectPaymentNotBooked(SumFlag):
     """What a project was paid is not in the ledger."""
 
     name = "project-payment-not-booked"
-    kind = N_("坐收坐支、公款私存")
-    title = N_("工程已付的钱，账上没有")
-    question = N_("这笔工程款是用哪里的钱付的？")
+    kind = N_("Money spent or kept outside the books")
+    title = N_("A project payment is missing from the ledger")
+    question = N_("Which funds paid for this project?")
     rule = N_(
-        "工程最新的「已付」减去「不经村账」，比开工以来账上付的多 {least} 元以上。"
-        "没有写关联的工程建设支出也全算上。"
+        "The amount paid for a project, less payments outside the village's books, "
+        "exceeds the ledger total since work began by {least} yuan or more. "
+        "The ledger total includes all construction spending that is not linked to a project."
     )
     example = N_(
-        "修路的钱没有记账，也没有填「不经村账」。「已付」50,000.00 元，账上有 0.00 元，少 50,000.00 元。"
+        "50,000.00 yuan was paid for a road, "
+        "but the payment is neither in the ledger nor stated as paid elsewhere."
     )
-    why = N_("付了钱而账上没有，要么用的是账外的钱，要么施工单位并没有拿到。")
-    innocent = N_("上级直接付给了施工单位；开工前很久就预付了；把还欠的质量保证金也算成了已付。")
-    look_at = N_("施工单位的收款记录和付款单位的凭证。")
+    why = N_(
+        "If a payment is not in the ledger, "
+        "either it was made with money kept off the books or the builder never received it."
+    )
+    innocent = N_(
+        "A higher authority paid the builder directly; the payment was made long before work began; "
+        "retention money that is still owed was counted as paid."
+    )
+    look_at = N_("The builder's records of payment and the payer's vouchers.")
     needs = (LEDGER, "projects")
     tables = ("projects",)
 
@@ -151,9 +192,10 @@ def _passed_on_beyond_receipts(
         return
     amounts = {entry.amount for entry in received}
     asked = [entry for entry in paid if entry.amount not in amounts] or paid
-    said = _("代收代付的钱付出 {paid} 元，收到的只有 {received} 元，多付 {excess} 元。").format(
-        paid=money(total_of(paid)), received=money(total_of(received)), excess=money(excess)
-    )
+    said = _(
+        "{paid} yuan was paid out on behalf of others but only {received} yuan was received, "
+        "an overpayment of {excess} yuan."
+    ).format(paid=money(total_of(paid)), received=money(total_of(received)), excess=money(excess))
     early = [entry for entry in asked if not books.covers(entry.day - _HELD, entry.day)]
     report = red_flag.gap if books.gaps or excess - total_of(early) < least else red_flag.flag
     yield report([entry.row for entry in asked], excess, said, subject=Nature.PASSED_ON.value)

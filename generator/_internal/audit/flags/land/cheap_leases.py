@@ -25,18 +25,26 @@ class LongCheapLease(RedFlag):
     """Something is let for decades, for a tiny rent or none, and no meeting decided it."""
 
     name = "long-cheap-lease"
-    kind = N_("低价超长期发包")
-    title = N_("期限很长，租金很少或者没有")
-    question = N_("这么长的期限、这么低的租金，是谁定的？")
+    kind = N_("Very long lease at a low rent")
+    title = N_("A long lease for little or no rent")
+    question = N_("Who approved such a long term and such a low rent?")
     rule = N_(
-        "合同期限在 {years} 年以上，每亩每年不超过 {per_mu} 元（不按亩算的，一年不超过 {yearly} 元），"
-        "又没有通过它的会议。每亩不超过 {token_per_mu} 元的（{large_area} 亩以上是 {large_per_mu} 元），"
-        "{token_years} 年以上就问。同一天签给同一个人的同一个标的，前后几段期限合在一起算。"
+        "A contract runs for {years} years or more at no more than {per_mu} yuan per mu per year ({yearly} "
+        "yuan per year if it is not priced by the mu), and no meeting approved it. "
+        "If the rent is at most {token_per_mu} yuan per mu ({large_per_mu} yuan for areas of {large_area} mu "
+        "or more), a term of {token_years} years or more is flagged. Consecutive terms "
+        "for the same property, signed with the same tenant on the same day, are added together."
     )
-    example = N_("200 亩林地包给了林场。期限有 30 年，一年租金 2,000.00 元，记录里没有通过它的会议。")
-    why = N_("租金越低，越达不到须开会审议的大额合同标准，而集体几十年都收不回这块地。")
-    innocent = N_("荒山荒地本来不值钱，或者另有分成。")
-    look_at = N_("看合同原件和当年的会议记录，到现场看地现在做什么用。")
+    example = N_(
+        "200 mu of woodland are let for 30 years at 2,000.00 yuan a year, "
+        "and no meeting on record approved it."
+    )
+    why = N_(
+        "A low rent keeps a contract under the threshold that requires a meeting, "
+        "while the collective loses the land for decades."
+    )
+    innocent = N_("Barren land is worth little, or profits are shared in addition to the rent.")
+    look_at = N_("Check the contract and that year's minutes, and what the land is used for now.")
     needs = ("contracts",)
     also_reads = ("meeting",)
     reads_parties = False
@@ -61,11 +69,18 @@ class LongCheapLease(RedFlag):
             if not self._is_cheap_for(lease, years) or is_decided(books, lease):
                 continue
             if names_unseen_meeting(books, lease):
-                yield self.gap(rows, None, _("合同期限长、租金低，它写的那次会议的记录不在这里。"))
+                yield self.gap(
+                    rows,
+                    None,
+                    _(
+                        "The contract has a long term and a low rent, "
+                        "and the minutes of the meeting that it cites are not available."
+                    ),
+                )
                 continue
-            term = _("没有尽头") if years == ENDLESS else _("有 {years} 年")
-            rent = _("没有写租金") if lease.rent is None else _("一年租金 {rent} 元")
-            said = _("期限{term}，{rent}，记录里没有通过它的会议。").format(
+            term = _("is indefinite") if years == ENDLESS else _("is {years} years")
+            rent = _("no rent is stated") if lease.rent is None else _("the yearly rent is {rent} yuan")
+            said = _("The term {term}, {rent}, and no meeting on record approved it.").format(
                 term=term.format(years=f"{years.normalize():f}"),
                 rent=rent.format(rent=money(round(lease.rent or ZERO, 2))),
             )

@@ -49,20 +49,29 @@ class LowRent(CountyRedFlag[Rents]):
     """Something is let for under half the price of like things, in its village or else in the county."""
 
     name = "low-rent"
-    kind = N_("低价出租")
-    title = N_("租金比同类的低很多")
-    question = N_("为什么比同类的便宜这么多？有没有公开竞价？")
+    kind = N_("Letting below market rent")
+    title = N_("Rent far below that of similar properties")
+    question = N_("Why is it so much cheaper than similar properties? Was it put up for open bidding?")
     rule = N_(
-        "单价不到种类、计量单位都相同的合同的中位数的 {percent}%，又没有通过它的会议。"
-        "先和本村的比（至少另有 {in_village} 份），每类最便宜的 {cheapest} 份再和全县别的村比"
-        "（至少 {in_county} 份）。金额是照中位数算一年少收的钱。"
+        "The unit price is less than {percent}% of the median for contracts of the same type and unit, "
+        "and no meeting approved the contract. "
+        "It is first compared with the village's own contracts, if there are at least {in_village} others. "
+        "The {cheapest} cheapest of each type are also compared with contracts in other villages, "
+        "if there are at least {in_county}. The flag's amount is the annual shortfall against the median."
     )
     example = N_(
-        "三口鱼塘，每亩租金是 200、700 和 900 元。单价一年 200.00 元，本村同类合同的中位数是 800.00 元。"
+        "Three ponds are let at 200, 700 and 900 yuan per mu. "
+        "The first rent is less than half the median of the other two, which is 800 yuan."
     )
-    why = N_("低价租给熟人，差价就是集体少收的钱，账上却看不出错。")
-    innocent = N_("位置差，或者由承租人出钱修。")
-    look_at = N_("到现场和同类的比一比，问承租人实际交多少、有没有转租。")
+    why = N_(
+        "Letting property cheaply to a friend costs the collective the difference, "
+        "and the books show no mistake."
+    )
+    innocent = N_("The site is poor, or the tenant pays for repairs.")
+    look_at = N_(
+        "Compare it with similar properties on site. "
+        "Ask the tenant what is really paid, and whether it is sublet."
+    )
     needs = ("contracts",)
     also_reads = ("meeting", "resources")
     reads_parties = False
@@ -74,7 +83,10 @@ class LowRent(CountyRedFlag[Rents]):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each contract that is cheap within its village."""
-        said = _("单价一年 {price} 元，本村同类合同的中位数是 {usual} 元。")
+        said = _(
+            "The unit price is {price} yuan a year; "
+            "the median of similar contracts in the village is {usual}."
+        )
         for priced in books.once(_unit_prices).values():
             for one, usual in self._undecided(books, priced):
                 if self._is_low(one.price, usual):
@@ -97,7 +109,10 @@ class LowRent(CountyRedFlag[Rents]):
 
     def compare(self, facts: Sequence[Rents], config: CountyConfig) -> Iterator[Flag]:
         """Yield a flag for each contract that is cheap beside those of the other villages."""
-        said = _("单价一年 {price} 元，全县别的村同类合同的中位数是 {usual} 元。")
+        said = _(
+            "The unit price is {price} yuan a year; "
+            "the median of similar contracts in the other villages is {usual}."
+        )
         county: dict[tuple[str, str], list[Decimal]] = {}
         for price, kind in sorted((price, fact.kind) for fact in facts for price in fact.prices):
             county.setdefault(kind, []).append(price)

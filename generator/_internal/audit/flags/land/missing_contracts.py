@@ -21,18 +21,21 @@ class LetWithoutContract(RedFlag):
     """Something is let, and no contract covers it, or only a part."""
 
     name = "let-without-contract"
-    kind = N_("账外发包")
-    title = N_("包出去了，合同表里却没有")
-    question = N_("包给了谁？合同在哪里，租金交到了哪里？")
+    kind = N_("Off-the-books leasing")
+    title = N_("A property is let but is not in the table of contracts")
+    question = N_("Who is the tenant? Where is the contract, and where is the rent paid?")
     rule = N_(
-        "最新的资源表写着发包、资产表写着出租，却没有那一年还有效的合同；"
-        "或者发包的面积有 {percent}% 以上、至少 {least} 亩没有合同。"
-        "名称对不上的同类合同也全算上。按台、辆计的机器不查。"
+        "The latest table of resources or assets lists a property as let, "
+        "but there is no contract in force for that year, or {percent}% "
+        "or more of the let area (and at least {least} mu) is not covered by a contract. Contracts of the "
+        "same type are counted even if their names do not match. Machines and vehicles are excluded."
     )
-    example = N_("一口鱼塘只有一半签了合同。发包了 20.00 亩，合同只有 10.00 亩。")
-    why = N_("没有登记的合同，租金就可以不进账。")
-    innocent = N_("合同用了别的名字；按次出租，没有签合同。")
-    look_at = N_("到现场问是谁在用，钱交给了谁，有没有收据。")
+    example = N_("20 mu of a pond are let, but the contract covers only 10 mu.")
+    why = N_("The rent from an unregistered contract may never reach the ledger.")
+    innocent = N_(
+        "The contract uses a different name; the property is hired out as needed, without a contract."
+    )
+    look_at = N_("Ask on site who uses it, who gets the money, and whether there are receipts.")
     needs = ()
     also_reads = ("resources", "assets", "contracts")
     reads_parties = False
@@ -45,11 +48,17 @@ class LetWithoutContract(RedFlag):
         if books.village.kind == "village" and not (
             books.resources("resources") or books.resources("assets")
         ):
-            yield self.not_compared(books, _("没有可用的资源表和固定资产表"))
+            yield self.not_compared(books, _("There is no usable register of resources or fixed assets"))
         for things in filter(None, let_things(books)):
             start = things[0].row.resource.period.start
             if not _has_contracts(books, start):
-                yield self.not_compared(books, _("有发包、出租的资产资源，但那一年以来的合同表不全或不能用"))
+                yield self.not_compared(
+                    books,
+                    _(
+                        "Resources or assets are let, "
+                        "but the tables of contracts since that year are missing or unusable"
+                    ),
+                )
                 continue
             cover(things, [one for one in books.once(leases_of) if one.runs_on(start)])
             for thing in things:
@@ -59,14 +68,16 @@ class LetWithoutContract(RedFlag):
         rows = [thing.row, *(one.row for one in thing.leases)]
         missing = thing.area - thing.covered
         if not thing.leases:
-            said = _("登记为已经发包或出租，合同表里没有它的合同。")
+            said = _("It is registered as let, but it has no contract in the table of contracts.")
             yield ranked_by_area(self.flag(rows, None, said, is_likely=True), missing)
         elif missing >= self.least and missing * 100 >= thing.area * self.percent:
-            said = _("发包了 {area} 亩，合同只有 {covered} 亩。")
+            said = _("{area} mu are let, but contracts cover only {covered}.")
             said = said.format(area=money(thing.area), covered=money(round(thing.covered, 2)))
             yield ranked_by_area(self.flag(rows, None, said, is_likely=True), missing)
         elif thing.is_pooled:
-            yield self.gap(rows, None, _("登记为已经发包或出租，只找到名称不同的合同。"))
+            yield self.gap(
+                rows, None, _("It is registered as let, but the only contracts found have different names.")
+            )
 
 
 def _has_contracts(books: Books, since: date) -> bool:

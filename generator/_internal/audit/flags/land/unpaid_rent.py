@@ -23,17 +23,26 @@ class UnpaidRent(RedFlag):
     """Rent is unpaid after the agreed day, and no meeting allowed the delay."""
 
     name = "unpaid-rent"
-    kind = N_("租金不收")
-    title = N_("过了约定的日子，租金还没有收到")
-    question = N_("为什么还没有收？催过没有？")
+    kind = N_("Rent not collected")
+    title = N_("Rent is unpaid after the due date")
+    question = N_("Why has it not been collected? Has the tenant been reminded?")
     rule = N_(
-        "合同表或应收款表里的租金，过了约定的日子（没有写的，过了那一年）还欠着，账上也没有补交。"
-        "会议决定缓交的，到期再问，没有期限的缓 {days} 天；减免的，减去。"
+        "Rent is still owed after its due date (or, if there is none, after the end of its year), "
+        "and the ledger has no later payment. "
+        "A deferral lasts until its stated date, or {days} days if it has none; waivers are deducted."
     )
-    example = N_("鱼塘的承包费没有交齐，也没有会议决定缓交。2026-06-30 该交的 6,000.00 元，表里还欠着。")
-    why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
-    innocent = N_("会议同意了缓交，但没有填进「决定」；已经交了，表没有更新。")
-    look_at = N_("直接问承包人交了没有、交给了谁，看催收的记录。")
+    example = N_(
+        "6,000.00 yuan of the rent for a pond, due on 2026-06-30, is still owed, "
+        "and no meeting agreed to defer it."
+    )
+    why = N_(
+        "Not collecting rent amounts to giving the use of the property away. "
+        "The rent may also have been collected but not booked."
+    )
+    innocent = N_(
+        "A meeting deferred it, but its decision was not entered; it was paid and the table is out of date."
+    )
+    look_at = N_("Ask the tenant whether it was paid and to whom, and check the payment demands.")
     needs = ()
     also_reads = ("contracts", "receivables", "meeting", "finance")
 
@@ -44,7 +53,7 @@ class UnpaidRent(RedFlag):
         if books.village.kind == "village" and not (
             books.resources("contracts") or books.resources("receivables")
         ):
-            yield self.not_compared(books, _("没有可用的合同表和应收款表"))
+            yield self.not_compared(books, _("There is no usable table of contracts or receivables"))
         # What is used of each waiver and each entry, so that none settles two debts.
         used: defaultdict[object, Decimal] = defaultdict(Decimal)
         for debt in (one for one in books.once(owed_rents) if one.due < books.as_of):
@@ -60,7 +69,10 @@ class UnpaidRent(RedFlag):
             if owed > 0 and due < books.as_of:
                 yield self._ask(books, debt._replace(amount=owed, due=due), decisions)
         for row, less in unasked_rents(books):
-            said = _("「本年应收」比年租金少 {amount} 元，没有找到减免的决定。").format(amount=money(less))
+            said = _(
+                "The rent due for the year is {amount} yuan less than the annual rent, "
+                "and no decision to waive it was found."
+            ).format(amount=money(less))
             yield self.gap(
                 [row], less, said, subject=f"{lasting_name(row)}/{row.resource.period.text}/本年应收"
             )
@@ -68,11 +80,11 @@ class UnpaidRent(RedFlag):
     def standing(self, books: Books) -> Iterator[tuple[str, str]]:
         """Yield what the tables show as owed."""
         for debt in books.once(owed_rents):
-            said = _("{row}仍写着欠 {amount} 元。").format(
+            said = _("{row} still shows {amount} yuan as owed. ").format(
                 row=title_of_rows(debt.rows[:1]), amount=money(debt.amount)
             )
             if debt.is_dated and debt.due >= books.as_of:
-                said += _("现在写的付款日是 {day}，还没有到。").format(day=debt.due)
+                said += _("The due date is now {day}, which is still in the future. ").format(day=debt.due)
             yield debt.subject, said
 
     def _deferred_to(self, decisions: Sequence[Row]) -> date:
@@ -87,11 +99,17 @@ class UnpaidRent(RedFlag):
     def _ask(self, books: Books, debt: OwedRent, decisions: Sequence[Row]) -> Flag | NotCompared:
         shown = reporting_day(debt.rows[0].resource, books.as_of)
         if shown < debt.due and not books.covers(shown + timedelta(1), debt.due):
-            said = _("{row}的欠款制表以后才到期，那几个月的账不在这里，不知道交了没有。")
+            said = _(
+                "The debt of {row} fell due after the table was drawn up; "
+                "the ledger of those months is missing, so it may have been paid."
+            )
             return self.not_compared(books, said.format(row=title_of_rows(debt.rows)), debt.amount)
-        said = _("{day} 该交的 {amount} 元，表里还欠着。")
+        said = _("The table still shows {amount} yuan owed that was due on {day}.")
         if decisions and decisions[-1].role("result") == Result.REVOKED:
-            said = _("{day} 该交的 {amount} 元，表里还欠着，会议原先的决定已经撤销。")
+            said = _(
+                "The table still shows {amount} yuan owed that was due on {day}; "
+                "the meeting's earlier decision was revoked."
+            )
         return self.flag(
             [*debt.rows, *(row for row in decisions if row.role("result") != Result.APPROVED)],
             debt.amount,

@@ -24,20 +24,23 @@ class CollectiveFieldArea(RedFlag):
     """A household's area is that of a field of the collective."""
 
     name = "collective-field-area"
-    kind = N_("虚报面积")
-    title = N_("一户的面积正好是集体的一块地")
-    question = N_("这一户报的是不是集体的地？补贴归了谁？")
+    kind = N_("Overstated area")
+    title = N_("A household's area exactly matches a collective plot")
+    question = N_("Has this household claimed the collective's land? Who got the subsidy?")
     rule = N_(
-        "一户的面积比一般的户大，又正好是资源表里一块地的面积。"
-        "面积不算特别大的，只和耕地比，而且只在没有别的户也是这个数时才问。"
-        "合同表里这一户承包了这么多地的不问。"
+        "A household's area is larger than usual and exactly matches a plot in the table of resources. "
+        "Unless the area is very large, it is compared only with farmland, and is flagged only if no other "
+        "household has the same area. A household that has contracts for that much land is not flagged."
     )
     example = N_(
-        "别的户都不到七亩，有一户的面积和机动地一样。这一户报了 36.40 亩，集体的「机动地」是 36.40 亩。"
+        "All other households have less than 7 mu, but one claims 36.40 mu, "
+        "exactly the area of the collective's reserve land."
     )
-    why = N_("把集体的地报在个人名下，补贴就进了个人的账户。")
-    innocent = N_("这一户承包了这块地，或者只是碰巧。")
-    look_at = N_("看这一户的承包地确权证，问这块地是谁在种。")
+    why = N_(
+        "If collective land is claimed in an individual's name, the subsidy goes into that person's account."
+    )
+    innocent = N_("The household rents this plot, or it is a coincidence.")
+    look_at = N_("Check the household's land certificate, and ask who farms the field.")
     needs = ("subsidy", "resources")
     also_reads = ("contracts",)
     names_persons = True
@@ -63,9 +66,9 @@ class CollectiveFieldArea(RedFlag):
                     continue
                 is_telling = is_unusual or (plot.text("种类") == "耕地" and counts[area] == 1)
                 if is_telling and not rents(books, entry, area):
-                    said = _("这一户报了 {area} 亩，集体的「{name}」是 {own} 亩。").format(
-                        area=money(entry.quantity), name=plot.text("名称"), own=money(area)
-                    )
+                    said = _(
+                        "This household claims {area} mu; the collective's “{name}” has {own} mu."
+                    ).format(area=money(entry.quantity), name=plot.text("名称"), own=money(area))
                     first = year.first_row(entry.household)
                     yield self.flag([entry.row, plot], entry.amount, said, known_by=first, is_likely=True)
 
@@ -74,20 +77,22 @@ class GrowingArea(RedFlag):
     """A household's area grows from year to year, and nobody's shrinks."""
 
     name = "growing-area"
-    kind = N_("虚报面积")
-    title = N_("一户的面积逐年变大")
-    question = N_("多出来的地是从哪里来的？")
+    kind = N_("Overstated area")
+    title = N_("A household's area grows year by year")
+    question = N_("Where does the added land come from?")
     rule = N_(
-        "一户的面积连年增加、共多了 {percent}%，或者比以前哪一年多了 {jump_percent}%，"
-        "而且至少多 {least} 亩。全村普遍增加的部分不算。"
-        "别的户相应减少了的、有承包合同的，和合作社、农场，不问。"
+        "A household's area grew by at least {least} mu, and either rose every year, by {percent}% overall, "
+        "or is {jump_percent}% higher than in an earlier year. "
+        "Growth that is common to the whole village is disregarded. The rule does not flag increases matched "
+        "by other households' decreases, land held under a contract, cooperatives or farms."
     )
     example = N_(
-        "一户三年先后报了 4 亩、5 亩、6 亩。这一户 2024 年报 4.00 亩，现在报 6.00 亩，别的户没有相应减少。"
+        "A household claims 4, 5 and 6 mu in three successive years, "
+        "and no other household's area falls to match."
     )
-    why = N_("每年多报一点，单看哪一年都不显眼。")
-    innocent = N_("种了别人的地。")
-    look_at = N_("看流转协议，问转出的农户，到地里量一量。")
+    why = N_("A small increase each year is easy to miss.")
+    innocent = N_("The household farms other people's land.")
+    look_at = N_("Check the transfer agreements, ask those who gave up the land, and measure the plots.")
     needs = ("subsidy",)
     also_reads = ("contracts",)
     names_persons = True
@@ -105,7 +110,10 @@ class GrowingArea(RedFlag):
                 back = self._years_back(areas)
                 if back and not year.explains(books, entry, areas[0] - areas[back], years[back]):
                     run = [one.entries[household] for one in years[: back + 1]]
-                    said = _("这一户 {year} 年报 {first} 亩，现在报 {area} 亩，别的户没有相应减少。").format(
+                    said = _(
+                        "This household claimed {first} mu in {year} and now {area} mu, "
+                        "with no matching decrease in other households' claims."
+                    ).format(
                         year=run[-1].resource.period.start.year,
                         first=money(run[-1].quantity),
                         area=money(entry.quantity),
@@ -131,17 +139,21 @@ class LargeArea(RedFlag):
     """A household's area is far above the usual."""
 
     name = "large-area"
-    kind = N_("虚报面积")
-    title = N_("一户的面积比别人大得多")
-    question = N_("这一户真的种了这么多地吗？")
+    kind = N_("Overstated area")
+    title = N_("A household's area is much larger than those of other households")
+    question = N_("Does this household really farm this much land?")
     rule = N_(
-        "五户以上的名单里，一户的面积超过中位数的 {times} 倍，也超过九成农户的 {times_high} 倍。"
-        "别的户相应减少了的、有承包合同的，和合作社、农场，不问。"
+        "On a list of five or more households, one household's area is more than {times} times the median "
+        "and more than {times_high} times the 90th percentile. The rule does not flag increases matched by "
+        "other households' decreases, land held under a contract, cooperatives or farms."
     )
-    example = N_("名单上八户各有三到七亩，另一户有 60 亩。这一户报了 60.00 亩，一般的户是 5.01 亩。")
-    why = N_("补贴按亩发，多报一亩就多领一亩的钱。")
-    innocent = N_("种了别人的地。")
-    look_at = N_("看确权证和流转协议，问转出的农户，到地里量一量。")
+    example = N_("Eight households have three to seven mu each, and another claims 60 mu.")
+    why = N_("Every extra mu claimed brings in more subsidy.")
+    innocent = N_("The household farms other people's land.")
+    look_at = N_(
+        "Check the land certificate and transfer agreements, ask those who gave up the land, "
+        "and measure the plots."
+    )
     needs = ("subsidy",)
     also_reads = ("contracts",)
     names_persons = True
@@ -156,7 +168,7 @@ class LargeArea(RedFlag):
             for household, entry in year.entries.items():
                 more = entry.quantity - line
                 if more > 0 and not year.explains(books, entry, more, year.years_of(household)[-1]):
-                    said = _("这一户报了 {area} 亩，一般的户是 {usual} 亩。").format(
+                    said = _("This household claims {area} mu; a typical household has {usual} mu.").format(
                         area=money(entry.quantity), usual=money(year.usual)
                     )
                     yield self.flag([entry.row], entry.amount, said, known_by=year.first_row(household))

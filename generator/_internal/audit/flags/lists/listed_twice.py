@@ -29,18 +29,23 @@ class ListedTwice(RedFlag):
     """One household stands twice on the lists of one scheme and period."""
 
     name = "listed-twice"
-    kind = N_("一户两领")
-    title = N_("同一户在名单上出现两次")
-    question = N_("这几行是不是同一户？钱是不是重复发了？")
+    kind = N_("One household paid twice")
+    title = N_("A household appears twice on a list")
+    question = N_("Do these rows refer to the same household? Was it paid more than once?")
     rule = N_(
-        "同一种补贴或救助的同一期（按亩发的是同一年），有两行的组和姓名相同，"
-        "或者姓名和带零头的面积相同。另一份名单补发差额的、过半的户再发一批的，不算。"
-        "面积不同的可能是两块地，只列出来；一份名单里超过 {most} 户的，合成一条。"
+        "Within one period of a scheme (or one year, if it is paid by area), "
+        "two rows have the same group and name, or the same name and the same non-round area. "
+        "A separate list that pays a top-up, or makes a second payment to most households, is excluded. "
+        "Rows with different areas may be two plots, so they are noted but not flagged. "
+        "If more than {most} households on one list are affected, they are grouped into one flag."
     )
-    example = N_("一组的一户写了两行，各领 220 元。有 1 行的户主和前面的重复，共 220.00 元。")
-    why = N_("同一户写两次，就领两份。用亲属的名字再领一份的，这里看不出来。")
-    innocent = N_("同名的两户，或者一户的两块地。")
-    look_at = N_("核对两行的户口簿和收款账户。")
+    example = N_("One household appears in two rows and receives 220 yuan for each row.")
+    why = N_(
+        "A household that is listed twice is paid twice. "
+        "This rule cannot detect a second share claimed in a relative's name."
+    )
+    innocent = N_("Two households with the same name, or one household with two plots.")
+    look_at = N_("Compare the household registers and bank accounts for the two rows.")
     needs = ()
     also_reads = ("subsidy", "welfare_list")
     names_persons = True
@@ -51,7 +56,7 @@ class ListedTwice(RedFlag):
         """Yield a flag for each such household, on its newest row."""
         lists = [*books.once(subsidy_lists), *books.once(welfare_lists)]
         if not lists and books.village.kind == "village":
-            yield self.not_compared(books, _("没有可用的补贴名单和救助名单"))
+            yield self.not_compared(books, _("There is no usable list of subsidies or welfare"))
         households: dict[object, list[_Pair]] = defaultdict(list)
         for first, again in _repeats(lists):
             households[again.resource.item.name, scheme_of(again.resource), again.household].append(
@@ -63,9 +68,11 @@ class ListedTwice(RedFlag):
         for own in by_list.values():
             for pairs in [list(chain(*reversed(own)))] if len(own) > self.most else own:
                 total = sum((again.amount for _first, again in pairs), ZERO)
-                said = ngettext("有 {count} 行的户主和前面的重复，共 {total} 元。", len(pairs)).format(
-                    count=len(pairs), total=money(total)
-                )
+                said = ngettext(
+                    "{count} row repeats an earlier head of household, for {total} yuan.",
+                    "{count} rows repeat an earlier head of household, for {total} yuan.",
+                    len(pairs),
+                ).format(count=len(pairs), total=money(total))
                 rows = [one.row for one in dict.fromkeys(reversed(list(chain(*pairs))))]
                 flag = self.flag(rows, total, said, known_by=pairs[0][1].row, is_likely=True)
                 is_gap = all(_may_be_two_plots(*pair) for pair in pairs)

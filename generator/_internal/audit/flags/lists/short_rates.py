@@ -51,21 +51,21 @@ class RateBelowStandard(CountyRedFlag[Standard | Paid]):
     """A list's rate is below the county's."""
 
     name = "rate-below-standard"
-    kind = N_("克扣补贴")
-    title = N_("名单上的标准低于县里的标准")
-    question = N_("少发的部分在哪里？什么时候补？")
+    kind = N_("Subsidy withheld")
+    title = N_("A list's rate is below the county's")
+    question = N_("Where is the rest, and when will it be paid?")
     rule = N_(
-        "名单上的标准（没有写就用金额除以数量）低于县里最近公布的标准，分档的和高一档比。"
-        "另一份名单给同一户、同一数量补发的，加在一起算。"
-        "低保、临时救助和没有写数量的行不比。"
+        "The rate on a list (or, if none is given, "
+        "the amount divided by the quantity) is below the county's latest published rate. Where rates are "
+        "tiered, it is compared with the next tier up. Top-ups paid on another list for the same household "
+        "and quantity are included. Means-tested aid and rows without a quantity are not compared."
     )
-    example = N_(
-        "县里定的是每亩 110 元，名单上两户都按 95 元发。"
-        "有 2 行低于县里的标准，如每亩该发 110.00 元的发了 95.00 元。"
+    example = N_("The county's rate is 110 yuan a mu, but two households are paid 95 yuan a mu.")
+    why = N_("A household hardly notices a small shortfall per mu or per month, but the total adds up.")
+    innocent = N_("Part was paid first, and the rest will follow.")
+    look_at = N_(
+        "Compare the county's allocation with the list's total, and ask some households what they got."
     )
-    why = N_("每亩、每月少发一点，各户不容易发觉，合起来就不少。")
-    innocent = N_("先发一部分，以后补齐。")
-    look_at = N_("拿县里的拨款数和名单的合计比，问几户实际收到多少。")
     compares_villages = False
     needs = ("subsidy",)
     also_reads = ("subsidy_standard", "welfare_list")
@@ -104,7 +104,9 @@ class RateBelowStandard(CountyRedFlag[Standard | Paid]):
             at = paid[0].at
             year, grades = _grades(standards, at)
             if not grades:
-                reason = _("县里的补贴标准里，没有 {year} 年可用的、单位相同的「{scheme}」")
+                reason = _(
+                    "The county has no standard for “{scheme}” that is valid in {year} and has the same unit"
+                )
                 scheme = at.scheme or paid[0].draft.rows[0].title
                 yield NotCompared(self.name, village, reason.format(year=at.year, scheme=scheme))
             elif short := [(one, due) for one in paid if (due := one.short_of(grades))]:
@@ -112,7 +114,11 @@ class RateBelowStandard(CountyRedFlag[Standard | Paid]):
                 missing = round(sum((grade * one.quantity - one.amount for one, grade in short), ZERO), 2)
                 row_count = sum(one.rows for one, _due in short)
                 said = ngettext(
-                    "有 {count} 行低于县里的标准，如每{unit}该发 {due} 元的发了 {rate} 元。", row_count
+                    "{count} row is below the county's standard, "
+                    "such as {rate} yuan per {unit} where {due} yuan is due.",
+                    "{count} rows are below the county's standard, "
+                    "such as {rate} yuan per {unit} where {due} yuan is due.",
+                    row_count,
                 ).format(
                     count=row_count,
                     unit=at.unit,

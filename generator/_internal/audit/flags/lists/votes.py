@@ -17,17 +17,26 @@ class VotesOutOfSight(RedFlag):
     """A high share voted at the carried box or by proxy."""
 
     name = "votes-out-of-sight"
-    kind = N_("贿选")
-    title = N_("流动票箱或委托投票的比例高")
-    question = N_("为什么这么多人没有到会场、投票站投票？")
+    kind = N_("Vote buying")
+    title = N_("A high proportion of votes were cast by mobile ballot box or by proxy")
+    question = N_("Why did so many people not vote at the meeting or at a polling station?")
     rule = N_(
-        "一轮投票里，流动票箱占参加投票人数的 {box_percent}% 以上，委托投票占 {proxy_percent}% 以上，"
-        "或者两项相加占 {joint_percent}% 以上。"
+        "In one round of voting, at least {box_percent}% of the voters used the mobile ballot box, "
+        "at least {proxy_percent}% voted by proxy, or the two together account for at least {joint_percent}%."
     )
-    example = N_("换届时四成多的票投在流动票箱里。参加投票 702 人，其中流动票箱 300 人，委托投票 35 人。")
-    why = N_("在会场以外投的票，别人容易看到投给了谁。这只是很弱的线索：送钱送物不会留在记录里。")
-    innocent = N_("住得分散，老人多，外出务工的多。这些从记录里看不出来，要请村里说明。")
-    look_at = N_("看流动票箱的登记名单和委托书，问几位选民是怎样投的票。")
+    example = N_("Of 702 voters, 300 used the mobile ballot box and 35 voted by proxy.")
+    why = N_(
+        "When a vote is cast away from the polling place, others can more easily see how it was cast. "
+        "This is only a weak signal, because vote buying leaves no trace in the records."
+    )
+    innocent = N_(
+        "Homes are scattered, many voters are elderly, or many work away from the village. "
+        "The records do not show this, so the village is asked to explain."
+    )
+    look_at = N_(
+        "Check the mobile ballot box's register and the proxy forms, "
+        "and ask some voters how the vote was taken."
+    )
     needs = ("election",)
 
     box_percent: int = 20
@@ -39,10 +48,10 @@ class VotesOutOfSight(RedFlag):
         rounds = filter(self._is_high, books.rows("election", "投票"))
         for stem, own in groupby(rounds, key=lambda row: row.resource.stem):
             rows = list(own)
-            box, proxy = (rows[0].text(column) or _("（空）") for column in ("流动票箱", "委托投票"))
-            said = _("参加投票 {voted} 人，其中流动票箱 {box} 人，委托投票 {proxy} 人。").format(
-                voted=rows[0].text("参加投票"), box=box, proxy=proxy
-            )
+            box, proxy = (rows[0].text(column) or _("(empty)") for column in ("流动票箱", "委托投票"))
+            said = _(
+                "Of {voted} voters, {box} used the mobile ballot box and {proxy} voted by proxy."
+            ).format(voted=rows[0].text("参加投票"), box=box, proxy=proxy)
             yield self.flag(rows, None, said, subject=f"election/{stem}")
 
     def _is_high(self, row: Row) -> bool:

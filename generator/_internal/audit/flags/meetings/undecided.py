@@ -34,9 +34,12 @@ _PUBLISHED_WITHIN = timedelta(15)
 class _Undecided(RedFlag):
     """A rule on the matters above ``large_expense``."""
 
-    kind = N_("未经决议")
-    why = N_("大额支出应当由会议决定。备注里写了字不等于开过会，所以要和会议记录对照。")
-    look_at = N_("会议记录本、签到表和表决结果。")
+    kind = N_("Not approved by a meeting")
+    why = N_(
+        "Large payments should be approved by a meeting. "
+        "A remark is not proof of approval, so it is compared with the minutes."
+    )
+    look_at = N_("The minute book, the attendance list and the vote.")
     needs = (LEDGER,)
     also_reads = ("meeting", "projects", "debts", "distribution", "land_compensation")
 
@@ -51,18 +54,19 @@ class NoMeetingNamed(_Undecided):
     """A large payment names no meeting, and none on record decided it."""
 
     name = "no-meeting-named"
-    title = N_("大额支出没有写哪次会议决定")
-    question = N_("这笔支出是哪次会议决定的？")
+    title = N_("A large payment does not cite a meeting")
+    question = N_("Which meeting approved this payment?")
     rule = N_(
-        "一笔支出或一项工程超过 {large_expense} 元，没有写会议，"
-        "此前两年到此后四个月通过的会议，定的钱数也都容不下它。"
-        "容得下的和按月付的只列出来；报酬、水电税费、别的表里该付的钱、收了再转出的钱不算。"
+        "A payment or project exceeds {large_expense} yuan and cites no meeting, and no meeting held "
+        "in the preceding two years or the following four months approved enough money to cover it. If a "
+        "meeting did approve enough, or the payment is monthly, it is noted but not flagged. Pay, utilities, "
+        "tax, amounts due under another table, and money received and then passed on to others are excluded."
     )
     example = N_(
-        "「购办公家具」28600 元，而唯一的一次会议只同意了 15000 元装路灯。"
-        "付了 28,600.00 元，超过 10,000.00 元（程序的默认值），没有写哪次会议决定。"
+        "The village pays 28,600.00 yuan for office furniture, above the default threshold of 10,000.00 "
+        "yuan, without citing a meeting. The only meeting on record approved 15,000 yuan for street lamps."
     )
-    innocent = N_("抢险救灾，来不及开会；开过会，记录还没有公开。")
+    innocent = N_("An emergency left no time for a meeting; the minutes are not yet published.")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each matter that no meeting can cover, and a gap for the others that name none."""
@@ -70,7 +74,10 @@ class NoMeetingNamed(_Undecided):
         for matter in (one for one in self.large(books) if not one.named and not one.meetings):
             first = matter.entries[0]
             link = links_of(books)[matter.entries[0]]
-            said = _("付了 {amount} 元，超过 {line} 元（{whose}），没有写哪次会议决定。").format(
+            said = _(
+                "{amount} yuan was paid, which exceeds the threshold of {line} yuan ({whose}), "
+                "and no meeting is cited."
+            ).format(
                 amount=money(matter.total),
                 line=money(self.large_expense),
                 whose=self.whose("large_expense", books.config),
@@ -91,7 +98,7 @@ class NoMeetingNamed(_Undecided):
         )
         for own in equal_amounts(one for one in monthly if not is_due(books, one)):
             if not any(is_decided(books, one) for one in own):
-                said = _("{count} 笔各 {amount} 元，没有写哪次会议决定。").format(
+                said = _("{count} payments of {amount} yuan each do not cite a meeting.").format(
                     count=len(own), amount=money(own[0].amount)
                 )
                 yield self.gap([one.row for one in own], total_of(own), said)
@@ -101,17 +108,17 @@ class MeetingNotOnRecord(_Undecided):
     """A large payment names a meeting of which there is no record."""
 
     name = "meeting-not-on-record"
-    title = N_("大额支出写的会议没有记录")
-    question = N_("这次会议的记录在哪里？")
+    title = N_("A large payment cites a meeting that is not on record")
+    question = N_("Where are this meeting's minutes?")
     rule = N_(
-        "写着同一次会议的支出超过 {large_expense} 元，这次会议却没有记录。"
-        "最近半个月的会议和开始公开以前的会议，只列出来。"
+        "Payments that cite the same meeting total more than {large_expense} yuan, "
+        "but there are no minutes for that meeting. If the meeting was in the last half month, "
+        "or before disclosure began, the payments are noted but not flagged."
     )
     example = N_(
-        "28600 元写着「2026-03-20 村民代表会议」，那一天没有会议记录。"
-        "付了 28,600.00 元，写到的会议没有找到记录。"
+        "A payment of 28,600.00 yuan cites a meeting on 2026-03-20, but there are no minutes for that date."
     )
-    innocent = N_("会议记录还没有公开；日期写错了。")
+    innocent = N_("The minutes are not yet published; the date is wrong.")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each matter whose meeting should be on record by now."""
@@ -120,7 +127,9 @@ class MeetingNotOnRecord(_Undecided):
             paid = matter.entries[0].day
             days = days_named(matter.named.partition("--")[0], paid + RATIFIED_WITHIN)
             is_due = any(start <= day <= books.as_of - _PUBLISHED_WITHIN for day in days)
-            said = _("付了 {amount} 元，写到的会议没有找到记录。").format(amount=money(matter.total))
+            said = _("{amount} yuan was paid; no record of the named meeting was found.").format(
+                amount=money(matter.total)
+            )
             if is_due and not (books.has_only_ledger or meetings_of(books).lacks_minutes(paid)):
                 yield self.flag(matter.rows, matter.total, said, is_likely=matter.is_guessed)
             else:
@@ -131,18 +140,19 @@ class MeetingOnOtherMatter(_Undecided):
     """A large payment names a meeting in whose minutes no approval of it was read."""
 
     name = "meeting-on-other-matter"
-    title = N_("大额支出写的会议里，没有读到同意这件事或这么多钱")
-    question = N_("这次会议的哪一条决议同意了这笔支出？")
+    title = N_("No approval of a large payment, or of its full amount, was found in the cited minutes")
+    question = N_("Which of this meeting's decisions approved the payment?")
     rule = N_(
-        "按一次会议付的钱超过 {large_expense} 元，而会议没有通过、决定已经撤销，"
-        "或者付的比定的钱数多一成以上。"
-        "只是摘要和会议记录对不上的，只列出来。"
+        "More than {large_expense} yuan was paid on the authority of a meeting, but the motion did not pass, "
+        "the decision was revoked, or the payments exceed the approved amount by more than 10 percent. "
+        "If the only problem is that the description does not match the minutes, "
+        "the payment is noted but not flagged."
     )
-    example = N_(
-        "会议同意装路灯不超过 15000 元，付了 28600 元。"
-        "付了 28,600.00 元，会议记录里写到的钱数共 15,000.00 元。"
+    example = N_("A meeting approves up to 15,000 yuan for street lamps, but 28,600 yuan is paid.")
+    innocent = N_(
+        "The matter was discussed but left out of the minutes; "
+        "the ledger and the minutes describe the same matter differently."
     )
-    innocent = N_("会上议过，记录里没有写；同一件事，两处的叫法不同。")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each matter that its meetings refused, or for which they allowed less."""
@@ -154,11 +164,14 @@ class MeetingOnOtherMatter(_Undecided):
             is_whole = allowed is not None and allowed > self.large_expense
             if allowed is not None and total > allowed * OVERRUN and (is_whole or not is_read):
                 said = (
-                    _("付了 {amount} 元，会议记录里写到的钱数共 {limit} 元。")
+                    _("{amount} yuan was paid; the sums in the minutes total {limit} yuan.")
                     if is_read
-                    else _("付了 {amount} 元，会议同意的是 {limit} 元。")
+                    else _("{amount} yuan was paid; the meeting approved {limit} yuan.")
                     if allowed
-                    else _("付了 {amount} 元，写到的会议没有同意这件事，或者决定已经撤销。")
+                    else _(
+                        "{amount} yuan was paid; "
+                        "the named meeting did not approve it, or its decision was revoked."
+                    )
                 ).format(amount=money(total), limit=money(allowed))
                 if is_read and not _is_alone(books, matter):  # the sum may be another matter's
                     yield self.gap(rows, total, said)
@@ -167,9 +180,10 @@ class MeetingOnOtherMatter(_Undecided):
             elif not matter.projects:
                 for entry in (one for one in matter.entries if one.amount > self.large_expense):
                     if not any(is_about(entry, one) for one in matter.meetings):
-                        said = _("付了 {amount} 元，看不出是那次会议的哪一项决定。").format(
-                            amount=money(entry.amount)
-                        )
+                        said = _(
+                            "{amount} yuan was paid, "
+                            "but it is unclear which of the meeting's decisions covers it."
+                        ).format(amount=money(entry.amount))
                         yield self.gap([entry.row, *(one.row for one in matter.meetings)], entry.amount, said)
 
 

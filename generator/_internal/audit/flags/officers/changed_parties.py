@@ -19,19 +19,27 @@ class PartyChanged(RedFlag):
     """A later sheet replaced a name that another red flag would ask about."""
 
     name = "party-changed"
-    kind = N_("公开以后改账")
-    title = N_("记下的对方、经办人或审批人后来改了")
-    question = N_("原来为什么那样写，票据上签的是谁？")
+    kind = N_("Changes after publication")
+    title = N_("A recorded party, handler or approver was changed later")
+    question = N_("Why was a different name recorded originally, and who signed the receipt?")
     rule = N_(
-        "再交同一个月的账时换掉了名字：对方原来和村干部同名或者是饭馆，现在不是；"
-        "或者同一个人先后在经办人和审批人两栏里出现过。直接改文件的看不出来。"
+        "A month's ledger was resubmitted with different names. "
+        "It is flagged if the original payee was a restaurant or had the same name as an official, "
+        "and this is not true of the new payee. It is also flagged if the same person appears as both "
+        "handler and approver across the versions. The rule cannot detect direct edits to the file."
     )
     example = N_(
-        "挖机费原来记着付给村主任，重新交账时换成了别人。这一笔的对方原来和一位村干部同名，后来改了。"
+        "A payment for excavator hire named the chair as payee; when resubmitted, it names someone else."
     )
-    why = N_("这几栏不公开，改了不算更正；靠它们列出的疑点会随之消失。")
-    innocent = N_("原来抄错了行；干部只是代领，后来改成了实际收款的人。")
-    look_at = N_("票据上的签字，银行回单上的收款人。")
+    why = N_(
+        "These columns are private, so changing them does not count as a correction, "
+        "and any flags based on the old names disappear."
+    )
+    innocent = N_(
+        "A name was copied to the wrong row; "
+        "the official only collected the money, and the real payee was entered later."
+    )
+    look_at = N_("The signatures on the receipt, and the payee on the bank slip.")
     needs = (LEDGER,)
     also_reads = OFFICER_ITEMS
     parties_ahead = 0
@@ -47,16 +55,23 @@ class PartyChanged(RedFlag):
                 if said := _trace_gone(books, entry, former):
                     yield self.flag([entry.row], abs(entry.amount), said, is_likely=True)
                 else:
-                    yield self.gap([entry.row], abs(entry.amount), _("这一笔的对方、经办人或审批人改过。"))
+                    yield self.gap(
+                        [entry.row],
+                        abs(entry.amount),
+                        _("The payee, handler or approver of this entry was changed."),
+                    )
 
 
 def _trace_gone(books: Books, entry: LedgerEntry, former: Parties) -> str:
     now = parties_of(books, entry)
     if set(officers_named(books, former.payee, None)) - set(officers_named(books, now.payee, None)):
-        return _("这一笔的对方原来和一位村干部同名，后来改了。")
+        return _("This entry's payee had the same name as an official, and was changed.")
     if not entry.is_income and is_caterer(former.payee) and not is_hospitality(books, entry):
-        return _("这一笔的对方原来像是饭馆或烟酒店，后来改了。")
+        return _("This entry's payee looked like a restaurant or liquor shop, and was changed.")
     handled, approved, handles, approves = (persons_in(books, x, entry.day) for x in (*former[1:], *now[1:]))
     if (handled | handles) & (approved | approves) - (handles & approves):
-        return _("有一个名字在经办人和审批人两栏里都记过，现在不是这样了。")
+        return _(
+            "The same name was previously recorded as both handler and approver, "
+            "but this has since been changed."
+        )
     return ""

@@ -23,17 +23,25 @@ class ExtraMonthsPaid(RedFlag):
     """A post is paid for more months than its period has, and no other period was paid less."""
 
     name = "extra-months-paid"
-    kind = N_("违规津补贴")
-    title = N_("按月的报酬，发的月数比这一期多")
-    question = N_("多出来的月数，发的是哪几个月的报酬？")
+    kind = N_("Improper allowances")
+    title = N_("More months of pay than there are in the period")
+    question = N_("Which months did the extra pay cover?")
     rule = N_(
-        "报酬表里按月算的一行，每人的月数多于这一期的月数。"
-        "前后三个季度里这个岗位少发的月数，先减去。上一期没有这个岗位的，可能是几期一起发，不问。"
+        "A row of monthly pay covers more months per person than the period contains. Any months for "
+        "which the same post was not paid, up to three quarters earlier or later, are deducted first. A post "
+        "that was not in the previous period may be paid for several periods at once, and is not flagged."
     )
-    example = N_("第一季度已经发足，第二季度又多发一个月。这一期只有 3 个月，每人发了 4 个月。")
-    why = N_("人数和标准都不动，多写一个月，表和账仍然对得上。")
-    innocent = N_("补发以前的，或者预发下一期的；文件规定的第十三个月报酬。")
-    look_at = N_("各期的发放清单，和定标准的文件。")
+    example = N_(
+        "The first quarter was paid in full, but each person is paid for four months in the second quarter."
+    )
+    why = N_(
+        "If an extra month is paid to the same people at the same rate, "
+        "the pay table and the ledger still agree."
+    )
+    innocent = N_(
+        "The payment includes arrears or an advance; an official document grants a thirteenth month's pay."
+    )
+    look_at = N_("The payrolls of each period, and the document that sets the rate.")
     needs = ("cadre_pay",)
 
     def find(self, books: Books) -> Iterator[Flag]:
@@ -46,7 +54,7 @@ class ExtraMonthsPaid(RedFlag):
             for row, extra in _extra_months(rows):
                 amount = round((row.number("发放金额") or ZERO) * extra / _months(row), 2)
                 if amount and row.resource.period in following:
-                    said = _("这一期只有 {span} 个月，每人发了 {months} 个月。").format(
+                    said = _("The period has {span} months, and each person was paid for {months}.").format(
                         span=months_in(row.resource.period), months=_months(row)
                     )
                     yield self.flag([row], amount, said)

@@ -28,19 +28,19 @@ class MoreOfficersPaid(RedFlag):
     """The pay table or the ledger pays more officers than the roster names."""
 
     name = "more-officers-paid"
-    kind = N_("吃空饷")
-    title = N_("领报酬的干部比名册上的多")
-    question = N_("多出来的报酬发给了谁？")
+    kind = N_("Ghost employees")
+    title = N_("More officials are paid than are on the roster")
+    question = N_("Who received the extra pay?")
     rule = N_(
-        "报酬表里的干部人数多于名册上在任的人数；两委、组长、监督委员会分开数。"
-        "聘用、离任的岗位不数，每位新上任的可以有一个月的交接。金额按最低的标准估算。"
+        "The pay table lists more officials than the roster shows in office. "
+        "Committee members, group leaders and supervisors are counted separately. "
+        "Hired staff and former officials are excluded, and a one-month handover is allowed "
+        "for each new official. The flag's amount is estimated using the lowest rate of pay."
     )
-    example = N_(
-        "名册上两委是两个人，整个季度按三个人发报酬。2026年第二季度的报酬表共列了 3 人，在任的是 2 人。"
-    )
-    why = N_("不在岗的人照领报酬，账上的数仍然是平的。")
-    innocent = N_("和干部一起发的聘用人员；新旧交接；名册没有更新。")
-    look_at = N_("报酬的发放清单和银行代发明细，逐个对名册。")
+    example = N_("The roster lists two committee members, but three are paid for the whole quarter.")
+    why = N_("Pay may go to somebody who is not in office, and the books still balance.")
+    innocent = N_("Hired staff paid with the officials; a handover; an outdated roster.")
+    look_at = N_("The payroll and the bank's list of payments; check each name against the roster.")
     needs = (ROSTER,)
     also_reads = ("cadre_pay", SUPERVISORS, ELECTION)
 
@@ -57,9 +57,9 @@ class MoreOfficersPaid(RedFlag):
                 found[f"{period.end.year}/{kinds}"].append((rows, sum(counts), amount))
         for subject, excesses in found.items():
             first, serving, _amount = excesses[0]
-            said = _("{period}的报酬表共列了 {paid} 人，在任的是 {named} 人。").format(
-                period=first[0].resource.period.title, paid=sum(map(_heads, first)), named=serving
-            )
+            said = _(
+                "The pay table for {period} lists {paid} people in total, but {named} are in office."
+            ).format(period=first[0].resource.period.title, paid=sum(map(_heads, first)), named=serving)
             rows = [*(row for own, *_rest in excesses for row in own), books.rows(ROSTER)[-1]]
             total = sum((amount for *_rest, amount in excesses), ZERO)
             yield self.flag(rows, total, said, subject=subject, is_likely=True)

@@ -40,20 +40,29 @@ class OfficerBuilder(RedFlag):
     """Works given or paid to an officer."""
 
     name = "officer-builder"
-    kind = N_("干部承揽")
-    title = N_("施工或收款的一方和村干部同名")
-    question = N_("施工或收款的是不是村干部本人，为什么付给他，事先申报、表决过吗？")
+    kind = N_("Officials as builders")
+    title = N_("A builder or payee has the same name as an official")
+    question = N_(
+        "Is the official actually the builder or payee? "
+        "What was the money for, and was the arrangement declared and voted on beforehand?"
+    )
     rule = N_(
-        "施工单位、中选单位或收款的一方里有在任村干部的姓名，合计不少于 {least} 元。"
-        "付给本人、不是工程款、又不到 {passed_on} 元的，算报销，不问。"
-        "报酬、慰问、分红、补偿和借还款不算。"
+        "A builder, winning bidder or payee has the same name as a serving official, and the amounts total "
+        "at least {least} yuan. Less than {passed_on} yuan paid to the official for anything other than "
+        "works is treated as a reimbursement. Pay, gifts, dividends, compensation and loans do not count."
     )
-    example = N_(
-        "修路的施工单位一栏，写的是村主任的姓名。施工或收款的一方和一位村干部同名，涉及 126,000.00 元。"
+    example = N_("The builder of a 126,000 yuan road has the same name as the village chair.")
+    why = N_(
+        "Officials award contracts, sign off the work and approve payment. "
+        "If they are also the builder, no one negotiates on the village's behalf."
     )
-    why = N_("发包、验收和付款都由干部决定；自己承揽，就没有人替村里讲价。")
-    innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
-    look_at = N_("合同上的签字和营业执照，收款账户是谁的，会议记录里有没有说明。")
+    innocent = N_(
+        "It is a different person with the same name; "
+        "the interest was declared beforehand and approved by a meeting."
+    )
+    look_at = N_(
+        "The contract's signature, the business licence, whose account was paid, and what the minutes say."
+    )
     needs = ()
     also_reads = (LEDGER, "projects", "tenders", *OFFICER_ITEMS)
     names_persons = True
@@ -73,7 +82,9 @@ class OfficerBuilder(RedFlag):
         for name, jobs in (outlays | asked).items():
             rows = [job.row for job in jobs]
             total = largest_total((job.row, job.amount) for job in jobs)
-            said = _("施工或收款的一方和一位村干部同名，涉及 {amount} 元。").format(amount=money(total))
+            said = _(
+                "A builder or payee has the same name as an official; {amount} yuan is involved."
+            ).format(amount=money(total))
             if total >= self.least and name in asked:
                 yield self.flag(rows, total, said, day=jobs[0].day, is_likely=True)
             elif total >= self.least:
@@ -115,19 +126,26 @@ class OfficerTenant(RedFlag):
     """A contract whose tenant is named like an officer, and which declares no relation."""
 
     name = "officer-tenant"
-    kind = N_("干部自包自租")
-    title = N_("承包方和村干部同名，关系却没有写")
-    question = N_("承包的是不是村干部本人，为什么没有写明？")
+    kind = N_("Officials leasing to themselves")
+    title = N_("A tenant has the same name as an official, and no relationship is declared")
+    question = N_("Is the official actually the tenant? If so, why was this not declared?")
     rule = N_(
-        "合同的承包方里有签订时在任的村干部的姓名，「关系」却是「无」或空着。"
-        "写着近亲属、承包方却正是干部本人的，也问。金额是年租金，没有写的用合同总额。"
+        "A tenant has the same name as an official who was in office when the contract was signed, "
+        "but no relationship is declared. "
+        "The rule also flags a tenant who is declared as a close relative but is actually the official. "
+        "The flag's amount is the annual rent or, if none is given, the contract total."
     )
-    example = N_(
-        "村主任在任时承包了鱼塘，「关系」写的是「无」。承包方和一位村干部同名，「关系」没有写村干部。"
+    example = N_("The serving chair rents a pond, and the contract declares no relationship.")
+    why = N_(
+        "Anyone who lets village property to themselves controls the price, "
+        "the term and whether the rent is collected."
     )
-    why = N_("自己把村里的东西租给自己，价钱、年限和催租都是自己说了算。")
-    innocent = N_("同名的另一个人；当干部以前就承包了。")
-    look_at = N_("合同上的签字，实际是谁在经营，发包时有没有公开竞价。")
+    innocent = N_(
+        "It is a different person with the same name; the contract dates from before the tenant took office."
+    )
+    look_at = N_(
+        "The contract's signature, who really uses the property, and whether there was open bidding."
+    )
     needs = ("contracts",)
     also_reads = OFFICER_ITEMS
     names_persons = True
@@ -143,9 +161,16 @@ class OfficerTenant(RedFlag):
             if relation in ("", "无") or (relation == "村干部近亲属" and party_of(tenant) == officer.name):
                 rent = row.number("年租金") or row.number("合同总额")
                 if officer.start > day:
-                    yield self.gap([row], rent, _("承包方和一位村干部同名，不知道签合同时他是否在任。"))
+                    yield self.gap(
+                        [row],
+                        rent,
+                        _(
+                            "The tenant has the same name as an official; "
+                            "it is not known whether the official was in office when the contract was signed."
+                        ),
+                    )
                 else:
-                    said = _("承包方和一位村干部同名，「关系」没有写村干部。")
+                    said = _("The tenant has the same name as an official, and is not declared as one.")
                     yield self.flag([row], rent, said, day=day, is_likely=True)
 
 
@@ -153,17 +178,21 @@ class OfficerOnWelfare(RedFlag):
     """A head of household on a welfare list who is named like an officer."""
 
     name = "officer-on-welfare"
-    kind = N_("干部吃低保")
-    title = N_("救助名单上的户主和村干部同名")
-    question = N_("这一户是不是村干部家，备过案吗？")
+    kind = N_("Officials on welfare")
+    title = N_("A head of household on a welfare list has the same name as an official")
+    question = N_("Is this the official's household, and was it declared?")
     rule = N_(
-        "救助名单上的户主和在任的村干部同名，写作「某某户」「某某之妻」的也算。"
-        "同名的是别的组的组长的，不问。金额是这一户在各期名单上的合计。"
+        "A head of household on a welfare list has the same name as a serving official, "
+        "or is described as an official's household or relative. A match with the leader of a different "
+        "villagers' group is not flagged. The flag's amount is the household's total on all lists."
     )
-    example = N_("低保名单上有村主任的姓名。户主一栏里有一位村干部的姓名，这一户共领 1,200.00 元。")
-    why = N_("名单由村里评议上报，干部容易把自己写进去。")
-    innocent = N_("同名的另一个人；家里确实困难，已经备案。")
-    look_at = N_("乡镇民政的备案表和家庭经济状况核对报告。")
+    example = N_("The village chair's name appears on a welfare list, for a total of 1,200 yuan.")
+    why = N_("The village draws up the list, so officials can easily put themselves on it.")
+    innocent = N_(
+        "It is a different person with the same name; "
+        "the household is in genuine hardship and this was declared."
+    )
+    look_at = N_("The township's record of the declaration, and its means test.")
     needs = ("welfare_list",)
     also_reads = OFFICER_ITEMS
     names_persons = True
@@ -179,5 +208,7 @@ class OfficerOnWelfare(RedFlag):
                     found[name].append(row)
         for rows in found.values():
             total = sum((row.number("金额") or ZERO for row in rows), ZERO)
-            said = _("户主一栏里有一位村干部的姓名，这一户共领 {amount} 元。").format(amount=money(total))
+            said = _(
+                "An official's name is listed as the head of a household that received {amount} yuan."
+            ).format(amount=money(total))
             yield self.flag(rows, total, said, is_likely=True, known_by=rows[-1])

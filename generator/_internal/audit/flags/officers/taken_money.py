@@ -33,19 +33,24 @@ class OfficerDebtor(RedFlag):
     """An officer has taken an advance, or owes the village money."""
 
     name = "officer-debtor"
-    kind = N_("挪用")
-    title = N_("预支或欠着村里钱的是村干部")
-    question = N_("这笔钱是不是村干部拿着，用在了哪里？")
+    kind = N_("Diverting funds")
+    title = N_("An official has taken an advance or owes the village money")
+    question = N_("Does an official hold this money, and what was it used for?")
     rule = N_(
-        "借出款的领款人，或者最近一期表里欠村里钱的对方，和在任的村干部同名，合计不少于 {least} 元。"
-        "{days} 天内结清的不算；还不到这么多天的，{large} 元以上才问。"
+        "A borrower, or a debtor in the latest table, has the same name as a serving official, "
+        "and the amounts total at least {least} yuan. Debts settled within {days} days are excluded. "
+        "A more recent debt is flagged only if it is {large} yuan or more."
     )
-    example = N_(
-        "村主任三月初借了 3000 元，到五月底还没有还。借钱或欠钱的一方和一位村干部同名，涉及 3,000.00 元。"
+    example = N_("The chair borrows 3,000 yuan in early March, and still owes it at the end of May.")
+    why = N_(
+        "An official who borrows from the village is both the person who approves the loan "
+        "and the person who spends it."
     )
-    why = N_("干部自己借村里的钱，批的人和用的人是同一个。")
-    innocent = N_("同名的另一个人；为村里办事预支，不久就报了账。")
-    look_at = N_("借条是谁写的、谁批的，钱进了谁的账户。")
+    innocent = N_(
+        "It is a different person with the same name; "
+        "the money was an advance for village business and was soon accounted for."
+    )
+    look_at = N_("Who wrote and who approved the IOU, and whose account received the money.")
     needs = ()
     also_reads = (LEDGER, "debts", "receivables", *OFFICER_ITEMS)
     names_persons = True
@@ -62,7 +67,9 @@ class OfficerDebtor(RedFlag):
         for debts in found.values():
             if (total := largest_total((one.rows[0], one.amount) for one in debts)) >= self.least:
                 rows = [*(one.rows[0] for one in debts), *(row for one in debts for row in one.rows[1:])]
-                said = _("借钱或欠钱的一方和一位村干部同名，涉及 {amount} 元。").format(amount=money(total))
+                said = _(
+                    "A borrower or debtor has the same name as an official; {amount} yuan is involved."
+                ).format(amount=money(total))
                 yield self.flag(list(dict.fromkeys(rows)), total, said, is_likely=True)
 
     def _advances(self, books: Books) -> Iterator[_Debt]:
@@ -91,17 +98,20 @@ class HandlerApproves(RedFlag):
     """Payments that nobody but their handler approved."""
 
     name = "handler-approves"
-    kind = N_("挪用")
-    title = N_("经办人和审批人是同一个人")
-    question = N_("这些支出除了经办的人，还有谁看过？")
+    kind = N_("Diverting funds")
+    title = N_("The handler and the approver are the same person")
+    question = N_("Who besides the handler has seen these payments?")
     rule = N_(
-        "一笔支出的审批人就是它的经办人，没有第二个人；「赵主任」按名册算作那一位。"
-        "同一个人一年里的合成一条，已经结清的借出款不算。"
+        "The only approver of a payment is also the person who handled it. "
+        "A name given as a surname and title, such as “Director Zhao”, is looked up in the roster. Each "
+        "person's payments in a year are grouped into one flag; loans that have been repaid are excluded."
     )
-    example = N_("买打印机的一笔，经办人和审批人都是村主任。2026 年有 1 笔支出是同一个人经办、审批的。")
-    why = N_("自己经手、自己批准的钱，没有第二个人把关。")
-    innocent = N_("同名的两个人；另有人在票据上签了字，表上没有写。")
-    look_at = N_("票据上经办人、审批人和监督委员会的签字。")
+    example = N_("The chair both handles and approves the purchase of a printer.")
+    why = N_("When one person both handles and approves a payment, nobody else checks it.")
+    innocent = N_(
+        "Two people have the same name; another person signed the receipt but is not listed in the sheet."
+    )
+    look_at = N_("The signatures of the handler, approver and supervisors on the receipts.")
     needs = (LEDGER,)
     also_reads = OFFICER_ITEMS
     names_persons = True
@@ -118,7 +128,9 @@ class HandlerApproves(RedFlag):
                     found[entry.day.year, min(approvers)].append(entry)
         for (year, _person), entries in found.items():
             rows = [one.row for one in sorted(entries, key=lambda one: -one.amount)]
-            said = ngettext("{year} 年有 {count} 笔支出是同一个人经办、审批的。", len(rows)).format(
-                year=year, count=len(rows)
-            )
+            said = ngettext(
+                "In {year}, one person both handled and approved {count} payment.",
+                "In {year}, one person both handled and approved {count} payments.",
+                len(rows),
+            ).format(year=year, count=len(rows))
             yield self.flag(rows, total_of(entries), said)

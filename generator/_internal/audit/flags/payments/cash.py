@@ -20,19 +20,23 @@ class CashAboveLimit(RedFlag):
     """More cash in the books than the limit, for longer than a payout takes."""
 
     name = "cash-above-limit"
-    kind = N_("白条抵库")
-    title = N_("账上的现金超过限额")
-    question = N_("这些现金还在保险柜里吗？")
+    kind = N_("IOUs in place of cash")
+    title = N_("The cash balance exceeds the limit")
+    question = N_("Is this cash still in the safe?")
     rule = N_(
-        "一个单位账上的现金超过 {cash_limit} 元，{days} 个工作日内没有发出去或存回银行。金额是最多时的结余。"
+        "An entity's cash exceeds {cash_limit} yuan and is not paid out "
+        "or banked within {days} working days. The flag's amount is the highest balance."
     )
     example = N_(
-        " 3 月 3 日收了 12000 元现金，27 日才发出去。"
-        "从 2026-03-03 起账上的现金超过 5,000.00 元（程序的默认值），最多时 12,100.00 元。"
+        "12,000 yuan in cash is received on 3 March and paid out on the 27th. From 2026-03-03, "
+        "the cash balance exceeded the default limit of 5,000.00 yuan, reaching 12,100.00 yuan."
     )
-    why = N_("账上的现金多而不动，柜里放的可能是白条，钱已经被人拿去用了。")
-    innocent = N_("取了现金准备发放，发放的日子推迟了。")
-    look_at = N_("不打招呼，当面点一次现金，和账上的结余比。")
+    why = N_(
+        "When a large cash balance sits unused in the books, "
+        "the safe may hold only IOUs while someone uses the money."
+    )
+    innocent = N_("Cash was drawn for a payout that was then put off.")
+    look_at = N_("Count the cash unannounced, and compare it with the balance.")
     needs = (LEDGER,)
     reads_parties = False
 
@@ -54,7 +58,10 @@ class CashAboveLimit(RedFlag):
                 allowed = books.config.workdays.after(start, self.days) or start + timedelta(self.days + 2)
                 if is_above and end > allowed and books.covers(start, allowed):
                     _day, peak, highest = max(stretch, key=itemgetter(1))
-                    said = _("从 {day} 起账上的现金超过 {line} 元（{whose}），最多时 {amount} 元。").format(
+                    said = _(
+                        "From {day} the cash in the books exceeds {line} yuan ({whose}), "
+                        "reaching {amount} yuan."
+                    ).format(
                         day=start,
                         line=money(self.cash_limit),
                         whose=self.whose("cash_limit", books.config),

@@ -23,20 +23,31 @@ class FestivalPayouts(RedFlag):
     """Equal allowances shortly before a public holiday."""
 
     name = "festival-payouts"
-    kind = N_("违规津补贴")
-    title = N_("过节费、辛苦费，或节前发的补贴")
-    question = N_("这些补贴是按什么发的，谁出了工？")
+    kind = N_("Improper allowances")
+    title = N_("Holiday bonuses, gratuities or pre-holiday allowances")
+    question = N_("On what basis were these allowances paid, and who did the work?")
     rule = N_(
-        "摘要写着过节费、购物卡这一类词，或者写着节日给干部发补贴；"
-        "或者法定节假日前 {days} 天内给干部发了几笔金额相同的补贴。"
-        "给老人、困难户的，按月发的，报酬表里列着或有会议决定的补贴，不算。"
+        "A description mentions a term such as holiday bonus or gift card, "
+        "or a holiday allowance for officials. The rule also flags several equal allowances paid to "
+        "officials in the {days} days before a public holiday. It excludes allowances for elderly people or "
+        "households in need, monthly allowances, and those listed in the pay table or approved by a meeting."
     )
     example = N_(
-        "春节前给主任、会计、委员各发「值班补贴」800 元。节前给干部发了 3 笔金额相同的补贴，共 2,400.00 元。"
+        "Before the Spring Festival, three officials each receive a “duty allowance” of 800 yuan, "
+        "2,400.00 yuan in total."
     )
-    why = N_("真的出工，各人的天数多半不一样；节前人人一样的钱，常常是换了名目的过节费。")
-    innocent = N_("节日真的排了值班；别的季度出的工，到节前才发。")
-    look_at = N_("值班表、出工记录和领款人的签字，发放的标准是哪次会议或哪个文件定的。")
+    why = N_(
+        "People rarely work exactly the same hours, "
+        "so equal payments before a festival are often holiday bonuses under another name."
+    )
+    innocent = N_(
+        "There really was a holiday duty rota; "
+        "work done in another quarter was not paid until just before the holiday."
+    )
+    look_at = N_(
+        "The rota, the record of work and the recipients' signatures, "
+        "and which meeting or document set the rate."
+    )
     needs = (LEDGER,)
     also_reads = ("cadre_pay", "meeting")
 
@@ -60,9 +71,16 @@ class FestivalPayouts(RedFlag):
                     words = _festive_words(paid[0])
                     total = total_of(paid)
                     said = (
-                        ngettext("{count} 笔共 {amount} 元，摘要里有「{word}」。", len(paid))
+                        ngettext(
+                            "{count} payment totalling {amount} yuan has “{word}” in the description.",
+                            "{count} payments totalling {amount} yuan have “{word}” in the description.",
+                            len(paid),
+                        )
                         if words
-                        else _("节前给干部发了 {count} 笔金额相同的补贴，共 {amount} 元。")
+                        else _(
+                            "Before a holiday, officials received {count} equal allowances totalling "
+                            "{amount} yuan."
+                        )
                     ).format(count=len(paid), amount=money(total), word="".join(words[:1]))
                     yield self.flag([one.row for one in paid], total, said)
 

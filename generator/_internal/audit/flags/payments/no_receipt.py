@@ -31,21 +31,28 @@ class NoReceipt(RedFlag):
     """A payment without a receipt, in a month whose like payments have one."""
 
     name = "no-receipt"
-    kind = N_("白条入账")
-    title = N_("别的支出有票据，这笔没有")
-    question = N_("这笔支出的票据在哪里？")
+    kind = N_("Booking without an invoice")
+    title = N_("Other payments have receipts, but this one does not")
+    question = N_("Where is the receipt for this payment?")
     rule = N_(
-        "一笔不少于 {least} 元的支出没有附票据，而当月别的支出（或者超过 {large} 元的）"
-        "至少三分之二附了。"
-        "不到 {least} 元的十倍、又不是付给商家的，只列出来；报酬、慰问、按月的开支和借款不算。"
+        "A payment of at least {least} yuan has no receipt, "
+        "although at least two thirds of the month's other payments (or of those above {large} yuan) have "
+        "one. A payment that is less than ten times {least} yuan and is not made "
+        "to a business is noted but not flagged. Pay, welfare gifts, monthly costs and loans are excluded."
     )
     example = N_(
-        "水泥、河砂都附了发票，「材料款」3650 元没有。"
-        "2026年3月有 1 笔支出没有附票据，共 3,650.00 元，同类的 2 笔附了。"
+        "In March 2026, the payments for cement and sand have invoices, "
+        "but a 3,650.00 yuan payment for “materials” has none."
     )
-    why = N_("平时都附票据的村，偏偏没有票据的那一笔，可能是凭白条入的账。")
-    innocent = N_("农户开不出发票；票据还没有扫描。")
-    look_at = N_("记账凭证后面贴的是什么：发票、收据还是白条，有没有收款人签字。")
+    why = N_(
+        "In a village that usually attaches receipts, "
+        "a payment without one may have been booked on the basis of an informal note."
+    )
+    innocent = N_("A farmer cannot issue an invoice; the receipt has not been scanned yet.")
+    look_at = N_(
+        "What is attached to the voucher: "
+        "an invoice, a receipt or an informal note, and whether the payee signed."
+    )
     needs = (LEDGER,)
     parties_ahead = 0
 
@@ -71,7 +78,11 @@ class NoReceipt(RedFlag):
                 continue
             lacking.sort(key=lambda one: -one.amount)
             said = ngettext(
-                "{period}有 {count} 笔支出没有附票据，共 {amount} 元，同类的 {others} 笔附了。", len(lacking)
+                "In {period}, {count} payment totalling {amount} yuan has no receipt, "
+                "unlike {others} of the comparable payments.",
+                "In {period}, {count} payments totalling {amount} yuan have no receipt, "
+                "unlike {others} of the comparable payments.",
+                len(lacking),
             ).format(
                 period=period.title, count=len(lacking), amount=money(total_of(lacking)), others=len(having)
             )

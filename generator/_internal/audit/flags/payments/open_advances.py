@@ -21,20 +21,21 @@ class OpenAdvance(RedFlag):
     """Money advanced or lent that has not come back."""
 
     name = "open-advance"
-    kind = N_("挪用")
-    title = N_("预支、暂借的钱一直没有结清")
-    question = N_("这笔钱现在在谁手里，什么时候还？")
+    kind = N_("Diverting funds")
+    title = N_("An advance or loan remains unsettled")
+    question = N_("Who has this money now, and when will it be returned?")
     rule = N_(
-        "借出或预支的钱过了 {days} 天还没有收回，或者在债权债务表里挂了一整期。"
-        "没有到约定日的不算；类别没有写「借出款」、已经退回一部分或附了票据的，只列出来。"
+        "A loan or advance has not been repaid after {days} days, "
+        "or stays in the table of debts for a whole period. It is not flagged before its due date. If it was "
+        "not booked as a loan, and it has a receipt or has been partly repaid, it is noted but not flagged."
     )
-    example = N_(
-        " 2 月「预支工作经费」8500 元，到 6 月还没有退回。"
-        "2026-02-10 预支或借出 8,500.00 元，还有 8,500.00 元在账上没有收回。"
+    example = N_("An advance of 8,500.00 yuan made on 2026-02-10 is still outstanding in June.")
+    why = N_("Diverted money often appears in the books as a loan: the books balance, but the money is gone.")
+    innocent = N_("The advance was soon accounted for, but the ledger does not say which entry settled it.")
+    look_at = N_(
+        "The IOU and who approved it, what the money was used for, "
+        "and any proof that it was repaid or accounted for."
     )
-    why = N_("挪用的钱常常以借款的名义挂在账上，账是平的，钱不在。")
-    innocent = N_("预支的钱不久就报了账，只是账上没有写明是哪一笔。")
-    look_at = N_("借条和批准人，钱用在了哪里，有没有还款或报账的凭证。")
     needs = ()
     also_reads = (LEDGER, "debts")
 
@@ -49,7 +50,10 @@ class OpenAdvance(RedFlag):
             due = advance.entry.day + timedelta(self.days)
             if not advance.left or due > books.as_of or (debt and _is_running(books, debt)):
                 continue
-            said = _("{day} 预支或借出 {amount} 元，还有 {left} 元在账上没有收回。")
+            said = _(
+                "On {day}, {amount} yuan was advanced or lent; "
+                "{left} yuan is still outstanding in the ledger."
+            )
             said = said.format(day=entry.day, amount=money(entry.booked), left=money(advance.left))
             may_be_spent = advance.is_guessed and (
                 advance.returns or entry.row.reversals or entry.row.receipts
@@ -65,7 +69,9 @@ class OpenAdvance(RedFlag):
             is_lent = row.text("种类") in OWED_TO_US and words_in(thing.name, "advance")
             is_stale = row.resource.period == books.resources("debts")[-1].period and row.number("期初余额")
             if left and is_lent and is_stale and row not in followed and not _is_running(books, row):
-                said = _("债权债务表里一笔预支或借出的钱，到 {day} 还有 {left} 元没有收回。")
+                said = _(
+                    "{left} yuan of an advance or loan in the table of debts was still outstanding on {day}."
+                )
                 yield self.flag([row], left, said.format(day=row.resource.period.end, left=money(left)))
 
 

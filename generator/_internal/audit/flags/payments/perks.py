@@ -20,17 +20,21 @@ class Hospitality(RedFlag):
     """A payment for guests, meals, tobacco or drink."""
 
     name = "hospitality"
-    kind = N_("公款吃喝")
-    title = N_("接待、吃饭、烟酒")
-    question = N_("这笔钱招待了谁，为什么由村里出？")
+    kind = N_("Dining at public expense")
+    title = N_("Hospitality, meals, tobacco and alcohol")
+    question = N_("Who was entertained, and why did the village pay?")
     rule = N_(
-        "一笔不少于 {least} 元的支出，摘要、类别或收款方里有接待、烟酒、餐费、饭店这一类词。"
-        "写着抢险、出工、老人或学生的饭钱，不超过 {most} 元的，只列出来。"
+        "The description, category or payee of a payment of at least {least} yuan mentions hospitality, "
+        "tobacco, alcohol, meals or a restaurant. Meals for emergency workers, labourers, "
+        "elderly people or pupils are noted but not flagged if they cost no more than {most} yuan."
     )
-    example = N_("「接待上级检查」860 元。2026-03-05 付了 860.00 元，摘要或收款方里有「接待」。")
-    why = N_("很多地方规定村级零招待；吃喝常常记在办公费、会议费或其他支出里。")
-    innocent = N_("给防汛抢险的人管饭。")
-    look_at = N_("菜单或购物小票、用餐人的名单，那一天村里有什么事。")
+    example = N_("860 yuan is booked for entertaining inspectors; the flag quotes the word that it found.")
+    why = N_(
+        "Many areas ban all spending on hospitality by villages, so meals are often booked as office, "
+        "meeting or other expenses."
+    )
+    innocent = N_("Meals for flood workers.")
+    look_at = N_("The menu or till slip, who ate, and what happened in the village that day.")
     needs = (LEDGER,)
     parties_ahead = 0
 
@@ -44,7 +48,7 @@ class Hospitality(RedFlag):
             payees = "/".join((parties_of(books, entry).payee, *(one.name for one in shown.get(entry, ()))))
             treats = words_said(entry, "treat")
             if not treats and (booked := _booked_as_treat(entry)):
-                said = _("{day} 付了 {amount} 元，类别里有「{word}」。")
+                said = _("{amount} yuan was paid on {day}, and the category contains “{word}”.")
                 said = said.format(day=entry.day, amount=money(entry.amount), word=booked[0])
                 yield self.flag([entry.row], entry.amount, said)
             elif (
@@ -53,7 +57,7 @@ class Hospitality(RedFlag):
                 or words_said(entry, "caterer")
                 or words_in(payees, "caterer")
             ):
-                said = _("{day} 付了 {amount} 元，摘要或收款方里有「{word}」。")
+                said = _("On {day}, {amount} yuan was paid; the description or payee contains “{word}”.")
                 said = said.format(day=entry.day, amount=money(entry.amount), word=words[0])
                 is_due = not treats and entry.amount <= self.most and says(entry, "meal_is_due")
                 yield (self.gap if is_due else self.flag)([entry.row], entry.amount, said)

@@ -34,17 +34,24 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
     """One stored receipt on two rows, of one village or of several."""
 
     name = "receipt-twice"
-    kind = N_("重复报销")
-    title = N_("一张票据附在两处")
-    question = N_("同一张票据为什么附在不止一笔上？")
+    kind = N_("Claiming twice")
+    title = N_("The same receipt is attached in two places")
+    question = N_("Why is one receipt attached to more than one row?")
     rule = N_(
-        "同一个票据文件附在两笔支出或两项工程上，不论哪个月、哪个村。"
-        "发票够付这几笔的、同一张记账凭证拆开的、附的是合同或决议的，不算；像是分期付的，只列出来。"
+        "The same receipt file is attached to two payments or projects, in any month or village. "
+        "The rule excludes an invoice that is large enough to cover all the payments, "
+        "rows split from a single voucher, and attached contracts or resolutions. "
+        "Payments that look like instalments are noted but not flagged."
     )
-    example = N_(" 1 月买水泥的发票，6 月又附在买树苗的一笔上。同一张票据附在 2 行上。")
-    why = N_("一张票据只能证明一笔开支。")
-    innocent = N_("一张发票分几次付；几个村合买，共用一张发票；附错了文件。")
-    look_at = N_("票据原件上的金额、日期和抬头，够不够这几笔加起来的数。")
+    example = N_(
+        "An invoice for cement bought in January is attached again to a payment for saplings in June."
+    )
+    why = N_("A receipt can support only one expense.")
+    innocent = N_(
+        "One invoice was paid in instalments; several villages made a joint purchase; "
+        "the wrong file was attached."
+    )
+    look_at = N_("The amount, date and buyer on the original, and whether it covers these payments together.")
     needs = ()
     also_reads = (LEDGER,)
 
@@ -66,7 +73,7 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
             if last.entry and is_counted(books, digest):
                 amount = min(amount, books.once(excesses).get(last.entry, amount))
             rows = [last.row, *(use.row for use in uses if use is not last)]
-            said = _("同一张票据附在 {count} 行上。").format(count=len(uses))
+            said = _("One receipt is attached to {count} rows.").format(count=len(uses))
             if all(_may_be_parts(books, a.entry, b.entry) for a, b in pairwise(uses)):
                 yield self.gap(rows, amount or None, said, subject=digest)
             else:
@@ -87,7 +94,9 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
             villages = {slug: list(own) for slug, own in groupby(uses, lambda use: use.row.village)}
             if len(villages) == 1 or all(use.papers[digest] for use in uses):
                 continue
-            said = _("同一张票据在 {count} 个村（单位）的记录里都附着。").format(count=len(villages))
+            said = _("The same receipt is attached in the records of {count} villages or offices.").format(
+                count=len(villages)
+            )
             for slug, own in villages.items():
                 # A project's row and its payments are the same money.
                 amount = sum(use.amount for use in own if use.row.item == LEDGER) or own[0].amount

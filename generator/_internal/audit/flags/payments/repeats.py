@@ -42,19 +42,21 @@ class PaidTwice(RedFlag):
     """Payments of one day with the same words and amount."""
 
     name = "paid-twice"
-    kind = N_("重复报销")
-    title = N_("同一天、同样的摘要和金额")
-    question = N_("这几笔是不是同一笔开支记了两次？")
+    kind = N_("Claiming twice")
+    title = N_("Same date, description and amount")
+    question = N_("Is this one expense, booked twice?")
     rule = N_(
-        "同一天有两笔以上支出，摘要相同，金额相差不超过 1 元。"
-        "收款方、所属期或关联不同的，一张发票够付的，和三个月都这样成对付的，不算。"
+        "Two or more payments on the same day have the same description and differ by at most 1 yuan. "
+        "They are not flagged if they have different payees, periods or links, "
+        "if one invoice covers them all, or if the same pair of payments occurs in three months."
     )
-    example = N_(
-        " 3 月 5 日记了两笔「水泵大修」1980 元。2026-03-05 有 2 笔支出摘要相同，第一笔是 1,980.00 元。"
+    example = N_("A pump repair costing 1,980.00 yuan is booked twice on 2026-03-05.")
+    why = N_("Claiming the same bill twice is the easiest way to overclaim.")
+    innocent = N_(
+        "Two people got the same sum that day; one sum went out in two transfers; "
+        "a duplicate entry has not been reversed yet."
     )
-    why = N_("把一张单据再报一次，是最省事的多领办法。")
-    innocent = N_("同一天付给两个人同样的钱；一笔款分两次转出；记重了，还没有冲销。")
-    look_at = N_("每一笔各自的原始凭证和银行回单：是不是两张，收款人是谁。")
+    look_at = N_("Each payment's own voucher and bank slip: whether there are two, and who was paid.")
     needs = (LEDGER,)
 
     def find(self, books: Books) -> Iterator[Flag]:
@@ -70,7 +72,7 @@ class PaidTwice(RedFlag):
             twins = [own for sets in alike.values() for own in sets if len(own) > 1]
             months = Counter(matter for matter, _month in {(matter_of(x[0]), x[0].day.month) for x in twins})
             for own in (own for own in twins if months[matter_of(own[0])] < REGULAR_MONTHS):
-                said = _("{day} 有 {count} 笔支出摘要相同，第一笔是 {amount} 元。")
+                said = _("On {day}, {count} payments have the same description; the first is {amount} yuan.")
                 said = said.format(day=own[0].day, count=len(own), amount=money(own[0].amount))
                 yield self.flag([one.row for one in reversed(own)], total_of(own[1:]), said)
 
@@ -79,21 +81,29 @@ class PaidAgain(RedFlag):
     """A payment with the amount of an earlier one, for what seems the same thing."""
 
     name = "paid-again"
-    kind = N_("重复报销")
-    title = N_("同样的金额，像是又付了一次")
-    question = N_("后一笔和前一笔是不是同一件事？")
+    kind = N_("Claiming twice")
+    title = N_("The same amount appears to have been paid again")
+    question = N_("Are the two payments for the same thing?")
     rule = N_(
-        "{days} 天内（不满 1000 元的，{small_days} 天内）两笔不少于 {least} 元的支出，"
-        "金额相差不超过 1 元，而且摘要相近，或者在 {odd_days} 天内、类别相同而收款方相同或金额零散。"
-        "收款方、所属期或期次不同的，按月付的，有会议或别的表管着总数的，不算。"
+        "Two payments of at least {least} yuan are made within {days} days ({small_days} days if they are "
+        "under 1,000 yuan) and differ by at most 1 yuan. They are flagged if their descriptions are similar. "
+        "They are also flagged if they are within {odd_days} days, are in the same category, and have the "
+        "same payee or a non-round amount. The rule excludes payments with different payees, periods or "
+        "instalment numbers, monthly payments, and payments whose total is set by a meeting or another table."
     )
     example = N_(
-        " 3 月付「村部屋顶维修」3600 元，4 月又付「修村部屋顶款」3600 元。"
-        "2026-04-09 付了 3,600.00 元，2026-03-05 已经付过 3,600.00 元。"
+        "A roof repair is paid for in March, and again in April under a different description. "
+        "On 2026-04-09, 3,600.00 yuan was paid; 3,600.00 yuan had been paid on 2026-03-05."
     )
-    why = N_("隔几周换个说法再报一次，逐月看账的人不容易发现；两件不同的事，金额很少正好一样。")
-    innocent = N_("分期付款；按月发的工资；同样的东西又买了一次。")
-    look_at = N_("两笔各自的发票、送货单或验收记录：日期和号码是不是不同，东西是不是有两份。")
+    why = N_(
+        "A claim repeated weeks later under a different description is easily missed "
+        "when reading month by month; two different things seldom cost exactly the same."
+    )
+    innocent = N_("Instalments; monthly wages; the same thing bought again.")
+    look_at = N_(
+        "Each payment's invoice, delivery note or acceptance record: "
+        "whether the dates and numbers differ, and whether the goods were delivered twice."
+    )
     needs = (LEDGER,)
     also_reads = ("projects",)
 
@@ -112,7 +122,9 @@ class PaidAgain(RedFlag):
                     chains[later] = chains.pop(earlier, [earlier])
                     chains[later].append(later)
             for last, chain in chains.items():
-                said = _("{day} 付了 {amount} 元，{earlier} 已经付过 {before} 元。").format(
+                said = _(
+                    "On {day}, {amount} yuan was paid; {before} yuan had been paid on {earlier}."
+                ).format(
                     day=last.day,
                     amount=money(last.amount),
                     earlier=chain[-2].day,

@@ -23,20 +23,24 @@ class PaidAndReturned(RedFlag):
     """A large payment came back after a long time, or from an officer."""
 
     name = "paid-and-returned"
-    kind = N_("挪用")
-    title = N_("付出去的钱，过些日子又退了回来")
-    question = N_("退回以前，这笔钱在谁手里，当初为什么要付？")
+    kind = N_("Diverting funds")
+    title = N_("Money was paid out and came back later")
+    question = N_("Who held this money until it came back, and why was it paid?")
     rule = N_(
-        "一笔支出，{days} 天以后退回了 {large_expense} 元以上；收款方和村干部同名的，隔天退回就算。"
-        "摘要没有写退回、对账单上也没有这笔进账的，可能只是改账，只列出来。"
+        "At least {large_expense} yuan of a payment was refunded after {days} days. "
+        "If the payee has the same name as an official, the rule applies even to a refund on the next day. "
+        "If neither the description nor the bank statement shows a refund, "
+        "the entry may be just a bookkeeping correction, so it is noted but not flagged."
     )
-    example = N_(
-        " 2 月付「苗木款」30000 元，5 月全数退回。"
-        "2026-02-10 付了 30,000.00 元，到 2026-05-10 冲销或退回了 30,000.00 元。"
+    example = N_("30,000.00 yuan paid for saplings on 2026-02-10 is refunded in full on 2026-05-10.")
+    why = N_(
+        "The two entries cancel out, so no other rule sees them, yet the money was in other hands for a time."
     )
-    why = N_("一出一进，账上正好相抵，别的规则都看不到；钱却在外面用了一段时间。")
-    innocent = N_("工程或采购取消了；结算、审计以后退回多付的钱；代发没有成功。")
-    look_at = N_("付款和退款的银行回单，当初的合同和审批。")
+    innocent = N_(
+        "The work or purchase was cancelled; an overpayment came back after settlement or audit; "
+        "a payout failed."
+    )
+    look_at = N_("The bank slips for the payment and the refund, and the original contract and approval.")
     needs = (LEDGER,)
     parties_ahead = 0
     also_reads = OFFICER_ITEMS
@@ -53,7 +57,7 @@ class PaidAndReturned(RedFlag):
             back = [one for one in entry.row.reversals if (one.day - entry.day).days > allowed]
             if not back or (amount := sum((one.amount for one in back), ZERO)) < self.large_expense:
                 continue
-            said = _("{day} 付了 {paid} 元，到 {last} 冲销或退回了 {amount} 元。")
+            said = _("On {day}, {paid} yuan was paid; by {last}, {amount} yuan was reversed or refunded.")
             said = said.format(
                 day=entry.day, paid=money(entry.booked), last=back[-1].day, amount=money(amount)
             )

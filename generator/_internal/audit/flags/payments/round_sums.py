@@ -21,19 +21,24 @@ class RoundSum(RedFlag):
     """A large round payment that was matched with no record."""
 
     name = "round-sum"
-    kind = N_("白条入账")
-    title = N_("整千元的支出，没有对上依据")
-    question = N_("这个整数是怎么算出来的？")
+    kind = N_("Booking without an invoice")
+    title = N_("A payment in round thousands with no supporting record")
+    question = N_("How was this round sum calculated?")
     rule = N_(
-        "一笔不少于 {least} 元的整千元支出，记在「其他支出」里，没有票据，也没有会议或关联。"
-        "记在别的类别的，和平时不附票据的村的，只列出来；报酬、按月的开支、借款和押金不算。"
+        "A payment of at least {least} yuan, in an exact multiple of 1,000, is booked as other spending "
+        "and has no receipt, meeting or link. If it is in another category, or the village does not normally "
+        "attach receipts, it is noted but not flagged. Pay, monthly costs, loans and deposits are excluded."
     )
     example = N_(
-        "别的支出附着发票，「协调费」8000 元什么也没有。2026-03-05 付了整整 8,000.00 元，没有附票据。"
+        "Other payments have invoices, but a “coordination fee” of exactly 8,000.00 yuan, "
+        "paid on 2026-03-05, has no receipt."
     )
-    why = N_("照实结算的开支很少正好是整千元；没有依据的整数，可能是先定了数再找名目。")
-    innocent = N_("讲好的包干价；定额的捐助或奖励。")
-    look_at = N_("协议、报价单或结算单，收款人是谁，东西或活在哪里。")
+    why = N_(
+        "Real costs are seldom exact multiples of 1,000. Without supporting documents, "
+        "the amount may have been decided first and a justification found afterwards."
+    )
+    innocent = N_("An agreed lump sum; a fixed gift or award.")
+    look_at = N_("The agreement, bid or settlement, who was paid, and where the goods or the work are.")
     needs = (LEDGER,)
     reads_parties = False
     also_reads = ("projects", "debts", "distribution", "land_compensation", "meeting")
@@ -55,7 +60,7 @@ class RoundSum(RedFlag):
                 or has_period_receipts(books, entry)
             ):
                 continue
-            said = _("{day} 付了整整 {amount} 元，没有附票据。").format(
+            said = _("On {day}, exactly {amount} yuan was paid without a receipt.").format(
                 day=entry.day, amount=money(entry.booked)
             )
             stands_out = entry.category == "其他支出" and books.once(with_receipts)

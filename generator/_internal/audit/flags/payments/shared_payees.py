@@ -36,17 +36,27 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
     """One builder with most of the untendered works of a township or the county."""
 
     name = "shared-payee"
-    kind = N_("拆分工程")
-    title = N_("几个村不经比选的工程给了同一家")
-    question = N_("为什么几个村的工程都直接给了这一家？")
+    kind = N_("Split works")
+    title = N_("Several villages awarded projects to one builder without a tender")
+    question = N_("Why did several villages award their projects directly to this builder?")
     rule = N_(
-        "同一年里，一家施工单位在至少 {villages} 个村承接了没有比选的工程，"
-        "合同价加起来超过 {tender} 元，并且占全乡镇或全县这类工程的 {percent}% 以上。"
+        "In a single year, one builder is awarded projects without a tender in at least {villages} villages. "
+        "The contracts total more than {tender} yuan and make up at least {percent}% of such projects "
+        "in the township or county."
     )
-    example = N_("三个村各把 45000 元的路直接给了同一家。")
-    why = N_("每一项都小到不用比选，在一个村里看不出什么；几个村都找同一家，可能是有人打了招呼。")
-    innocent = N_("附近只有这一家能做；乡镇统一比选过，村里没有写。")
-    look_at = N_("各村是怎么找到这一家的，有没有问过别家的价，它和乡镇、村里的人有没有关系。")
+    example = N_("Three villages each award a 45,000 yuan road project directly to the same builder.")
+    why = N_(
+        "Each job is too small to need a tender, so nothing stands out in any one village. "
+        "If several villages choose the same builder, someone may have used their influence."
+    )
+    innocent = N_(
+        "No other local builder can do the work; "
+        "the township held a single tender for all the villages, but they did not record it."
+    )
+    look_at = N_(
+        "How each village found this builder, whether others were asked for a price, "
+        "and whether it is connected with anybody in the township or village."
+    )
     needs = ("projects",)
     also_reads = ("tenders",)
 
@@ -83,12 +93,13 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                 count = len({work.row.village for work in works})
                 if count >= self.villages and total > self.tender and total * 100 >= whole * self.percent:
                     said = _(
-                        "{year} 年同一家在 {count} 个村不经比选承接了 {amount} 元，占{area}的 {percent}%。"
+                        "In {year}, one builder was awarded {amount} yuan of projects "
+                        "in {count} villages without a tender, {percent}% of all such projects in {area}."
                     ).format(
                         year=year,
                         count=count,
                         amount=money(total),
-                        area=_("全乡镇") if township else _("全县"),
+                        area=_("the township") if township else _("Whole county"),
                         percent=int(total * 100 / whole),
                     )
                     for flag in self._by_village(works, f"{year}/{short_digest(builder)}", said):

@@ -27,21 +27,30 @@ class SplitSpending(RedFlag):
     """Payments for one thing that each stay under the line for a decision, and together pass it."""
 
     name = "split-spending"
-    kind = N_("化整为零")
-    title = N_("几笔都在限额以下，加起来超过")
-    question = N_("这几笔是不是一件事拆开付的？")
+    kind = N_("Splitting a payment")
+    title = N_("Several payments under the threshold that together exceed it")
+    question = N_("Are these payments parts of a single purchase?")
     rule = N_(
-        "相隔不过 {days} 天的几笔支出，收款方相同（不知道的，看摘要是否相近），"
-        "每笔不超过 {large_expense} 元而加起来超过，其中两笔在八成以上，或者是 14 天内的同一件事。"
-        "报酬、按月的开支、有会议或工程项目的不算；县里没有定限额的，略低于 {lower_line} 元的也查。"
+        "Several payments to the same payee (or with similar descriptions, "
+        "if the payee is unknown) are at most {days} days apart. "
+        "Each is no more than {large_expense} yuan, but together they exceed that threshold. "
+        "They are flagged if two of them reach 80 percent of the threshold, or if they are for the same "
+        "thing within 14 days. Pay, monthly costs and payments linked to a meeting or project are excluded. "
+        "If the county has not set a threshold, payments just under {lower_line} yuan are also checked."
     )
     example = N_(
-        "一周内三次「购广场地砖」，9800、9500、9200 元。"
-        "2026-03-01 起的 3 笔支出都不超过 10,000.00 元（程序的默认值），加起来 28,500.00 元。"
+        "Tiles are bought three times in one week, for 9,800, 9,500 and 9,200 yuan. "
+        "Each payment is below the default threshold of 10,000 yuan, but together they total 28,500 yuan."
     )
-    why = N_("超过限额的支出要开会决定；拆成几笔，每一笔就都不用开会。")
-    innocent = N_("几样不相关的东西，碰巧前后脚买。")
-    look_at = N_("几张发票是不是同一家开的，号码是不是连着，东西是不是一次送来的。")
+    why = N_(
+        "A payment above the threshold needs a meeting's approval. "
+        "Splitting it into smaller payments avoids that requirement."
+    )
+    innocent = N_("Unrelated things that happened to be bought one after another.")
+    look_at = N_(
+        "Whether one seller issued the invoices, whether their numbers are consecutive, "
+        "and whether the goods arrived in a single delivery."
+    )
     needs = (LEDGER,)
     also_reads = ("projects", "meeting")
 
@@ -62,7 +71,8 @@ class SplitSpending(RedFlag):
                 rows = [one.row for one in chain]
                 total = total_of(chain)
                 said = _(
-                    "{day} 起的 {count} 笔支出都不超过 {line} 元（{whose}），加起来 {amount} 元。"
+                    "{count} payments starting on {day} are each at most {line} yuan ({whose}), "
+                    "but together total {amount} yuan."
                 ).format(
                     day=first.day,
                     count=len(chain),

@@ -24,17 +24,24 @@ class TransferUnmatched(RedFlag):
     """A transfer left one account and reached none, or the other way round."""
 
     name = "transfer-unmatched"
-    kind = N_("挪用")
-    title = N_("内部转账只有一头")
-    question = N_("这些钱转到了哪个账户，或者是从哪个账户来的？")
+    kind = N_("Diverting funds")
+    title = N_("A transfer between accounts has no matching entry")
+    question = N_("Which account did this money go to or come from?")
     rule = N_(
-        "记作内部转账的钱，前后 {days} 天里别的账户没有同样多的钱转入或转出，一年算一条。"
-        "像是定期存款的，和那几天的账不在这里的，只列出来。"
+        "Money booked as an internal transfer has no matching amount in another account within {days} days. "
+        "Each year produces one flag. A transfer is noted but not flagged "
+        "if it looks like a fixed-term deposit, or if the ledger for the surrounding days is missing."
     )
-    example = N_("从银行「提现」9000 元，现金账只进了 3000 元。")
-    why = N_("内部转账不算收入和支出，查收支的规则都不看它。把付给别人的钱记成转账，就绕过了这些规则。")
-    innocent = N_("钱转到了没有公开的账户（现金账、乡镇代管的账户）；类别填错了；另一头漏记或晚记。")
-    look_at = N_("看银行的转账回单，和收款的那个账户的对账单。")
+    example = N_("9,000 yuan is drawn from the bank, and only 3,000 yuan reaches the cash account.")
+    why = N_(
+        "An internal transfer is neither income nor spending, so the income and spending rules ignore it. "
+        "Booking a payment as a transfer bypasses all of those rules."
+    )
+    innocent = N_(
+        "The money went to an account that is not published (cash, or one that the township keeps); "
+        "the category is wrong; the matching entry was booked late or not at all."
+    )
+    look_at = N_("Check the bank's slip, and the statement of the account that received the money.")
     needs = (LEDGER,)
 
     days: int = 7
@@ -62,7 +69,11 @@ def _unmatched(runs: Sequence[_Run]) -> tuple[list[Row], Decimal, str]:
     left = -sum((net for net in nets if net < 0), ZERO)
     came = sum((net for net in nets if net > 0), ZERO)
     entries = sorted((one for run in runs for one in run), key=lambda one: -abs(one.amount))
-    said = _("转出的有 {amount} 元找不到转入。") if left >= came else _("转入的有 {amount} 元找不到转出。")
+    said = (
+        _("{amount} yuan was transferred out with no matching transfer in. ")
+        if left >= came
+        else _("{amount} yuan was transferred in with no matching transfer out. ")
+    )
     return [one.row for one in entries], max(left, came), said.format(amount=money(max(left, came)))
 
 

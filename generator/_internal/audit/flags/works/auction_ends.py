@@ -20,20 +20,23 @@ class LetToOther(RedFlag):
     """What was auctioned is let to somebody who did not win."""
 
     name = "let-to-other"
-    kind = N_("假比选")
-    title = N_("承包方不是竞价中选的人")
-    question = N_("为什么没有和中选的人签合同？是哪次会议同意的？")
+    kind = N_("Sham tender")
+    title = N_("The tenant is not the auction's winner")
+    question = N_("Why was the contract not signed with the winner? Which meeting agreed to this?")
     rule = N_(
-        "出租开标后一年内，合同表里名称相近的标的是和别人签的，没有和中选的人签的合同。"
-        "金额是年租金比中选价少的数。"
+        "Within a year of an auction, a property with a similar name is let to someone else, and the winner "
+        "has no contract. The flag's amount is the difference between the winning bid and the annual rent."
     )
-    example = N_(
-        "鱼塘竞价一周以后，包给了落选的人。"
-        "「六组鱼塘发包」以 24,000.00 元中选，合同表里名称相近的标的，承包方不是中选的人。"
+    example = N_("A week after a pond is auctioned for 24,000 yuan, it is let to a losing bidder.")
+    why = N_(
+        "The auction is a formality: "
+        "the property goes to somebody chosen beforehand, and the collective bears the loss."
     )
-    why = N_("竞价只是走过场，东西照样给了内定的人，少收的钱由集体承担。")
-    innocent = N_("中选的人放弃了，或者由家里人、合伙人签约；是名称相近的另一处。")
-    look_at = N_("把合同和公告对一遍，问一问中选的人。")
+    innocent = N_(
+        "The winner withdrew, or a relative or partner signed; "
+        "it is a different property with a similar name."
+    )
+    look_at = N_("Compare the contract with the notice, and ask the winner.")
     needs = ("tenders",)
     also_reads = ("contracts",)
 
@@ -42,9 +45,10 @@ class LetToOther(RedFlag):
         for tender, price, _opened, leases, others in books.once(auctions_of):
             if others and not leases:
                 rent = yearly_rent(others)
-                said = _("「{name}」以 {price} 元中选，合同表里名称相近的标的，承包方不是中选的人。").format(
-                    name=tender.text("项目"), price=money(price)
-                )
+                said = _(
+                    "“{name}” was won at {price} yuan; in the table of contracts, "
+                    "a property with a similar name is let to someone other than the winner. "
+                ).format(name=tender.text("项目"), price=money(price))
                 yield self.flag(
                     [tender, *others], price - rent if 0 < rent < price else None, said, is_likely=True
                 )
@@ -54,20 +58,26 @@ class AuctionWithoutContract(RedFlag):
     """No contract and no disposal follows an auction."""
 
     name = "auction-without-contract"
-    kind = N_("收入不入账")
-    title = N_("竞价成交了，没有找到合同或处置记录")
-    question = N_("合同在哪里？成交的钱收了没有，记在哪一笔账上？")
+    kind = N_("Income not booked")
+    title = N_("An auction was won, and no contract or disposal was found")
+    question = N_("Where is the contract? Has the money been received, and which ledger entry records it?")
     rule = N_(
-        "出租、出售成交以后，合同表里没有中选人的合同，固定资产表里没有这么多处置收入，"
-        "账上也没有这个数的收入。没有写合同签订日的，开标后等 {days} 天，再看那以后的表。"
+        "After a lease or sale is auctioned, there is no contract with the winner, no matching proceeds in "
+        "the table of fixed assets, and no income of that amount in the ledger. If no signing date is given, "
+        "the rule waits {days} days after the bids were opened and then checks the tables from that date on."
     )
     example = N_(
-        "鱼塘六月竞价成交，年底的合同表里没有它。"
-        "「六组鱼塘发包」2026-06-03 以 24,000.00 元中选，表里没有找到它的合同或处置收入。"
+        "A pond is auctioned in June for 24,000 yuan, but it is not in that year's table of contracts."
     )
-    why = N_("合同不进表，就没有人拿它和账对，钱收了也可以不入账。")
-    innocent = N_("表是签合同以前填的；标的换了名称；卖的是林木、鱼之类，不在固定资产表里。")
-    look_at = N_("问中选的人签了没有、钱交给了谁，看他手里的合同和收据。")
+    why = N_("Nobody compares an unlisted contract with the ledger, so the income may never be booked.")
+    innocent = N_(
+        "The table was drawn up before the signing; the property has another name; "
+        "the sale was of timber, fish or other goods that are not fixed assets."
+    )
+    look_at = N_(
+        "Ask the winner whether a contract was signed and who got the money, "
+        "and ask to see their contract and receipts."
+    )
     needs = ("tenders",)
     also_reads = ("contracts", "assets", LEDGER)
 
@@ -81,9 +91,10 @@ class AuctionWithoutContract(RedFlag):
             proceeds = sum((row.number("处置收入") or ZERO for row in assets), ZERO)
             if leases or others or proceeds >= price or signed > books.as_of:
                 continue
-            said = _("「{name}」{day} 以 {price} 元中选，表里没有找到它的合同或处置收入。").format(
-                name=tender.text("项目"), day=opened, price=money(price)
-            )
+            said = _(
+                "“{name}” was won on {day} at {price} yuan; "
+                "no contract or proceeds for it were found in the tables. "
+            ).format(name=tender.text("项目"), day=opened, price=money(price))
             is_booked = any(one.amount == price and one.day >= opened for one in books.incomes)
             if proceeds or is_booked or not _has_contracts_of(books, signed):
                 yield self.gap([tender], price, said)

@@ -20,20 +20,27 @@ class BetterOfferLost(RedFlag):
     """The lowest valid offer lost, or the highest where the village lets or sells."""
 
     name = "better-offer-lost"
-    kind = N_("假比选")
-    title = N_("对村里更有利的合格报价没有中选")
-    question = N_("另一家合格，价钱对村里更有利，为什么没有选它？")
+    kind = N_("Sham tender")
+    title = N_("A better valid bid was not chosen")
+    question = N_("Another bid was valid and better for the village. Why was it not chosen?")
     rule = N_(
-        "有一家合格的报价低于中选价（出租、出售时是高于），却没有中选。"
-        "评选办法是比价钱的，或者那一家的「原因」空着的，才问。金额是两个价钱的差。"
+        "A qualified bid lost although it was lower than the winning bid (or higher, for a lease or sale). "
+        "It is flagged only if price was the deciding criterion or no reason is given. "
+        "The flag's amount is the difference between the two bids."
     )
-    example = N_(
-        "评选办法是价低者得，选的却是贵的一家。"
-        "「三组道路硬化」以 126,000.00 元中选，另一家合格的报了 120,000.00 元。"
+    example = N_("The lowest price was supposed to win, yet 126,000 yuan beat a qualified bid of 120,000.")
+    why = N_(
+        "The winner was chosen beforehand, so even a better bid cannot win, "
+        "and the collective loses the difference."
     )
-    why = N_("人选早已定了，别家的价钱再好也选不上，差价由集体承担。")
-    innocent = N_("按综合评分等办法选，不只看价钱；那一家放弃了，或者做不了。")
-    look_at = N_("看公告里事先写的评选办法、评分表和各家的报价文件，问一问落选的那一家。")
+    innocent = N_(
+        "Bids were scored or otherwise judged on more than price, "
+        "or that bidder withdrew or could not do the work."
+    )
+    look_at = N_(
+        "Check the method that was announced beforehand, the score sheets and the bids, "
+        "and ask the bidder who lost."
+    )
     needs = ("tenders",)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -53,9 +60,9 @@ class BetterOfferLost(RedFlag):
             if better:
                 rows = [tender, *winners, *better]
                 most = max(better.values())
-                said = _("「{name}」以 {price} 元中选，另一家合格的报了 {offer} 元。").format(
-                    name=tender.text("项目"), price=money(price), offer=money(price + sign * most)
-                )
+                said = _(
+                    "“{name}” was won at {price} yuan; another qualified bidder offered {offer} yuan."
+                ).format(name=tender.text("项目"), price=money(price), offer=money(price + sign * most))
                 is_by_price = said_to_let("", tender.text("评选办法")) is not None
                 if is_by_price or not all(offer.text("原因") for offer in better):
                     yield self.flag(rows, most, said, is_likely=not is_by_price)
@@ -67,14 +74,23 @@ class LetBelowOffer(RedFlag):
     """A lease or a sale was signed for less than the offer that won."""
 
     name = "let-below-offer"
-    kind = N_("假比选")
-    title = N_("出租、出售的合同价低于中选价")
-    question = N_("签合同时为什么降了价？是哪次会议同意的？")
-    rule = N_("出租、出售的招标记录里，合同价低于中选价。金额是两个价钱的差。")
-    example = N_("鱼塘竞价以后，签合同时降了价。「六组鱼塘发包」中选价 24,000.00 元，合同价 15,200.00 元。")
-    why = N_("先出高价把别人挤走，签合同时再降下来，少收的钱由集体承担。")
-    innocent = N_("中选价是整个租期的，合同价是一年的；面积比公告的少；中选的人放弃了，由下一家递补。")
-    look_at = N_("把合同和公告、中选人的报价对一遍。")
+    kind = N_("Sham tender")
+    title = N_("The contract price of a lease or sale is below the winning bid")
+    question = N_("Why was the price lowered at signing? Which meeting agreed to it?")
+    rule = N_(
+        "The tender record for a lease or sale shows a contract price below the winning bid. "
+        "The flag's amount is the difference."
+    )
+    example = N_("A pond is auctioned for 24,000 yuan, but the contract is signed for 15,200 yuan.")
+    why = N_(
+        "A bidder can drive off rivals with a high bid and then have the price lowered "
+        "when the contract is signed. The collective bears the loss."
+    )
+    innocent = N_(
+        "The bid is for the whole term and the contract price for a year; "
+        "the area is smaller than announced; the winner withdrew and the next bidder took over."
+    )
+    look_at = N_("Compare the contract with the notice and the winner’s bid.")
     needs = ("tenders",)
     also_reads = ("contracts",)
 
@@ -84,12 +100,13 @@ class LetBelowOffer(RedFlag):
             name = tender.text("项目")
             rent = yearly_rent(leases)
             if (agreed := tender.number("合同价")) and agreed < price:
-                said = _("「{name}」中选价 {offered} 元，合同价 {agreed} 元。").format(
-                    name=name, offered=money(price), agreed=money(agreed)
-                )
+                said = _(
+                    "“{name}”: the winning bid is {offered} yuan, but the contract price is {agreed} yuan."
+                ).format(name=name, offered=money(price), agreed=money(agreed))
                 yield self.flag([tender], price - agreed, said)
             elif 0 < rent < price and abs(whole_rent(leases) - price) >= 1:
-                said = _("「{name}」中选价 {offered} 元，合同表里的年租金是 {rent} 元。").format(
-                    name=name, offered=money(price), rent=money(rent)
-                )
+                said = _(
+                    "“{name}”: the winning bid is {offered} yuan, "
+                    "but the annual rent in the table of contracts is {rent} yuan."
+                ).format(name=name, offered=money(price), rent=money(rent))
                 yield self.gap([tender, *leases], price - rent, said)

@@ -41,9 +41,10 @@ class _RiseFlag(RedFlag):
             if flag.amount in sums or (
                 is_enough and (meeting in named or names_matter(meeting.title, project.name))
             ):
-                said = _("「{name}」加了价，没有对上 {day} 的会议同意了多少。").format(
-                    name=project.name, day=meeting.day
-                )
+                said = _(
+                    "The price of “{name}” rose, "
+                    "and the increase could not be matched to an amount approved by the meeting of {day}."
+                ).format(name=project.name, day=meeting.day)
                 yield self.gap([project.row, meeting.row], flag.amount, said, subject=flag.subject)
                 return
         yield flag
@@ -53,20 +54,24 @@ class SettlementAboveContract(_RiseFlag):
     """A project cost more than its contract says."""
 
     name = "settlement-above-contract"
-    kind = N_("虚报工程量")
-    title = N_("结算价高于合同价")
-    question = N_("多出来的钱做了什么？是哪次会议同意的？")
+    kind = N_("Overstated quantities")
+    title = N_("The final price is above the contract price")
+    question = N_("What was done for the extra money? Which meeting agreed to it?")
     rule = N_(
-        "结算价（还没有结算的看已付）高于合同价，没有写合同价的用招标记录里的。"
-        "开标以后的会议在「决定」里追加的钱够数的，不问；追加的钱只算一次。"
+        "The final price (or the amount paid, if there is no final price yet) is higher than the contract "
+        "price. If the project has no contract price, the one in the tender record is used. It is not "
+        "flagged if meetings after the bid opening approved the increase; each increase is counted once."
     )
     example = N_(
-        "结算多了 24000 元，备注说会议同意了，却没有会议记录。"
-        "「三组道路硬化」合同价 126,000.00 元，结算价 150,000.00 元。"
+        "A contract for 126,000 yuan is settled at 150,000; "
+        "the remark mentions a meeting that is not on record."
     )
-    why = N_("多报工程量，钱就在结算时多付出去。合同价里本来就有的水分，只有到现场量才看得出。")
-    innocent = N_("经过同意的变更。")
-    look_at = N_("对着变更签证和结算书，到现场量长、宽、厚。")
+    why = N_(
+        "Overstating the amount of work inflates the final payment. "
+        "If the contract price itself was padded, this can be detected only by measuring on site."
+    )
+    innocent = N_("An approved change.")
+    look_at = N_("Measure length, width and depth on site against the change orders and the settlement.")
     needs = ("projects",)
     also_reads = ("tenders", "meeting")
 
@@ -81,9 +86,9 @@ class SettlementAboveContract(_RiseFlag):
             final = row.number("结算价") or row.number("已付") or ZERO
             if final > agreed > 0:
                 said = (
-                    _("「{name}」合同价 {agreed} 元，结算价 {final} 元。")
+                    _("“{name}”: the contract price is {agreed} yuan, but the final price is {final} yuan.")
                     if row.number("结算价")
-                    else _("「{name}」合同价 {agreed} 元，已付 {final} 元。")
+                    else _("“{name}”: the contract is for {agreed} yuan, and {final} yuan was paid.")
                 ).format(name=project.name, agreed=money(agreed), final=money(final))
                 is_likely = project.is_likely and bool(lots)
                 flag = self.flag([row, *lots], final - agreed, said, is_dated=False, is_likely=is_likely)
@@ -95,19 +100,21 @@ class ContractAboveOffer(_RiseFlag):
     """A contract was signed for more than the offer that won."""
 
     name = "contract-above-offer"
-    kind = N_("虚报工程量")
-    title = N_("合同价高于中选价")
-    question = N_("签合同时为什么加了价？是哪次会议同意的？")
+    kind = N_("Overstated quantities")
+    title = N_("The contract price is above the winning bid")
+    question = N_("Why did the price rise at signing? Which meeting agreed to it?")
     rule = N_(
-        "工程表或招标记录里的合同价高于中选价，几个标段的加在一起算。"
-        "开标以后的会议在「决定」里追加的钱够数的，不问。"
+        "The contract price in the project table or tender record is higher than the winning bid. "
+        "If there are several lots, they are added together. "
+        "It is not flagged if meetings after the bid opening approved the increase."
     )
     example = N_(
-        "签合同时加了 5000 元，没有开会。「三组道路硬化」中选价 126,000.00 元，合同价 131,000.00 元。"
+        "The winning bid is 126,000 yuan, "
+        "but the contract is signed for 131,000 yuan without a meeting's approval."
     )
-    why = N_("先报低价中选，签合同时再加上去，别家就白比了。")
-    innocent = N_("经过同意的变更。")
-    look_at = N_("把合同和中选单位的报价文件逐项对一遍。")
+    why = N_("Winning with a low bid and raising the price at signing defeats the purpose of the tender.")
+    innocent = N_("An approved change.")
+    look_at = N_("Compare the contract with the winner's bid, item by item.")
     needs = ("tenders",)
     also_reads = ("projects", "meeting")
 
@@ -124,9 +131,9 @@ class ContractAboveOffer(_RiseFlag):
             agreed = row.number("合同价") or ZERO
             if offered and agreed - offered > asked.get(row, ZERO):
                 asked |= dict.fromkeys(lots, agreed - offered)
-                said = _("「{name}」中选价 {offered} 元，合同价 {agreed} 元。").format(
-                    name=project.name, offered=money(offered), agreed=money(agreed)
-                )
+                said = _(
+                    "“{name}”: the winning bid is {offered} yuan, but the contract price is {agreed} yuan."
+                ).format(name=project.name, offered=money(offered), agreed=money(agreed))
                 day = lots[-1].day("合同签订日")
                 flag = self.flag(
                     list(dict.fromkeys((row, *lots))),

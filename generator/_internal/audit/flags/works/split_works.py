@@ -25,20 +25,24 @@ class SplitWorks(RedFlag):
     """Projects of one builder or name, place and time, each under the tender line and together above it."""
 
     name = "split-works"
-    kind = N_("拆分工程")
-    title = N_("几项小工程合起来超过招标线")
-    question = N_("这几项是不是同一项工程？为什么没有合在一起招标？")
+    kind = N_("Split works")
+    title = N_("Small projects that together exceed the tender threshold")
+    question = N_("Are these projects parts of a single job? Why were they not tendered together?")
     rule = N_(
-        "同一施工单位的几项工程，名称里有相同的组别或地方，前后相隔不超过 {days} 天，都没有招标。"
-        "每项不超过招标线，合起来超过。县里没有定招标线的，用 {tender} 元或它的整数倍。"
+        "One builder's projects name the same group or place, are at most {days} days apart, "
+        "and had no tender. Each is within the tender threshold, and together they exceed it. "
+        "If the county sets no threshold, {tender} yuan or a multiple of that amount is used."
     )
     example = N_(
-        "一条路分成东西两段，各 60000 元，同一天开工，都没有招标。"
-        "「五组机耕道东段」等 2 项由一家施工，合计 120,000.00 元，超过招标线 100,000.00 元。"
+        "A road is split into two halves of 60,000 yuan each, "
+        "and one firm starts both on the same day without a tender. The tender threshold is 100,000 yuan."
     )
-    why = N_("把一项工程拆成几项，就可以不招标，直接交给选好的人。")
-    innocent = N_("两笔补助，两件事。")
-    look_at = N_("到现场看几项是否连成一体，再看各自的合同和补助文件。")
+    why = N_(
+        "Splitting a project into smaller ones avoids a tender, "
+        "so the work can go directly to a favoured builder."
+    )
+    innocent = N_("They are two separate jobs, funded by two separate grants.")
+    look_at = N_("Check on site whether they are a single job, then check each contract and grant.")
     needs = ("projects",)
     also_reads = ("tenders",)
 
@@ -59,9 +63,10 @@ class SplitWorks(RedFlag):
             prices = [_price(project) for project in job]
             line = county_line or self.tender * ceil(max(prices) / self.tender)
             if (total := sum(prices, ZERO)) > line:
-                said = _("「{name}」等 {count} 项由一家施工，合计 {total} 元，超过招标线 {line} 元。").format(
-                    name=job[0].name, count=len(job), total=money(total), line=money(line)
-                )
+                said = _(
+                    "{count} projects by the same builder, including “{name}”, total {total} yuan, "
+                    "which exceeds the tender threshold of {line} yuan."
+                ).format(name=job[0].name, count=len(job), total=money(total), line=money(line))
                 rows = [project.row for project in job]
                 day = job[-1].row.day("开工日")
                 yield self.flag(rows, total, said, day=day, is_likely=True, is_dated=bool(day))

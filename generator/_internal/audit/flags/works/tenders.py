@@ -30,17 +30,19 @@ class SoleValidOffer(RedFlag):
     """A tender in which only the winner's offer could win."""
 
     name = "sole-valid-offer"
-    kind = N_("假比选")
-    title = N_("只有中选的一家报价有效")
-    question = N_("为什么只有一家有效报价？别的单位是怎样得到通知、为什么落选的？")
-    rule = N_(
-        "一次招标比选只有一家报价，或者其余各家都不合格、高于控制价。"
-        "一家单位和它的分公司算一家。出租、出售不按控制价排除。"
+    kind = N_("Sham tender")
+    title = N_("Only the winner's bid was valid")
+    question = N_(
+        "Why was only one bid valid? How were other firms notified, and why were their bids rejected?"
     )
-    example = N_("两家报价，没有中选的那家不合格。「三组道路硬化」有 2 份报价，有效的只有 1 家。")
-    why = N_("找几家注定落选的来陪，或者不让别人知道，比选就只是走过场。")
-    innocent = N_("当地有资质的单位少，会议同意照常开标。")
-    look_at = N_("看公告贴在哪里、各家的报价文件，问一问落选的单位。")
+    rule = N_(
+        "A tender has only one bid, or all the other bids are unqualified or above the price ceiling. "
+        "A firm and its branches count as one bidder. The price ceiling does not apply to leases and sales."
+    )
+    example = N_("Two firms bid, and the losing bidder is not qualified.")
+    why = N_("A tender is only a formality if the rivals are bound to lose or no one else was told about it.")
+    innocent = N_("Few local firms are qualified, and a meeting agreed to go ahead.")
+    look_at = N_("Check the bid documents and where the notice was posted, and talk to the losing bidders.")
     needs = ("tenders",)
 
     def find(self, books: Books) -> Iterator[Flag]:
@@ -54,9 +56,11 @@ class SoleValidOffer(RedFlag):
             count = len(offers) or int(tender.number("报价家数") or 0)
             firms = len({firm_name(offer.text("单位")) for offer in valid}) if offers else count
             if count and firms < 2:
-                said = ngettext("「{name}」有 {count} 份报价，有效的只有 {valid} 家。", count).format(
-                    name=tender.text("项目"), count=count, valid=firms
-                )
+                said = ngettext(
+                    "“{name}” received {count} bid; bidders with a valid bid: {valid}.",
+                    "“{name}” received {count} bids; bidders with a valid bid: {valid}.",
+                    count,
+                ).format(name=tender.text("项目"), count=count, valid=firms)
                 yield self.flag([tender, *offers], price, said)
 
 
@@ -64,19 +68,19 @@ class StartBeforeTender(RedFlag):
     """Work began, or the builder was signed or paid, before the offers were opened."""
 
     name = "start-before-tender"
-    kind = N_("先开工后招标")
-    title = N_("开标以前已经开工、签合同或付款")
-    question = N_("还没有开标，施工单位是谁定的？")
+    kind = N_("Work before the tender")
+    title = N_("Work began, a contract was signed or a payment was made before the bids were opened")
+    question = N_("Who chose the builder before the bids were opened?")
     rule = N_(
-        "开工日、合同签订日，或者为这项工程付款给施工单位的日子，早于开标日。「进度」是未开工的，不看开工日。"
+        "Work began, the contract was signed, or the builder was paid for it before bids were opened. "
+        "The start date is ignored if the project is marked as not started."
     )
     example = N_(
-        "工程表的开工日在开标日以前，备注写着应急抢险。"
-        "「三组道路硬化」2026-05-01 已经动工，2026-06-03 才开标。"
+        "Work began on 1 May and bids were opened on 3 June; the remark says that the work was urgent."
     )
-    why = N_("先做起来再补手续，招标的结果就早已定了。")
-    innocent = N_("水毁抢修等不得，会议同意或追认了。")
-    look_at = N_("看施工日志、最早的照片和材料的送货单。")
+    why = N_("If the work starts before the paperwork, the result of the tender was decided in advance.")
+    innocent = N_("Flood repairs could not wait, and a meeting approved them beforehand or afterwards.")
+    look_at = N_("Check the site diary, the earliest photographs and the delivery notes.")
     needs = ("projects",)
     also_reads = ("tenders", LEDGER)
 
@@ -105,10 +109,20 @@ def _early_deeds(books: Books, project: Project, opened: date) -> Iterator[_Deed
     links = links_of(books)
     start = row.day("开工日") or row.day("完工日")
     if start and start < opened and row.text("进度") != "未开工":
-        yield _Deed(_("「{name}」{start} 已经动工，{opened} 才开标。"), start, opened, first)
+        yield _Deed(
+            _("“{name}”: work had begun by {start}, and bids were opened only on {opened}."),
+            start,
+            opened,
+            first,
+        )
     for tender in project.tenders:
         if (signed := tender.day("合同签订日")) and signed < (own := tender.day("开标日") or signed):
-            yield _Deed(_("「{name}」{start} 已经签了合同，{opened} 才开标。"), signed, own, [tender])
+            yield _Deed(
+                _("“{name}”: the contract was signed on {start}, and bids were opened only on {opened}."),
+                signed,
+                own,
+                [tender],
+            )
     early = (one for one in links.entries_of(things_of(books).of_row(row)) if one.day < opened)
     paid = [
         one
@@ -120,7 +134,7 @@ def _early_deeds(books: Books, project: Project, opened: date) -> Iterator[_Deed
         and ("things" not in links[one].guessed or names_matter(matter_of(one), project.name))
     ]
     if paid:
-        said = _("「{name}」{start} 已经付款给施工单位，{opened} 才开标。")
+        said = _("“{name}”: the builder was paid on {start}, and bids were opened only on {opened}.")
         rows = [*first, *(one.row for one in paid)]
         yield _Deed(said, paid[0].day, opened, rows, "things" in links[paid[0]].guessed)
 
@@ -129,20 +143,23 @@ class BuilderNotWinner(RedFlag):
     """Somebody builds who did not win."""
 
     name = "builder-not-winner"
-    kind = N_("中标的不是施工的")
-    title = N_("施工单位不是中选单位")
-    question = N_("为什么换了施工单位？工程款付给了谁？")
+    kind = N_("Work done by someone other than the winning bidder")
+    title = N_("The builder is not the winning bidder")
+    question = N_("Why did the builder change? Who was paid?")
     rule = N_(
-        "工程表里的施工单位，不是这项工程任何一次招标的中选单位。"
-        "简称和分公司不算不同。招标记录没有写项目号的，按开标日、名称或者单位和价款去对。"
+        "The builder in the project table did not win any of the project's tenders. "
+        "Abbreviated names and branches count as the same firm. "
+        "A tender without a project number is matched by its opening date, by its name, or by firm and price."
     )
-    example = N_(
-        "川水建筑队中选，工程表里写的是宏达工程队。"
-        "「三组道路硬化」的施工单位，不是 2026-06-03 开标时的中选单位。"
+    example = N_("One firm won the tender for a road, but the table of projects names another.")
+    why = N_(
+        "If a licence is borrowed or the job is subcontracted, the actual builder never competed for it."
     )
-    why = N_("借别人的资质中标，或者中标以后转手，真正做的人没有经过比选。")
-    innocent = N_("中选单位放弃了，或者改了名。")
-    look_at = N_("看合同上的章、收款账户，以及放弃中选的函或者改名的登记。")
+    innocent = N_("The winner withdrew or was renamed.")
+    look_at = N_(
+        "Check the contract's seal, the account that was paid, "
+        "and the letter of withdrawal or the registration of the new name."
+    )
     needs = ("projects", "tenders")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -150,7 +167,9 @@ class BuilderNotWinner(RedFlag):
         projects = books.once(projects_of)
         joined = {tender for project in projects for tender in project.tenders}
         for tender in (one for one in books.rows("tenders") if one not in joined and not is_letting(one)):
-            said = _("没有对上「{name}」是工程表里的哪一项。").format(name=tender.text("项目"))
+            said = _("“{name}” is not linked to a row in the projects table.").format(
+                name=tender.text("项目")
+            )
             yield self.gap([tender], tender.number("中选价"), said)
         for project in (one for one in projects if one.tenders and one.builder):
             row = project.row
@@ -160,7 +179,7 @@ class BuilderNotWinner(RedFlag):
             if not any(
                 own_trades(builder) == own_trades(one) and same_party(builder, one) for one in winners
             ):
-                said = _("「{name}」的施工单位，不是 {day} 开标时的中选单位。").format(
+                said = _("The builder of “{name}” is not the winner of the tender opened on {day}. ").format(
                     name=project.name, day=last.day("开标日")
                 )
                 price = row.number("合同价") or last.number("中选价")

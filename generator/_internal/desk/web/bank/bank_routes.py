@@ -32,15 +32,15 @@ from generator._internal.desk.web.form_input import text_field, uploads_of
 from generator._internal.desk.web.reader_language import flash
 from generator._internal.formats.bank.statement_names import COLUMN_NAMES
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
-from generator._internal.messages import N_, _, for_user
+from generator._internal.messages import N_, _, for_user, translate_message
 from generator._internal.model.village import distinct_names
 from generator._internal.records.package_reader import PackageReader
 
 bank = Blueprint("bank", __name__)
 _VOUCHED = {
-    Override.NEW_ACCOUNT: N_("我核对过：这确是本村的一个新账户"),
-    Override.WHOLE: N_("我核对过：这确是整月的，一页不缺"),
-    Override.REPLACE: N_("以这一份为准，换掉已经交过的"),
+    Override.NEW_ACCOUNT: N_("I have checked: this is a new account of the village"),
+    Override.WHOLE: N_("I have checked: these are whole months, with no page missing"),
+    Override.REPLACE: N_("Use this one in place of the one on file"),
 }
 # The page to print carries its own style, and nothing else.
 _PRINT_POLICY = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'"
@@ -101,7 +101,11 @@ def of_village(village: str, refusal: BankError | None = None) -> str:
         sheets=[sheet for sheet in sheets if sheet.month == month],
         is_stale=any(sheet.agrees != sheet.is_marked for sheet in sheets),
         problem=for_user(str(refusal or "")).rstrip("。. "),
-        overrides={override.value: _(text) for override, text in _VOUCHED.items() if override in asked},
+        overrides={
+            override.value: translate_message(text)
+            for override, text in _VOUCHED.items()
+            if override in asked
+        },
         form=request.form,
         columns=refusal.columns if refusal else {},
         column_names=COLUMN_NAMES,
@@ -153,7 +157,9 @@ def bring(village: str) -> AnyResponse:
     columns = dict(zip(request.form.getlist("heading"), request.form.getlist("column"), strict=False))
     file = BroughtFile(name, content, text_field(request.form, "entity"), overrides, columns)
     return _write(
-        village, lambda books: take_statement(books, file, books.as_of), _("对账单收下了，已和账逐笔核对。")
+        village,
+        lambda books: take_statement(books, file, books.as_of),
+        _("The statement is on file, and has been compared with the ledger line by line."),
     )
 
 
@@ -166,7 +172,9 @@ def explain(village: str) -> AnyResponse:
         current_context().role_in({}),
     )
     return _write(
-        village, lambda books: explain_line(books, Explanation(*said, books.as_of)), _("说明已记录在案。")
+        village,
+        lambda books: explain_line(books, Explanation(*said, books.as_of)),
+        _("The explanation is on record."),
     )
 
 
@@ -176,10 +184,16 @@ def pair(village: str) -> AnyResponse:
     change = part_lines if "undo" in request.form else join_lines
     names = request.form.getlist("reference")
     role = current_context().role_in({})
-    return _write(village, lambda books: change(books, names, role), _("已按现在的账重新对过。"))
+    return _write(
+        village, lambda books: change(books, names, role), _("Reconciled again with the ledger as it is now.")
+    )
 
 
 @bank.post("/bank/<village>/again")
 def compare_again(village: str) -> AnyResponse:
     """Bring the marks up to date with the ledger."""
-    return _write(village, lambda books: change_with(books, {}, books.as_of), _("已按现在的账重新对过。"))
+    return _write(
+        village,
+        lambda books: change_with(books, {}, books.as_of),
+        _("Reconciled again with the ledger as it is now."),
+    )

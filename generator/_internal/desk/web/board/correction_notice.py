@@ -16,8 +16,7 @@ from generator._internal.formats.cells.header_names import SERIAL
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.history.corrections.correction_phrases import reason_text
 from generator._internal.history.corrections.row_sentences import value_text
-from generator._internal.messages import _
-from generator._internal.messages.translate import ngettext
+from generator._internal.messages import _, ngettext, pgettext
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
@@ -48,11 +47,15 @@ def correction_notice(data: VillageData, resource: Resource) -> list[str]:
     tables = [_ChangedTable(resource.item, table, offices) for table in correction.changes.tables]
     changes = [sentence for table in tables for sentence in table.sentences()]
     quoted = list(filter(None, changes))[:_MOST_CHANGES]
-    lines = [_("先前公开的有更正，请以这一条为准。"), *quoted]
+    lines = [_("This message corrects what was published earlier."), *quoted]
     if quoted and (rest := len(changes) - len(quoted)):
-        lines.append(ngettext("另有 {count} 处改动，请看网页。", rest).format(count=rest))
+        lines.append(
+            ngettext(
+                "See the page for {count} more change.", "See the page for {count} more changes.", rest
+            ).format(count=rest)
+        )
     if _may_quote_reason(correction, tables):
-        lines.append(_("原因：{reason}。").format(reason=reason_text(correction, offices).rstrip("。")))
+        lines.append(_("Reason: {reason}.").format(reason=reason_text(correction, offices).rstrip("。")))
     return lines
 
 
@@ -81,7 +84,7 @@ class _ChangedTable:
         if self._is_private:
             return
         if self._table.is_replaced:
-            yield _("整张表都换了。")
+            yield _("The whole table was replaced.")
             return
         for kind, row, changed in self._table.entered.by_line():
             figures = list(filter(self._is_figure, self._cells(kind, row, changed)))
@@ -116,18 +119,20 @@ class _ChangedTable:
 
     def _sentence(self, kind: str, row: RowAt, figures: Sequence[CellChange]) -> str:
         if self._is_head:
-            return self._old_and_new(figures) + _("。")
+            return self._old_and_new(figures) + _(". ")
         if kind == "changed":
-            name = self._name(row) or _("其中一条")
-            return _("{name}：{changes}。").format(name=name, changes=self._old_and_new(figures))
+            name = self._name(row) or _("One entry")
+            return _("{name}: {changes}.").format(name=name, changes=self._old_and_new(figures))
         values = [f"{self._heading(cell)} {self._value(cell, cell.before or cell.after)}" for cell in figures]
         if kind == "removed":
-            return _("删去一条：{cells}。").format(cells=_("，").join(values))
-        return _("补上一条：{cells}。").format(cells=_("，").join(filter(None, (self._name(row), *values))))
+            return _("An entry was removed: {cells}.").format(cells=pgettext("clauses", ", ").join(values))
+        return _("An entry was added: {cells}.").format(
+            cells=pgettext("clauses", ", ").join(filter(None, (self._name(row), *values)))
+        )
 
     def _old_and_new(self, figures: Sequence[CellChange]) -> str:
-        return _("；").join(
-            _("{column}原写 {before}，应为 {after}").format(
+        return _("; ").join(
+            _("{column} was given as {before} and should be {after}").format(
                 column=self._heading(cell),
                 before=self._value(cell, cell.before),
                 after=self._value(cell, cell.after),
@@ -137,7 +142,7 @@ class _ChangedTable:
 
     def _heading(self, cell: CellChange) -> str:
         """Return a column's name. A ledger's entry may be a loan, so it is only called money in or out."""
-        sides = {"income": _("进账"), "expense": _("出账")} if self._is_ledger else {}
+        sides = {"income": _("Money in"), "expense": _("Money out")} if self._is_ledger else {}
         return sides.get(self._fields[cell.column].role, cell.column)
 
     def _value(self, cell: CellChange, text: str) -> str:

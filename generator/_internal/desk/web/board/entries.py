@@ -23,7 +23,7 @@ from generator._internal.desk.web.submitting.barred_months import why_barred
 from generator._internal.desk.web.submitting.same_day_events import content_of, is_draft_of, is_same_event
 from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.desk.web.views.ticked_reasons import translatable_reason
-from generator._internal.messages import N_, _, join_texts, translate_term
+from generator._internal.messages import N_, _, join_texts, pgettext, translate_message, translate_term
 from generator._internal.messages.translate import translated_as
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -37,8 +37,8 @@ from generator._internal.site.parts.roles import role_text
 
 # What the board says of a request that waits, and of one that was returned.
 _REQUEST_TASKS = {
-    SubmissionKind.REVERT: (N_("撤回等签字"), N_("撤回的请求被退回")),
-    SubmissionKind.POSTING: (N_("张贴日期待签字"), N_("张贴登记被退回")),
+    SubmissionKind.REVERT: (N_("A revert awaits a signature"), N_("Request to withdraw sent back")),
+    SubmissionKind.POSTING: (N_("The posting dates await a signature"), N_("Posting sent back")),
 }
 
 
@@ -218,7 +218,12 @@ class EntryMaker:
             if key is None or (record is not None and record.name and not record.is_held_back):
                 continue
             if state := self._proof.state_of_absent(village, key):
-                entry = Entry("", state, Turn.SERVER, _("这一份不该再公开，村民的网页上还看得到"))
+                entry = Entry(
+                    "",
+                    state,
+                    Turn.SERVER,
+                    _("This should no longer be public, but villagers can still see it"),
+                )
                 yield self._for_table(entry, key, {})
 
     def without_village(self, work: VillageWork) -> list[Entry]:
@@ -318,11 +323,11 @@ class EntryMaker:
         url = f"/works/{upload.key}"
         name = self._draft_name(upload)
         # A draft stores only the Chinese text of its problem. Its own page has the translation.
-        problem = translated_as(upload.found.problem, _("还有地方要改"))
-        note = _("{name}：{problem}").format(name=name, problem=problem or _("还没提交"))
-        button = Button(_("接着整理") if upload.document is None else _("接着写"), url)
+        problem = translated_as(upload.found.problem, _("Something still needs fixing"))
+        note = _("{name}: {problem}").format(name=name, problem=problem or _("not submitted yet"))
+        button = Button(_("Continue") if upload.document is None else _("Go on writing"), url)
         return Entry(
-            _("{day}放进来的").format(day=month_day(upload.begun.date())),
+            _("Begun on {day}").format(day=month_day(upload.begun.date())),
             State.DRAFT,
             Turn.CLERK,
             note,
@@ -331,61 +336,85 @@ class EntryMaker:
         )
 
     def _old_draft(self, upload: Upload, *, is_given_up: bool) -> Entry:
-        text = _("{name}：这张表已经另交了一份；不要了就点开丢弃")
+        text = _("{name}: another version of this table was submitted; open the draft to discard it")
         if upload.found.is_published:
-            text = _("{name}：上次打开时和已公开的相同；不要了就点开丢弃")
+            text = _("{name}: equal to what was published when last opened; open it to discard it")
         if is_given_up:
-            text = _("{name}：已经交了，或说了不交；还要交、要丢弃，都请点开")
+            text = _("{name}: submitted, or given up; open it to submit it after all or to discard it")
         note = text.format(name=self._draft_name(upload))
         return replace(self._draft(upload), state=State.OLD_DRAFT, turn=Turn.NOBODY, note=note, button=None)
 
     def _draft_name(self, upload: Upload) -> str:
         names = list(upload.files)
         if upload.document is None and names:
-            return names[0] + (_(" 等 {count} 个文件").format(count=len(names)) if len(names) > 1 else "")
+            return names[0] + (
+                _(" and others, {count} files in total").format(count=len(names)) if len(names) > 1 else ""
+            )
         versions = self._snapshot.config.catalogue.versions.get(upload.hints.item)
         if not versions:
-            return next(iter(names), _("草稿"))
+            return next(iter(names), _("Draft"))
         heading = (upload.document or {}).get(versions[-1].schema.name_of("lead") or "", "")
         return heading or versions[-1].title
 
     def _waiting(
         self, submission: Submission, of_table: Sequence[Submission], village: Village | None
     ) -> Entry:
-        title = _("、").join(submission.titles)
+        title = _(", ").join(submission.titles)
         url = f"/review/{submission_slug(submission.name)}" if self._reads else ""
         if submission.answer:
-            button = Button(_("去看看"), url) if self._approves else None
-            reminder = self._reminder(_("{title}，请您看一下：{link}"), title, url)
+            button = Button(pgettext("button", "Open"), url) if self._approves else None
+            reminder = self._reminder(_("{title}; please have a look: {link}"), title, url)
             return Entry(
                 title, State.TAKEN_BACK, Turn.SUPERVISOR, submission.answer, url, button, reminder=reminder
             )
         if submission.state is SubmissionStatus.STALE:
-            note = _("交上去以后这张表又变了，不能再审核；请撤回或退回")
+            note = _("The table has changed since this was submitted; withdraw or return it")
             standing = (SubmissionStatus.WAITING, SubmissionStatus.LANDED)
             has_later = any(one.state in standing and one.moment >= submission.moment for one in of_table)
             if len(submission.paths) > 1 and not has_later:
-                note = _("一起交的表里有的变了或另交了，这一张也不再审核，还不算交了；请收回，再交一次")
+                note = _(
+                    "A table submitted with this one has changed or was submitted again, so this one is no "
+                    "longer reviewed and does not count as submitted; withdraw it and submit it again"
+                )
             elif submission.replaced_by:
-                text = _("{role}另交了一份，换掉了这一份；这一份不再审核，请收回或退回")
+                text = _(
+                    "{role} submitted another in its place; "
+                    "this one will not be reviewed, so withdraw it or send it back"
+                )
                 note = text.format(role=role_text(submission.replaced_by))
-            return Entry(title, State.STALE, Turn.CLERK, note, url, Button(_("去看看"), url) if url else None)
+            return Entry(
+                title,
+                State.STALE,
+                Turn.CLERK,
+                note,
+                url,
+                Button(pgettext("button", "Open"), url) if url else None,
+            )
         if village and (problem := why_barred(self._context, submission, village)):
             return self._barred(submission, problem, url)
         days = (self._context.clock().date() - submission.moment.date()).days
-        note = _("交上去 {days} 天了，还没审").format(days=days) if days > 0 else _("今天交的")
-        button = Button(_("去审核"), url) if self._approves else None
-        reminder = self._reminder(_("{title}已经交了，请您审核：{link}"), title, url)
+        note = (
+            _("Not reviewed yet; days since submission: {days}").format(days=days)
+            if days > 0
+            else _("Submitted today")
+        )
+        button = Button(_("Review it"), url) if self._approves else None
+        reminder = self._reminder(_("{title} is submitted; please review it: {link}"), title, url)
         return Entry(title, State.WAITING, Turn.SUPERVISOR, note, url, button, reminder=reminder)
 
     def _barred(self, submission: Submission, problem: str, url: str) -> Entry:
-        entry = Entry(_("、").join(submission.titles), State.BARRED, Turn.CLERK, url=url)
+        entry = Entry(_(", ").join(submission.titles), State.BARRED, Turn.CLERK, url=url)
         if self._reads:
-            note = _("交上去以后别的月份的账变了，这一份要改了再交：{problem}").format(problem=problem)
+            note = _(
+                "Another month's ledger changed after this one was submitted. "
+                "Fix it and submit it again: {problem}"
+            ).format(problem=problem)
             entry = replace(entry, note=note)
         if self._prepares:
             take_up = f"/submissions/{submission_slug(submission.name)}/take-up"
-            entry = replace(entry, button=Button(_("拿出来接着改"), take_up, {"withdraw": "1"}))
+            entry = replace(
+                entry, button=Button(_("Take it out and go on fixing"), take_up, {"withdraw": "1"})
+            )
         return entry
 
     def _reminder(self, sentence: str, title: str, url: str) -> str:
@@ -403,15 +432,19 @@ class EntryMaker:
         account = self._context.account
         if account and account.role.label == submission.withdrawn_by:
             return
-        entry = Entry(_("、").join(submission.titles), State.RETURNED, Turn.CLERK)
+        entry = Entry(_(", ").join(submission.titles), State.RETURNED, Turn.CLERK)
         if self._reads:
             text = (
-                _("{role}收回了：「{reason}」") if submission.withdrawn_by else _("退回的原因：「{reason}」")
+                _("Withdrawn by {role}: “{reason}”")
+                if submission.withdrawn_by
+                else _("Returned because: “{reason}”")
             )
             note = text.format(
                 role=role_text(submission.withdrawn_by), reason=translatable_reason(submission.answer)
             )
-            button = Button(_("接着改"), f"/submissions/{name}/take-up", {}) if self._prepares else None
+            button = (
+                Button(_("Go on correcting"), f"/submissions/{name}/take-up", {}) if self._prepares else None
+            )
             entry = replace(entry, note=note, url=f"/done/{name}", button=button)
         yield entry
 
@@ -421,12 +454,14 @@ class EntryMaker:
 
     def _owed(self, village: Village, record: RecordStatus) -> Entry:
         line = {"line.village": village.slug, "line.item": record.item.name, "line.period": record.stem}
-        button = Button(_("交表"), "/works", line, takes_files=True)
+        button = Button(_("Submit tables"), "/works", line, takes_files=True)
         if self._context.has_packet and record.item.name == LEDGER:
             # The packet keeps a bank statement among the files out of the draft.
             button = replace(button, url="/packet", fields={**line, "month": record.period.text})
         if record.item.is_document:
-            button = Button(_("开始写"), "/documents", {"village": village.slug, "item": record.item.name})
+            button = Button(
+                _("Start writing"), "/documents", {"village": village.slug, "item": record.item.name}
+            )
         return Entry(
             _title(record.item, record.stem),
             State.OVERDUE if self._days_late(record) > 0 else State.DUE,
@@ -448,8 +483,10 @@ class EntryMaker:
         day = month_day(record.due.day)
         days_late = self._days_late(record)
         if days_late > 0:
-            return _("应在 {day}前公开，已逾期 {days} 天").format(day=day, days=days_late)
-        return (_("应在{day}前公开") if record.due.is_binding else _("建议在{day}前公开")).format(day=day)
+            return _("Due by {day}; days overdue: {days}").format(day=day, days=days_late)
+        return (
+            _("Must be published by {day}") if record.due.is_binding else _("Should be published by {day}")
+        ).format(day=day)
 
     def _on_record(
         self, village: Village, record: RecordStatus, landed: Submission | None, work: VillageWork
@@ -459,26 +496,30 @@ class EntryMaker:
         title = _title(record.item, record.stem)
         entry = Entry(title, state, url=url, item=record.item, period=record.period, day=record.last_day)
         if state is State.HELD:
-            button = correction_button(_("去更正"), village, record) if self._prepares else None
+            button = correction_button(_("Correct"), village, record) if self._prepares else None
             notes = [record.error] if self._reads else []
             if self._proof.is_kept_online(village, record):
-                notes.append(_("已经公开的那一份还在网上"))
+                notes.append(_("The published version is still online"))
             return replace(entry, turn=Turn.CLERK, note=join_texts(" · ", notes), button=button)
         if state is State.UNSENT:
-            note = _("审核通过了，送出以后村民才看得到")
-            return replace(entry, turn=Turn.CLERK, note=note, button=Button(_("去送出"), "/done#send"))
+            note = _("Approved; villagers see it once it is sent")
+            return replace(
+                entry, turn=Turn.CLERK, note=note, button=Button(pgettext("link", "Send"), "/done#send")
+            )
         if record.is_nil and state in (State.LIVE, State.APPROVED):
             entry = replace(entry, state=State.NIL)
         if landed is not None and (with_task := self._with_task(entry, record, landed, work)):
             return with_task
         if state in (State.PUBLISHING, State.REFUSED, State.ROLLED_BACK):
-            return replace(entry, turn=Turn.SERVER, note=_("村民的网页上还不是这一份"))
+            return replace(entry, turn=Turn.SERVER, note=_("The public page does not show this version yet"))
         site_url = self._snapshot.config.settings.site_url.rstrip("/")
         if not url and site_url and entry.state is State.LIVE and self._reads:
             entry = replace(entry, url=f"{site_url}/{village.slug}/{record.item.name}/{record.stem}/")
         last = record.posting.posted_to if record.posting else None
         is_on_board = last is not None and last >= self._today
-        return replace(entry, note=_("张贴到 {day}").format(day=month_day(last))) if is_on_board else entry
+        return (
+            replace(entry, note=_("Posted until {day}").format(day=month_day(last))) if is_on_board else entry
+        )
 
     def _with_task(
         self, entry: Entry, record: RecordStatus, landed: Submission, work: VillageWork
@@ -492,19 +533,29 @@ class EntryMaker:
             url = f"/review/{name}"
             if asked.is_open:
                 reminder = self._reminder(
-                    _("{title}，请您看一下：{link}"),
-                    join_texts(" ", (_("、").join(asked.titles), _(waits))),
+                    _("{title}; please have a look: {link}"),
+                    join_texts(" ", (_(", ").join(asked.titles), translate_message(waits))),
                     url,
                 )
-                button = Button(_("去签字"), url) if self._approves else None
-                return replace(entry, turn=Turn.SUPERVISOR, task=_(waits), button=button, reminder=reminder)
+                button = Button(_("Sign"), url) if self._approves else None
+                return replace(
+                    entry,
+                    turn=Turn.SUPERVISOR,
+                    task=translate_message(waits),
+                    button=button,
+                    reminder=reminder,
+                )
             if asked.state is SubmissionStatus.RETURNED and not self._follow_ups.get(
                 name, FollowUpKind.DISMISSAL
             ):
-                button = Button(_("去看看"), url) if self._prepares else None
-                return replace(entry, turn=Turn.CLERK, task=_(is_returned), button=button)
+                button = Button(pgettext("button", "Open"), url) if self._prepares else None
+                return replace(entry, turn=Turn.CLERK, task=translate_message(is_returned), button=button)
         if not record.owes_posting(self._snapshot.config) or entry.state not in (State.LIVE, State.APPROVED):
             return None
-        task = _("更正的还没登记哪天贴的") if record.posting else _("还没登记哪天贴的")
-        button = Button(_("登记张贴"), f"{entry.url}#wall") if self._prepares else None
+        task = (
+            _("The posting of the correction is not recorded yet")
+            if record.posting
+            else _("The posting date is not recorded")
+        )
+        button = Button(_("Register a posting"), f"{entry.url}#wall") if self._prepares else None
         return replace(entry, turn=Turn.CLERK, task=task, button=button)

@@ -61,7 +61,7 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
     title = view.title if place in view.title else f"{place} {view.title}"
     notice = correction_notice(data, resource)
     if notice:
-        title = _("【更正】{title}").format(title=title)
+        title = _("[Correction] {title}").format(title=title)
     bill = view.bill
     answer = bill.answer if bill else view.answer
     text = _quoted_text(resource, view, answer)
@@ -88,14 +88,14 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
     }
     if paid := view.payments:
         points |= {
-            "heading": _("共 %(count)s，合计") % {"count": paid.rows},
+            "heading": _("Total of %(count)s") % {"count": paid.rows},
             "figure": paid.total,
             "below": [],
         }
     if view.election:
         points["sentences"] = [sentences[0].replace("：", "：\n").replace("，", "，\n"), *sentences[1:]]
     parts = [
-        title if notice else _("【{title}】").format(title=title),
+        title if notice else _("[{title}]").format(title=title),
         *notice,
         *sentences,
         balance,
@@ -104,7 +104,7 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
         *([] if notice and bill else _listed(lines_title, lines)),
         *remarks,
         source,
-        _("演示数据，均为虚构") if is_demo else "",
+        _("Demo data, all fictitious") if is_demo else "",
         _link_sentence(resource, address) if address else "",
     ]
     spoken = loudspeaker_text(data, resource, bill, days) if bill else ""
@@ -116,7 +116,7 @@ def _listed(title: str, lines: Sequence[tuple[str, str]]) -> Iterator[str]:
     for line in lines[:_MOST_LINES]:
         yield " ".join(line).strip()
     if len(lines) > _MOST_LINES:
-        yield _("还有 {count} 项").format(count=len(lines) - _MOST_LINES)
+        yield _("{count} more").format(count=len(lines) - _MOST_LINES)
 
 
 def _link_sentence(resource: Resource, address: str) -> str:
@@ -127,8 +127,10 @@ def _link_sentence(resource: Resource, address: str) -> str:
     """
     if name := spelt_name(resource.slug):
         item_address = address.removesuffix(f"{resource.stem}/")
-        return _("全部内容在这里看，点「{name}」：{address}").format(name=name, address=item_address)
-    return _("全部内容在这里看：{address}").format(address=address)
+        return _("To see everything, open this page and tap “{name}”: {address}").format(
+            name=name, address=item_address
+        )
+    return _("See the full page: {address}").format(address=address)
 
 
 def _quoted_text(resource: Resource, view: PeriodView, answer: Answer | None) -> str:
@@ -173,7 +175,7 @@ def _lines(
 def _head(answer: Answer | None, bill: MonthBill | None, balance: str) -> dict[str, object]:
     if bill is not None and bill.balance:
         tiles = [{"label": side.label, "figure": side.figure, "tone": side.tone} for side in bill.sides]
-        heading = _("当时账上有") if bill.is_earlier else _("账上还有")
+        heading = _("Balance at the time") if bill.is_earlier else _("In the accounts")
         return {"heading": heading, "figure": bill.balance, "below": [balance], "tiles": tiles}
     if answer is None or answer.value is None:
         return {}

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from decimal import ROUND_HALF_UP, Decimal
 
 from generator._internal.formats.cells.numerals import chinese_digits, chinese_number
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.village_answers import resource_answers
 from generator._internal.site.parts.number_text import YUAN, in_unit, plain_amount
@@ -35,30 +35,37 @@ def loudspeaker_text(
     balance = next((one for one in resource_answers(village_data, resource) if one.name == "balance"), None)
     left = ""
     if balance is not None and total.closing is not None:
-        left = _("{span}，账上还有{amount}。").format(span=balance.span, amount=_about(total.closing))
-    flows = bill.sums.choose(_("收入{income}，支出{expense}。"), _("进账{income}，出账{expense}。"))
+        left = _("{span}, the accounts hold {amount}. ").format(
+            span=balance.span, amount=_about(total.closing)
+        )
+    flows = bill.sums.choose(
+        _("Income was {income}, spending {expense}. "), _("{income} came in and {expense} went out. ")
+    )
     opening = [
-        _("各位村民请注意，现在播报{village}{span}的{item}。").format(
+        _("Attention, please: {village}, {item}, {span}. ").format(
             village=village_data.village.name, span=bill.answer.span, item=translate_term(resource.item.title)
         ),
         flows.format(income=_about(bill.sums.total("income")), expense=_about(bill.sums.total("expense"))),
         left,
         *bill.answer.remarks,
     ]
-    closing = _("每一笔都能在村务公开网页上看到，有疑问请向村里提出。")
+    closing = _("Every entry is on the village's public pages. Please put any question to the village.")
     wordings = (
-        bill.sums.choose(_("最大一笔支出是{what}，{amount}。"), _("最大一笔出账是{what}，{amount}。")),
-        _("其次是{what}，{amount}。"),
-        _("再就是{what}，{amount}。"),
+        bill.sums.choose(
+            _("The largest payment was {what}, {amount}. "),
+            pgettext("unclassified", "The largest payment was {what}, {amount}. "),
+        ),
+        _("Next came {what}, {amount}. "),
+        _("Then {what}, {amount}. "),
     )
     payments = [
         wording.format(what=row.neutral_label or row.label, amount=row.figure)
         for wording, row in zip(wordings, bill.largest, strict=False)
     ]
-    reminders = [_("{when}，{what}。").format(when=when, what=what) for when, what in days]
+    reminders = [_("{when}: {what}. ").format(when=when, what=what) for when, what in days]
     if reminders:
-        reminders[0] = _("从今天起，请记住：") + reminders[0]
-    again = [_("再说一遍：") + left] if left else []
+        reminders[0] = _("From today on, remember: ") + reminders[0]
+    again = [_("Once more: ") + left] if left else []
     counts = [0, 0, 0]
 
     def text() -> str:
@@ -79,7 +86,7 @@ def _about(value: Decimal) -> str:
     """Return an amount in whole 元, and say so if that is not all of it."""
     whole = value.quantize(Decimal(1), ROUND_HALF_UP) + 0
     figure = in_unit(plain_amount(whole), YUAN)
-    return figure if whole == value else _("约 {amount}").format(amount=figure)
+    return figure if whole == value else _("about {amount}").format(amount=figure)
 
 
 def spoken_figures(text: str) -> str:

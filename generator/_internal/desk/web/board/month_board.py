@@ -26,7 +26,7 @@ from generator._internal.desk.web.board.states import PublicationProof, State
 from generator._internal.desk.web.county.account_faults import AccountFault, account_faults
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_titles
-from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages import _, join_texts, pgettext, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import CADENCES, DisclosureItem
 from generator._internal.model.period import Period
@@ -192,7 +192,7 @@ def _table(
     items, has_rest = _columns(of_month, snapshot)
     rows = [(_row(one.name, one.entries, month, items, has_rest, turns), one.entries) for one in by_village]
     rows.sort(key=lambda pair: _row_order(pair[0], turns))
-    return [*(translate_term(item.title) for item in items), *([_("其他")] if has_rest else [])], rows
+    return [*(translate_term(item.title) for item in items), *([_("Others")] if has_rest else [])], rows
 
 
 def _chosen_board_tab(requested: str | None, state: State | None, *, is_year_end: bool) -> BoardTab:
@@ -277,7 +277,7 @@ def _entries_by_village(
     An office, or a village that is not open in ``month``, gets a row only if it has entries.
     """
     if "" in work and (unplaced := maker.without_village(work[""])):
-        yield VillageEntries(None, _("没认出村的"), unplaced)
+        yield VillageEntries(None, pgettext("heading", "Village unknown"), unplaced)
     names = distinct_names(villages, snapshot.county.townships)
     for village in villages:
         entries = maker.of_village(village, work.get(village.folder, VillageWork()), month)
@@ -357,7 +357,10 @@ def _township_tabs(
     for village in villages:
         if village.folder in work:
             waiting[_township_of(village)] += maker.count_waiting(work[village.folder], own_turn)
-    tabs = [TownshipTab(folder, names.get(folder, _("县级")), count) for folder, count in waiting.items()]
+    tabs = [
+        TownshipTab(folder, names.get(folder, _("County offices")), count)
+        for folder, count in waiting.items()
+    ]
     return sorted(tabs, key=lambda tab: tab.folder not in names)
 
 
@@ -407,12 +410,16 @@ def _row(
 def group_title(context: AppContext, turn: Turn) -> str:
     """Return the heading of the rows that wait for ``turn``, as the person at the desk reads it."""
     if turn is Turn.CLERK:
-        return _("该您办") if context.may(Action.PREPARE) else _("等村里办")
+        return _("Your turn") if context.may(Action.PREPARE) else _("With the village")
     if turn is Turn.SUPERVISOR:
-        return _("该您审") if context.account and context.may(Action.APPROVE) else _("等监委会")
+        return (
+            _("For your review")
+            if context.account and context.may(Action.APPROVE)
+            else _("With the supervisors")
+        )
     if turn is Turn.IDLE:
-        return _("没有表")
-    return _("等县里发布") if turn is Turn.SERVER else _("办完了")
+        return _("No tables")
+    return _("With the county's server") if turn is Turn.SERVER else _("Done")
 
 
 def _deadline(
@@ -429,7 +436,11 @@ def _deadline(
     due = min(dues, key=lambda due: (not due.is_binding, due.day), default=None)
     if due is None:
         return ""
-    sentence = _("{day}前公开，还有 {days} 天") if due.is_binding else _("建议 {day}前公开，还有 {days} 天")
+    sentence = (
+        _("Publish by {day}; days left: {days}")
+        if due.is_binding
+        else _("Suggested by {day}; days left: {days}")
+    )
     return sentence.format(day=month_day(due.day), days=(due.day - today).days)
 
 
@@ -440,16 +451,24 @@ def _banner(context: AppContext, rows: Sequence[BoardRow], tabs: Sequence[Townsh
             entry = row.first
             if entry and entry.button and (entry.turn is Turn.SUPERVISOR or context.may(Action.PREPARE)):
                 subject = join_texts(" ", (row.name, entry.title)) if entry.item else entry.title
-                heading = _("{title}：{state}").format(title=subject, state=entry.task or entry.state.word)
+                heading = _("{title}: {state}").format(title=subject, state=entry.task or entry.state.word)
                 return Banner(heading, entry.note, entry.button)
     if acts and (tab := next((tab for tab in tabs if tab.waiting), None)):
-        heading = _("{name}有 {count} 件等您办").format(name=tab.name, count=tab.waiting)
-        return Banner(heading, button=Button(_("去看看"), f"/?township={tab.folder}"))
+        heading = _("{name}: {count} waiting for you").format(name=tab.name, count=tab.waiting)
+        return Banner(heading, button=Button(pgettext("button", "Open"), f"/?township={tab.folder}"))
     unfinished = sum(row.turn not in (Turn.NOBODY, Turn.IDLE) for row in rows)
-    text = _("还有 {count} 个村没办完").format(count=unfinished) if unfinished else _("下面各村都办完了")
+    text = (
+        _("Villages not done yet: {count}").format(count=unfinished)
+        if unfinished
+        else _("Every village below is done")
+    )
     if not unfinished and (idle := sum(row.turn is Turn.IDLE for row in rows)):
-        text = _("{count} 个村这个月没有表").format(count=idle)
-    return Banner(_("这一页没有等您办的") if tabs else _("眼下没有等您办的"), text) if acts else Banner(text)
+        text = _("Villages with no table this month: {count}").format(count=idle)
+    return (
+        Banner(_("Nothing on this page waits for you") if tabs else _("Nothing waits for you now"), text)
+        if acts
+        else Banner(text)
+    )
 
 
 def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | None:
@@ -472,20 +491,29 @@ def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | 
         ]
         lacking = [
             title
-            for action, title in ((Action.PREPARE, _("交表的")), (Action.APPROVE, _("审核的")))
+            for action, title in (
+                (Action.PREPARE, _("somebody to submit")),
+                (Action.APPROVE, _("somebody to review")),
+            )
             if not any(is_allowed(account, action, [village.folder]) for account in people)
         ]
         if lacking and village.kind not in _OFFICES and village.is_open_on(today):
             gaps.append(
-                _("{village}缺{people}").format(village=names[village.folder], people=_("、").join(lacking))
+                _("{village} lacks {people}").format(
+                    village=names[village.folder], people=_(", ").join(lacking)
+                )
             )
     if not gaps:
         return None
-    text = _("；").join(gaps[:_MOST_NAMED]) + ("……" if len(gaps) > _MOST_NAMED else _("。"))
-    heading = _("{count} 个村的人还不齐").format(count=len(gaps))
+    text = _("; ").join(gaps[:_MOST_NAMED]) + ("……" if len(gaps) > _MOST_NAMED else _(". "))
+    heading = _("Villages that still lack somebody: {count}").format(count=len(gaps))
     for account in accounts:
         fault = faults.get(account.number)
         if fault is not None and fault is not AccountFault.CLOSED_VILLAGE:
-            text += _("「{name}」：{advice}").format(name=account.name, advice=fault.advice)
-            return Banner(heading, text, Button(_("去看这个账号"), f"/accounts/{account.number}"))
-    return Banner(heading, text + _("还没接受邀请的不算。"), Button(_("去邀请"), "/accounts"))
+            text += _("“{name}”: {advice}").format(name=account.name, advice=fault.advice)
+            return Banner(heading, text, Button(_("See this account"), f"/accounts/{account.number}"))
+    return Banner(
+        heading,
+        text + _("Invitations that are not accepted yet do not count."),
+        Button(_("Invite"), "/accounts"),
+    )

@@ -27,10 +27,15 @@ def moved_notices(context: AppContext) -> Iterator[str]:
             if village.folder in account.places and _is_left_behind(account, village.folder, heirs)
         ]
         if left and manages:
-            text = _("这些账号还只管原来的村：{names}。请另发邀请；原来的事办完了，停用旧的。")
-            yield ending_text(village, county) + text.format(names=_("、").join(left))
+            text = _(
+                " These accounts still cover only the former village: {names}. "
+                "Invite them again, and close the old accounts once their work is done."
+            )
+            yield ending_text(village, county) + text.format(names=_(", ").join(left))
         elif left:
-            yield ending_text(village, county) + _("您的账号还不管那里，请县管理员另发邀请。")
+            yield ending_text(village, county) + _(
+                " Your account does not cover it yet; ask the county's administrator for another invitation."
+            )
 
 
 def _is_left_behind(account: Account, folder: str, heirs: list[str]) -> bool:

@@ -150,5 +150,7 @@ def poster_response(context: AppContext, table: PublishedTable) -> Response:
     resources = posters.village_data.items.get(table.record.item.name, ())
     resource = next((one for one in resources if one.stem == table.record.stem), None)
     if resource is None or posters.leaks:
-        raise BadFormError(_("这一份现在不能印：没有表，或者村里的记录有不该公开的个人信息。"))
+        raise BadFormError(
+            _("This cannot be printed now: it has no table, or the village's records hold personal data.")
+        )
     return poster_download([posters.html_of(resource)], table.location.title)

@@ -39,7 +39,7 @@ class PublishedTable:
     @property
     def correction(self) -> Button:
         """Return the button that begins a correction of it."""
-        return correction_button(_("发现有错，去更正"), self.location.village, self.record)
+        return correction_button(_("Correct a mistake"), self.location.village, self.record)
 
 
 @frozen

@@ -10,7 +10,7 @@ from generator._internal.desk.submission_service import Submission
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.stores.record_status import RecordKey, RecordStatus
 from generator._internal.desk.web.stores.served_site import ServedRelease
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, NP_, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.publish.releases.rollback_hold import still_held
@@ -42,7 +42,7 @@ class State(StrEnum):
     @property
     def word(self) -> str:
         """Return the state as the clerk reads it."""
-        return _(_LOOKS[self][0])
+        return translate_message(_LOOKS[self][0])
 
     @property
     def look(self) -> str:
@@ -61,25 +61,25 @@ class State(StrEnum):
 
 
 _LOOKS = {
-    State.HELD: (N_("待更正"), "held", "held"),
-    State.TAKEN_BACK: (N_("通过没生效"), "overdue", "stop"),
-    State.RETURNED: (N_("被退回"), "back", "back"),
-    State.STALE: (N_("原来的变了"), "back", "ask"),
-    State.BARRED: (N_("接不上了"), "back", "stop"),
-    State.DRAFT: (N_("没交完"), "draft", "draft"),
-    State.OVERDUE: (N_("逾期"), "overdue", "stop"),
-    State.DUE: (N_("还没交"), "due", "due"),
-    State.UNSENT: (N_("还没送出"), "back", "up"),
-    State.WAITING: (N_("等审核"), "review", "clock"),
-    State.REFUSED: (N_("县里没有发布"), "overdue", "stop"),
-    State.ROLLED_BACK: (N_("县里换回了旧网页"), "back", "back"),
-    State.PUBLISHING: (N_("正在公开"), "review", "up"),
-    State.WITHDRAWING: (N_("正在撤下"), "review", "up"),
-    State.LIVE: (N_("已公开"), "live", "done"),
-    State.APPROVED: (N_("已通过"), "live", "tick"),
-    State.FILED: (N_("已收录"), "none", "tick"),
-    State.NIL: (N_("本期无"), "none", "none"),
-    State.OLD_DRAFT: (N_("旧草稿"), "none", "draft"),
+    State.HELD: (N_("Awaiting correction"), "held", "held"),
+    State.TAKEN_BACK: (N_("Approval undone"), "overdue", "stop"),
+    State.RETURNED: (NP_("to the clerk", "Returned"), "back", "back"),
+    State.STALE: (N_("Original has changed"), "back", "ask"),
+    State.BARRED: (N_("Balance no longer matches"), "back", "stop"),
+    State.DRAFT: (NP_("unfinished", "Draft"), "draft", "draft"),
+    State.OVERDUE: (N_("Overdue"), "overdue", "stop"),
+    State.DUE: (N_("Not submitted"), "due", "due"),
+    State.UNSENT: (N_("Not sent yet"), "back", "up"),
+    State.WAITING: (N_("Awaits review"), "review", "clock"),
+    State.REFUSED: (N_("The county did not publish"), "overdue", "stop"),
+    State.ROLLED_BACK: (N_("Rolled back by the county"), "back", "back"),
+    State.PUBLISHING: (N_("Being published"), "review", "up"),
+    State.WITHDRAWING: (N_("Being taken down"), "review", "up"),
+    State.LIVE: (N_("Published"), "live", "done"),
+    State.APPROVED: (N_("Approved"), "live", "tick"),
+    State.FILED: (N_("On record"), "none", "tick"),
+    State.NIL: (N_("Nothing this period"), "none", "none"),
+    State.OLD_DRAFT: (N_("Old draft"), "none", "draft"),
 }
 _RANKS = {state: rank for rank, state in enumerate(State)}
 # The states in which a record may be announced to the villagers.

@@ -10,32 +10,41 @@ from generator._internal.config.people import EVERYWHERE, folders_without_permis
 from generator._internal.desk.accounts.account import Account, AccountRole, AccountState
 from generator._internal.desk.submission_service import GitRefusedError
 from generator._internal.desk.web.app_context import AppContext
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, translate_message
 from generator._internal.model.finding import SetupError
 
 
 class AccountFault(Enum):
     """What is wrong with an account: the word for its state, and what the administrator does about it."""
 
-    NO_PLACE = (N_("负责范围已失效"), N_("这个账号管的地方已经不在县里的名单上。请按「停用」，另发邀请。"))
+    NO_PLACE = (
+        N_("Place is gone"),
+        N_("This account's place is no longer on the county's list. Press “停用” and send a new invitation."),
+    )
     CLOSED_VILLAGE = (
-        N_("村已撤销"),
-        N_("这个账号只管已经撤销的村。接续的村，请另发邀请；旧账办完了，按「停用」。"),
+        N_("Village closed"),
+        N_(
+            "This account covers only a village that has closed. Send a new invitation for its successor; "
+            "once the old books are done, press “停用”."
+        ),
     )
     NO_KEY = (
-        N_("不能审核"),
-        N_("这个账号的审核签字已失效。还要审核的，请按「重设密码」；已离任的，按「停用」。"),
+        N_("Cannot approve"),
+        N_(
+            "This account's signature is no longer valid. If the person still reviews, "
+            "press “Reset passphrase”; if they have left office, close the account."
+        ),
     )
 
     @property
     def word(self) -> str:
         """Return what stands in place of the account's state."""
-        return _(self.value[0])
+        return translate_message(self.value[0])
 
     @property
     def advice(self) -> str:
         """Return the cause, and the button to press on the account's page."""
-        return _(self.value[1])
+        return translate_message(self.value[1])
 
 
 def account_faults(context: AppContext, accounts: Iterable[Account]) -> dict[int, AccountFault]:

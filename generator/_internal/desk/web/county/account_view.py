@@ -10,24 +10,24 @@ from generator._internal.desk.accounts.database import EventKind
 from generator._internal.desk.web.county.account_faults import AccountFault
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_titles
-from generator._internal.messages import N_, _, join_texts
+from generator._internal.messages import N_, join_texts, translate_message
 from generator._internal.model.frozen import frozen
 
 # The word, look and icon of each state.
 _STATES = {
-    AccountState.INVITED: (N_("未设置密码"), "due", "due"),
-    AccountState.ACTIVE: (N_("在用"), "live", "done"),
-    AccountState.CLOSED: (N_("已停用"), "none", "none"),
+    AccountState.INVITED: (N_("No passphrase yet"), "due", "due"),
+    AccountState.ACTIVE: (N_("Active"), "live", "done"),
+    AccountState.CLOSED: (N_("No longer in use"), "none", "none"),
 }
 _EVENTS = {
-    EventKind.INVITED: N_("发了邀请"),
-    EventKind.ACCEPTED: N_("凭邀请设置了密码"),
-    EventKind.RESET: N_("重设了密码"),
-    EventKind.CLOSED: N_("停用了账号"),
-    EventKind.PASSWORD_CHANGED: N_("改了密码"),
-    EventKind.SIGNED_IN: N_("登录了"),
-    EventKind.REFUSED: N_("有人登录，没有成功"),
-    EventKind.SESSIONS_ENDED: N_("退出了所有登录"),
+    EventKind.INVITED: N_("Invitation issued"),
+    EventKind.ACCEPTED: N_("Passphrase set by invitation"),
+    EventKind.RESET: N_("Passphrase reset"),
+    EventKind.CLOSED: N_("Account disabled"),
+    EventKind.PASSWORD_CHANGED: N_("Passphrase changed"),
+    EventKind.SIGNED_IN: N_("Signed in"),
+    EventKind.REFUSED: N_("Somebody tried to sign in and failed"),
+    EventKind.SESSIONS_ENDED: N_("Signed out everywhere"),
 }
 
 
@@ -56,7 +56,7 @@ def account_view(
     if fault is not None:
         return AccountView(account, places, fault.word, "held", "held", fault.advice)
     word, look, icon = _STATES[account.state]
-    return AccountView(account, places, _(word), look, icon)
+    return AccountView(account, places, translate_message(word), look, icon)
 
 
 def event_lines(events: Iterable[AccountEvent]) -> list[tuple[str, str]]:
@@ -64,7 +64,7 @@ def event_lines(events: Iterable[AccountEvent]) -> list[tuple[str, str]]:
     return [
         (
             f"{event.moment:%Y-%m-%d %H:%M}",
-            join_texts(" ", filter(None, (event.actor, _(_EVENTS[event.kind])))),
+            join_texts(" ", filter(None, (event.actor, translate_message(_EVENTS[event.kind])))),
         )
         for event in events
     ]

@@ -30,8 +30,8 @@ def require_account() -> AnyResponse | None:
     context = current_context()
     county_desk = context.require_county_desk()
     if not county_desk.is_at(request.scheme, request.host):
-        advice = _("请用这个地址打开：{address}").format(address=county_desk.address)
-        return problem_page(403, _("地址不对"), advice)
+        advice = _("Open it at this address: {address}").format(address=county_desk.address)
+        return problem_page(403, _("Wrong address"), advice)
     if request.endpoint in OPEN_ROUTES:
         request.max_content_length = _LARGEST_FORM
         return None
@@ -43,16 +43,25 @@ def require_account() -> AnyResponse | None:
         return None
     action = requested_action()
     if action is None or not context.may(action):
-        advice = _("这件事不是{role}办的。请回到首页；要办这件事，请找县管理员。")
-        return problem_page(403, _("您的账号不能办这件事"), advice.format(role=account.role.label))
+        advice = _(
+            "This is not a task for the role {role}. Go back to the home page; "
+            "if you need to do it, ask the county's administrator."
+        )
+        return problem_page(403, _("Your account cannot do this"), advice.format(role=account.role.label))
     if not context.may(action, requested_folders(context)):
-        advice = _("这是别的村的，或者是乡镇的草稿。请回到首页；要管别的村，请找县管理员。")
-        return problem_page(403, _("不在您的负责范围内"), advice)
+        advice = _(
+            "This belongs to another village, or is a draft of the township. Go back to the home page; "
+            "to serve another village, ask the county's administrator."
+        )
+        return problem_page(403, _("This is not your responsibility"), advice)
     if any(file.filename for file in request.files.values()) and not county_desk.throttle.may_upload(
         account.number
     ):
-        advice = _("一小时内上传次数太多，这次的没有收下，以前的都在。请稍后再上传。")
-        return problem_page(429, _("请稍后再试"), advice)
+        advice = _(
+            "There were too many uploads in this hour. This one was not accepted; "
+            "the earlier ones are all there. Upload it again later."
+        )
+        return problem_page(429, _("Please wait a while"), advice)
     return None
 
 
@@ -64,9 +73,15 @@ def _ask_to_sign_in() -> AnyResponse:
     target = referrer.path if referrer.netloc == request.host else "/"
     held = _held_form()
     problem = (
-        _("登录已经结束了。草稿和刚才填的都还在：请重新登录，再按一下保存。")
+        _(
+            "Your session has ended. "
+            "The draft and what you just filled in are still there: sign in again, then press Save once more."
+        )
         if held
-        else _("登录已经结束了，刚才按的没有办。草稿都还在：请重新登录，再办一次。")
+        else _(
+            "Your session has ended, so what you just pressed was not done. "
+            "All drafts are still there: sign in and do it again."
+        )
     )
     page = sign_in_page(problem, request.path if held else target, held)
     return Response(page, 401, mimetype="text/html")

@@ -9,19 +9,22 @@ from __future__ import annotations
 from generator._internal.desk.accounts.account import Account, AccountRole, AccountState
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.git.repository import GitRefusedError
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 
-_REASONS = {AccountState.INVITED: N_("管理员重设了密码"), AccountState.CLOSED: N_("管理员停用了账号")}
-_REPLACED = N_("密码换过了，不再用这一把")
+_REASONS = {
+    AccountState.INVITED: N_("the administrator reset the password"),
+    AccountState.CLOSED: N_("the administrator closed the account"),
+}
+_REPLACED = N_("the password was changed, and this key is no longer used")
 
 
 def new_key(context: AppContext, account: Account, password: str) -> str:
     """Make a supervisor's key, locked by the password, and return its name; "" for the other roles."""
     if account.role is not AccountRole.SUPERVISOR:
         return ""
-    consent = _("{role}的邀请").format(role=AccountRole.ADMINISTRATOR.label)
+    consent = _("invitation by {role}").format(role=AccountRole.ADMINISTRATOR.label)
     if account.state is AccountState.ACTIVE:
-        consent = _("本人改了密码，接替 {name}").format(name=account.signer)
+        consent = _("the owner changed the password; replaces {name}").format(name=account.signer)
     role = account.role.label
     moment = context.clock()
     return context.office.enrol(role, account.places, password, moment, invitation=consent).name
@@ -37,9 +40,11 @@ def retire_unused_keys(context: AppContext) -> str:
     for name in context.office.account_keys():
         if states.get(name) is AccountState.ACTIVE:
             continue
-        reason = _(_REASONS[states[name]] if name in states else _REPLACED)
+        reason = translate_message(_REASONS[states[name]] if name in states else _REPLACED)
         try:
             context.office.retire(name, reason, context.clock())
         except GitRefusedError as refusal:
-            problem = _("原来的签字已作废，但审核人名单还没有更新：{problem}").format(problem=refusal)
+            problem = _(
+                "The former signature is void, but the list of reviewers has not been updated yet: {problem}"
+            ).format(problem=refusal)
     return problem

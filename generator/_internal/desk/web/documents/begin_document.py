@@ -52,7 +52,7 @@ def begin_from_text(
         hints = identified(name, content, hints, context.whole_county(), sheet)
         village = context.whole_county().county.village_named(hints.village)
         if village is not None and not context.may(Action.PREPARE, [village.folder]):
-            text = _("「{file}」写的是{village}，不归这里交，没有收下。")
+            text = _("“{file}” is about {village}, which is not yours to submit. It was not accepted.")
             raise BadFormError(text.format(file=name, village=village.name))
         return begin_document(context, [(name, content)], hints, sheet)
     except SourceError as problem:

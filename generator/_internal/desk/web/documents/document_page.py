@@ -83,7 +83,7 @@ def hinted_item(context: AppContext, hints: TableHints) -> DisclosureItem:
     """Return the item that ``hints`` name, as defined for their period; raises BadFormError."""
     found = context.snapshot().config.catalogue.governing(hints.item, read_stem(hints.period)[0])
     if found is None:
-        raise BadFormError(_("没有这个公开项目，请在单子里选。"))
+        raise BadFormError(_("There is no such disclosure item; please choose from the list."))
     return found
 
 

@@ -56,12 +56,12 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
         return None
     titles = {name: schema.title for name, schema in item.parts.items()}
     lines_with_fields = [
-        (line, _("、").join(desk_term(titles.get(field) or field) for field in line.fields))
+        (line, _(", ").join(desk_term(titles.get(field) or field) for field in line.fields))
         for line in recognised.lines
     ]
     name = next(iter(upload.files))
     return SourceView(
-        _("粘贴的文字") if name == PASTED else name,
+        _("Pasted text") if name == PASTED else name,
         tuple((line.text, fields) for line, fields in lines_with_fields),
         recognised.notes,
         tuple((line, _disposition_words(line, fields)) for line, fields in lines_with_fields),
@@ -71,10 +71,10 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
 
 def _disposition_words(line: SourceLine, fields: str) -> str:
     if line.disposition == TAKEN:
-        return _("填进了{fields}").format(fields=fields)
+        return _("Filled in: {fields}").format(fields=fields)
     if line.disposition == OPEN:
-        return _("还没有着落")
-    return _("没有用上：{why}").format(why=line.why) if line.disposition == LEFT_OUT else line.why
+        return _("undecided")
+    return _("not used: {why}").format(why=line.why) if line.disposition == LEFT_OUT else line.why
 
 
 def index_of(snapshot: CountySnapshot) -> CountyIndex:

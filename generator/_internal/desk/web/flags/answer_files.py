@@ -19,7 +19,7 @@ def answer_files(context: AppContext, village: Village) -> dict[str, tuple[str, 
     """Return suffix and cleaned bytes of the form's files, by digest; raises BadFormError."""
     sent = [file for file in request.files.getlist("files") if file.filename]
     if len(sent) > _AT_ONCE:
-        raise BadFormError(_("一次最多附 {count} 份。").format(count=_AT_ONCE))
+        raise BadFormError(_("Attach at most {count} files at a time.").format(count=_AT_ONCE))
     if not sent:
         return {}
     snapshot = context.whole_county()
@@ -30,6 +30,6 @@ def answer_files(context: AppContext, village: Village) -> dict[str, tuple[str, 
         upload = UploadedFile(display_file_name(file.filename or ""), file.stream.read(FILE_LIMIT + 1), "")
         passed = guard.check(upload, covers=not ocr_problem())
         if error := next((one for one in passed.findings if one.is_error), None):
-            raise BadFormError(error.place.file + _("：") + error.message + _("。") + error.desk_hint)
+            raise BadFormError(error.place.file + _(": ") + error.message + _(". ") + error.desk_hint)
         found[passed.sha256] = passed.kind, passed.content
     return found

@@ -8,7 +8,7 @@ from generator._internal.audit.flags.flag_log import FlagState, GoneFlag
 from generator._internal.audit.site.worklist import Question
 from generator._internal.audit.site.worklist_addresses import Addresses, Selection
 from generator._internal.audit.site.worklist_views import Link
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.flag import FlaggedRow
 from generator._internal.model.receipt import Stored
 
@@ -48,15 +48,15 @@ class DeskAddresses(Addresses):
     def gone_button(self, slug: str, gone: GoneFlag) -> Link | None:
         """Return the next step about a flag that is gone."""
         if self._may_close and not gone.is_closed:
-            title = _("催答复或办结") if gone.state is FlagState.ASKED else _("办结或追问")
+            title = _("Remind or close") if gone.state is FlagState.ASKED else _("Close or ask")
             return Link(title, f"{self.gone(slug, gone)}#step")
         return self._next_step(gone.state, self.gone(slug, gone), is_again=True)
 
     def _next_step(self, state: FlagState, url: str, *, is_again: bool) -> Link | None:
         titles = {
-            FlagState.OPEN: _("再问村里") if is_again else _("去问村里"),
-            FlagState.ASKED: _("催或记答复"),
-            FlagState.ANSWERED: _("办结或追问") if self._may_close else _("追问"),
+            FlagState.OPEN: _("Ask the village again") if is_again else pgettext("link", "Ask the village"),
+            FlagState.ASKED: _("Remind or note"),
+            FlagState.ANSWERED: _("Close or ask") if self._may_close else _("Ask again"),
         }
         return Link(titles[state], f"{url}#step") if state in titles else None
 

@@ -201,12 +201,14 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         return _no_longer_asked()
     kinds = [one for one in kinds if one is not StepKind.CLOSE or context.may(Action.CLOSE)]
     done = {
-        StepKind.ASK: _("记下了。请另外告诉村里。") if is_hidden else _("问了。村里在「本月的事」里看得到。"),
-        StepKind.REMIND: _("记下了：催过答复。"),
-        StepKind.ANSWER: _("答复记下了。"),
-        StepKind.CLOSE: _("已办结。这几行以后再改、规则仍然要问的，它会重新列出来。")
+        StepKind.ASK: _("Noted. Please tell the village in another way.")
+        if is_hidden
+        else _("Asked. The village sees it on its month board."),
+        StepKind.REMIND: _("The warning is noted."),
+        StepKind.ANSWER: _("The answer is noted."),
+        StepKind.CLOSE: _("Closed. If these rows change and the rule still asks, it is listed again.")
         if question
-        else _("已办结。它以后再出现，会重新打开。"),
+        else _("Closed. If it comes back, it opens again."),
     }
 
     def note(chosen: StepKind) -> AnyResponse:
@@ -250,7 +252,9 @@ def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
 
     def note(kind: StepKind) -> AnyResponse:
         note_step(context, chosen, asked.flag if asked else flag, kind)
-        flash(_("答复交上去了，不会公开。审计人员看过以后办结，或者再问。"))
+        flash(
+            _("The answer is sent, and is not published. The auditor will close the question or ask again.")
+        )
         return redirect("/")
 
     kinds = (StepKind.ANSWER,)
@@ -302,19 +306,25 @@ def step_form(
     if request.method == "POST":
         sent = request.form.get("version", "")
         if sent.partition("-")[0] != version.partition("-")[0]:
-            problem = _("没有记下：有关的行刚才改过了。请看过现在的再交，您写的还在下面。")
+            problem = _(
+                "Not noted: the rows have just changed. Look at them as they are now and send again; "
+                "your text is still below."
+            )
             status = 409
         elif sent != version:
-            problem = _("没有记下：这件事刚才有了新的问答。请看过再交，您写的还在下面。")
+            problem = _(
+                "Not noted: something new was just said about this. Read it and send again; "
+                "your text is still below."
+            )
             status = 409
         elif kind is None or kind not in kinds:
-            problem = _("没有记下：请按下面的一个按钮。")
+            problem = _("Not noted: press one of the buttons below.")
             status = 422
         else:
             try:
                 return note(kind)
             except (BadFormError, FlagLogError, GitRefusedError) as refusal:
-                problem = _("没有记下：{reason}").format(reason=refusal)
+                problem = _("Not noted: {reason}").format(reason=refusal)
                 status = 422
     steps = [one.name for one in kinds]
     page = render(version=version, steps=steps, problem=problem, sent=request.form, longest=_LONGEST, **facts)
@@ -322,8 +332,10 @@ def step_form(
 
 
 def _no_longer_asked() -> tuple[str, int]:
-    title = _("这件事现在不在单子上")
-    problem = _("可能是有关的行改过了，或者已经办结。") + (_("您写的没有记下。") if request.form else "")
+    title = _("This question is not on the list now")
+    problem = _("Its rows may have changed, or it was closed. ") + (
+        _("What you wrote was not noted.") if request.form else ""
+    )
     page = render_template("flags.html.j2", title=title, missing=problem, kept=request.form.get("text", ""))
     return page, 409 if request.form else 404
 
@@ -336,11 +348,13 @@ def note_step(context: AppContext, village: Village, flag: Flag | str, kind: Ste
     snapshot = context.whole_county()
     path = log_path(village, snapshot.config)
     if path is None:
-        raise BadFormError(_("县里还没有设好问答存在哪里。请告诉县里的技术人员。"))
+        raise BadFormError(
+            _("The county has no place for questions and answers yet. Please tell its technician.")
+        )
     text = " ".join(request.form.get("text", "").split())
     if len(text) > _LONGEST:
-        raise BadFormError(_("写得太长了，不超过 {limit} 个字。").format(limit=_LONGEST))
-    by = context.role_in(request.form) or (_("村里") if kind is StepKind.ANSWER else _("审计"))
+        raise BadFormError(_("That is too long: at most {limit} characters.").format(limit=_LONGEST))
+    by = context.role_in(request.form) or (_("village") if kind is StepKind.ANSWER else _("auditor"))
     line = (kind, context.day(snapshot), by, text_field({"text": text}, "text", _LONGEST))
     step = Step.on(flag, *line) if isinstance(flag, Flag) else Step.on_gone(flag, *line)
     files = answer_files(context, village)

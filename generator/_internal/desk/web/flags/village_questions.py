@@ -66,12 +66,12 @@ def board_questions(worklist: Worklist) -> list[BoardQuestion]:
     for question in filter(is_for_village, worklist.questions):
         one = views.entry(question)
         asked = _last_asked(question.status.all_steps) or one.question
-        facts = (one.village.title, one.amount and _("{figure} 元").format(figure=one.amount), one.age)
+        facts = (one.village.title, one.amount and _("¥{figure}").format(figure=one.amount), one.age)
         lines.append(BoardQuestion(one.url, asked, facts, one.state, one.state_title))
     for slug, flag in gone_for_village(worklist):
         gone = views.gone_for_village(slug, flag)
         asked = _last_asked(flag.steps) or gone.heading
-        facts = (gone.village.title, _("现在没有列出"), gone.age)
+        facts = (gone.village.title, _("Not raised now"), gone.age)
         lines.append(BoardQuestion(gone.village.url, asked, facts, gone.state, gone.state_title))
     return sorted(lines, key=lambda line: line.state != FlagState.ASKED)
 

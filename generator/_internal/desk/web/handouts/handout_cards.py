@@ -38,12 +38,18 @@ def _banner(board: MonthBoard, handouts: Sequence[Handout]) -> Banner | None:
     public = sum(line.entry is not None and line.entry.state is State.LIVE for line in board.ledgers)
     if not public:
         return None
-    heading = ngettext("{count} 个村的账已经公开，可以张贴、发群了", public).format(count=public)
+    heading = ngettext(
+        "The ledger of {count} village is public and ready to post and share",
+        "The ledgers of {count} villages are public and ready to post and share",
+        public,
+    ).format(count=public)
     text = ""
     if corrections := sum(one.is_correction and one.record.last_day < board.month.start for one in handouts):
-        text += ngettext("另有 {count} 份更正。", corrections).format(count=corrections)
+        text += ngettext(
+            "There is also {count} correction.", "There are also {count} corrections.", corrections
+        ).format(count=corrections)
     if others := list(_other_villages(board)):
-        text += _("；").join(others) + _("。")
+        text += _("; ").join(others) + _(". ")
     return Banner(heading, text)
 
 
@@ -53,7 +59,7 @@ def _other_villages(board: MonthBoard) -> Iterator[str]:
         names = [line.name for line in board.ledgers if line.entry and line.entry.state is state]
         if not names or state is State.LIVE:
             continue
-        villages = _("、").join(names[:_MOST_NAMED])
+        villages = _(", ").join(names[:_MOST_NAMED])
         if len(names) > _MOST_NAMED:
-            villages = _("{names}等 {count} 个村").format(names=villages, count=len(names))
-        yield _("{villages}{state}").format(villages=villages, state=state.word)
+            villages = _("{names} and others ({count} villages)").format(names=villages, count=len(names))
+        yield _("{villages}: {state}").format(villages=villages, state=state.word)

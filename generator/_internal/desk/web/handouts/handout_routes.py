@@ -25,7 +25,7 @@ handouts = Blueprint("handouts", __name__)
 @handouts.get("/handouts/posters")
 def posters() -> Response:
     """Return one PDF with all posters."""
-    title = _("{month}张贴稿").format(month=_requested_month().title)
+    title = _("Posters for {month}").format(month=_requested_month().title)
     return poster_stack(current_context(), _requested_handouts(), title)
 
 
@@ -52,14 +52,16 @@ def archive() -> Response:
     pictures = {file.filename: file.read() for file in request.files.getlist("pictures") if file.filename}
     texts = handout_messages(context, _requested_handouts())
     content = message_archive(texts, pictures, context.clock().date())
-    return download(content, _("{month}发群的图和文字").format(month=_requested_month().title) + ".zip")
+    return download(
+        content, _("Pictures and texts for {month}").format(month=_requested_month().title) + ".zip"
+    )
 
 
 def _requested_month() -> Period:
     try:
         return Period.holding(Period.parse(request.args.get("month", "")).end, "month")
     except ValueError:
-        raise BadFormError(_("请回到首页，选好月份再下载。")) from None
+        raise BadFormError(_("Go back to the home page and choose a month before downloading.")) from None
 
 
 def _requested_handouts() -> list[Handout]:
@@ -71,5 +73,5 @@ def _requested_handouts() -> list[Handout]:
         villages = [village for village in villages if village.slug == slug]
     found = list(month_handouts(context, villages, _requested_month()))
     if not found:
-        raise BadFormError(_("这个月还没有可以张贴、发群的表。"))
+        raise BadFormError(_("This month has no tables to post or share yet."))
     return found

@@ -68,5 +68,7 @@ def _files(message: GroupMessage, pictures: Mapping[str, bytes]) -> Iterator[tup
         return
     picture = pictures.get(picture_name(message))
     if picture is None:
-        raise BadFormError(_("刚才又有表公开或更正了。请回到首页，再下载一次。"))
+        raise BadFormError(
+            _("A table has just been published or corrected. Go back to the home page and download again.")
+        )
     yield ".png", picture

@@ -45,7 +45,7 @@ class Handout:
         title = join_texts(
             " ", (self.place, period.title, translate_term(numbered_subject(self.record.item, slug)))
         )
-        return _("{title}（更正）").format(title=title) if self.is_correction else title
+        return _("{title} (correction)").format(title=title) if self.is_correction else title
 
     def resource_in(self, data: VillageData) -> Resource | None:
         """Return the record's contents; None if it was withdrawn after this handout was listed."""

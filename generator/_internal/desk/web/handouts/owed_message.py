@@ -35,11 +35,13 @@ def owed_message(context: AppContext, board: MonthBoard) -> OwedMessage | None:
     villages = list(_entries_of_others(context, board))
     parts = []
     if to_review := list(_lines(villages, Turn.SUPERVISOR, board.month)):
-        link = _("在这里审：{address}").format(address=f"{context.require_county_desk().address}/review")
-        parts.append((_("请监委会审核："), [*to_review, link]))
+        link = _("Review here: {address}").format(address=f"{context.require_county_desk().address}/review")
+        parts.append((_("Supervisory committees, please review:"), [*to_review, link]))
     if to_submit := list(_lines(villages, Turn.CLERK, board.month)):
-        parts.append((_("请报账员补交："), to_submit))
-    heading = _("【{place}村务公开】到 {day}还差这些").format(place=board.place, day=month_day(board.today))
+        parts.append((_("Clerks, please submit:"), to_submit))
+    heading = _("[Village disclosure, {place}] Still missing on {day}").format(
+        place=board.place, day=month_day(board.today)
+    )
     return OwedMessage(heading, parts) if parts else None
 
 
@@ -69,19 +71,21 @@ def _lines(villages: Sequence[tuple[str, Sequence[Entry]]], turn: Turn, month: P
         if titles := tuple(dict.fromkeys(_title(entry, month) for entry in entries if entry.turn is turn)):
             by_tables.setdefault(titles, []).append(name)
     for titles, names in by_tables.items():
-        tables = _("、").join(titles[:_MOST_NAMED])
+        tables = _(", ").join(titles[:_MOST_NAMED])
         if len(titles) > _MOST_NAMED:
-            tables = _("{names}等 {count} 项").format(names=tables, count=len(titles))
-        yield _("{village}：{tables}").format(village=_("、").join(names), tables=tables)
+            tables = _("{names} and others ({count} in total)").format(names=tables, count=len(titles))
+        yield _("{village}: {tables}").format(village=_(", ").join(names), tables=tables)
 
 
 def _title(entry: Entry, month: Period) -> str:
     title = entry.title
     if _is_ledger_of(entry, month):
-        title = _("{month} 月的账").format(month=month.end.month, month_name=month_name(month.end.month))
+        title = _("Ledgers for {month_name}").format(
+            month=month.end.month, month_name=month_name(month.end.month)
+        )
     elif entry.period and entry.period.end == month.end:
         # Only tables of other periods need to say which period is meant.
         title = translated_as(title.removeprefix(f"{entry.period.title} "), title)
     if entry.state in (State.DUE, State.WAITING):
         return title
-    return _("{title}（{state}）").format(title=title, state=entry.task or entry.state.word)
+    return _("{title} ({state})").format(title=title, state=entry.task or entry.state.word)

@@ -33,7 +33,10 @@ def _sheets(context: AppContext, handouts: Sequence[Handout]) -> Iterator[str]:
 def _sheet(posters: Posters, handout: Handout) -> str:
     resource = handout.resource_in(posters.village_data)
     if resource is None or posters.leaks:
-        return _note(handout, _("这一份现在不能印：没有表，或者村里的记录有不该公开的个人信息。"))
+        return _note(
+            handout,
+            _("This cannot be printed now: it has no table, or the village's records hold personal data."),
+        )
     try:
         return posters.html_of(resource)
     except SetupError as refusal:

@@ -74,7 +74,11 @@ def _check(context: AppContext, source: VillageMonth) -> MonthCheck:
     else:
         figures = Figures(last_closing, ZERO, ZERO, last_closing)
     if moved := sum((flow.moved for flow in flows), ZERO):
-        texts.append(_("月末结余里另有内部转账 {amount} 元。").format(amount=money(moved)))
+        texts.append(
+            _("The closing balance also includes internal transfers of {amount} yuan.").format(
+                amount=money(moved)
+            )
+        )
 
     bank = _bank_check(books, source.statements, month)
     return MonthCheck(figures, last_closing, bank, tuple(texts), any(notice.is_barred for notice in notices))

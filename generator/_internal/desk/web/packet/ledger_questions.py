@@ -26,7 +26,7 @@ from generator._internal.desk.web.views.upload_view import finding_view, tabs_of
 from generator._internal.formats.cells.row_words import Role, answer_word
 from generator._internal.importer.recognise.bank_statements import may_share_account, share_most_payments
 from generator._internal.importer.staging.verdict import money
-from generator._internal.messages import _, join_texts
+from generator._internal.messages import _, join_texts, pgettext
 from generator._internal.model.table import ZERO
 
 
@@ -37,31 +37,60 @@ def ledger_questions(context: AppContext, source: VillageMonth, check: MonthChec
     yield from _about_other_months(source)
     if source.is_nil and check.is_barred:
         yield RowQuestion(
-            _("不能登记「本期无」"), join_texts("", check.notices), [files_button(_("交表"), source)]
+            _("This month cannot be declared “Nothing to report”"),
+            join_texts("", check.notices),
+            [files_button(_("Submit tables"), source)],
         )
     draft = source.draft
     if draft is None:
         return
     if is_submitted(context, source):
-        button = row_button(_("收起草稿"), source, "settle")
-        yield RowQuestion(_("这份账已经交上去了，草稿还在。收起来吗？"), _("不会再交一遍。"), [button])
+        button = row_button(_("Close the draft"), source, "settle")
+        yield RowQuestion(
+            _("This ledger has been submitted, but its draft is still open. Do you want to close it?"),
+            _("It will not be submitted again."),
+            [button],
+        )
     yield from _about_sheet(context, source, draft)
     for account in unproved_accounts(draft, check):
-        skip = _answer(_("先不核对"), draft.upload, "figures", act="skip", account=account.key)
-        text = _("表上没有可以核对的合计或结余。")
-        yield RowQuestion(_("月末实有多少钱？"), text, [_sheet_button(_("去填"), draft.upload), skip])
+        skip = _answer(_("Skip this check"), draft.upload, "figures", act="skip", account=account.key)
+        text = _("The sheet has no total or balance to check against.")
+        yield RowQuestion(
+            _("What was the actual balance at the end of the month?"),
+            text,
+            [_sheet_button(_("Enter the balance"), draft.upload), skip],
+        )
     buttons = [
-        Button(_("预览，单独交"), f"/works/{draft.upload.key}/submit"),
+        Button(_("Preview and submit"), f"/works/{draft.upload.key}/submit"),
         _set_aside_button(source, draft),
     ]
     for _amount, text in opening_gaps(draft.table, draft.imported):
-        yield RowQuestion(_("上月结余接不上，是中间缺了账吗？"), text, buttons)
+        yield RowQuestion(
+            _("The opening balance differs from the last closing balance. Is a ledger missing in between?"),
+            text,
+            buttons,
+        )
     if source.submission:
-        yield RowQuestion(_("这个月已经交了一份，在等审核。要换成这一份吗？"), draft.table.file, buttons)
+        yield RowQuestion(
+            _(
+                "A ledger for this month is already waiting for review. "
+                "Do you want to replace it with this one?"
+            ),
+            draft.table.file,
+            buttons,
+        )
     if source.is_on_record or asks_why(context, draft.alone):
-        yield RowQuestion(_("这个月以前通过了一份账。要改成这一份吗？"), draft.table.file, buttons)
+        yield RowQuestion(
+            _("A ledger for this month was approved before. Do you want to correct it with this one?"),
+            draft.table.file,
+            buttons,
+        )
     if draft.alone.following:
-        yield RowQuestion(_("后面月份的结余会跟着变，要交吗？"), join_texts("", check.notices), buttons)
+        yield RowQuestion(
+            _("The balances of later months will change too. Do you want to submit this ledger?"),
+            join_texts("", check.notices),
+            buttons,
+        )
 
 
 def is_submitted(context: AppContext, source: VillageMonth) -> bool:
@@ -97,19 +126,29 @@ def sheet_questions(context: AppContext, draft: DraftLedger) -> list[Question]:
 def unplaced_question(imported: ImportedUpload) -> RowQuestion:
     """Return the question about a file in which no table could be identified."""
     upload = imported.upload
-    file = _("、").join(upload.files)
+    file = _(", ").join(upload.files)
     error = next((found.finding for _file, found in imported.findings if found.finding.is_error), None)
-    discard = _answer(_("不要这份"), upload, "drop")
+    discard = _answer(_("Discard this file"), upload, "drop")
     if error and error.code.startswith("sheet-village-") and error.code != OUTSIDE:
         picker = _answer(
-            _("就是这个村"), upload, "place", all="1", item=upload.hints.item, period=upload.hints.period
+            _("Use this village"),
+            upload,
+            "place",
+            all="1",
+            item=upload.hints.item,
+            period=upload.hints.period,
         )
         return RowQuestion(
-            _("「{file}」是哪个村的？").format(file=file), error.desk_message, [discard], picker
+            _("Which village does “{file}” belong to?").format(file=file),
+            error.desk_message,
+            [discard],
+            picker,
         )
-    text = error.desk_message if error else _("还没有读出表来")
+    text = error.desk_message if error else _("No table could be read yet")
     return RowQuestion(
-        _("「{file}」是什么表？").format(file=file), text, [_sheet_button(_("去看看"), upload), discard]
+        _("What kind of table is “{file}”?").format(file=file),
+        text,
+        [_sheet_button(pgettext("button", "Open"), upload), discard],
     )
 
 
@@ -117,21 +156,25 @@ def _which_file(source: VillageMonth) -> RowQuestion:
     files = []
     buttons = []
     for number, draft in enumerate(source.drafts, 1):
-        text = _("第 {number} 份是「{file}」，{moment} 放进来的。")
+        text = _("File {number} is “{file}”, added on {moment}. ")
         files.append(
             text.format(number=number, file=draft.table.file, moment=f"{draft.upload.begun:%m-%d %H:%M}")
         )
         files.append(_outcome(draft))
         buttons.append(
-            row_button(_("用第 {number} 份").format(number=number), source, "keep", draft=draft.upload.key)
+            row_button(_("Use file {number}").format(number=number), source, "keep", draft=draft.upload.key)
         )
     if len({draft.upload.key for draft in source.drafts}) == 1:
         # The importer could not join the tables of one draft, and its page says why.
         draft = source.drafts[0]
-        buttons = [_sheet_button(_("去看看"), draft.upload), _set_aside_button(source, draft)]
+        buttons = [_sheet_button(pgettext("button", "Open"), draft.upload), _set_aside_button(source, draft)]
     elif can_join(source):
-        buttons.append(row_button(_("合成一份"), source, "join"))
-    return RowQuestion(_("这个月的账不止一份，用哪一份？"), join_texts("", files), buttons)
+        buttons.append(row_button(_("Combine them"), source, "join"))
+    return RowQuestion(
+        _("There is more than one ledger for this month. Which one should be used?"),
+        join_texts("", files),
+        buttons,
+    )
 
 
 def _outcome(draft: DraftLedger) -> str:
@@ -139,8 +182,8 @@ def _outcome(draft: DraftLedger) -> str:
     table = draft.table
     if table.is_proved:
         closing = sum((sums.result for sums in table.verdict.tallies), ZERO)
-        return _("月末结余 {amount} 元。").format(amount=money(closing))
-    return "" if table.is_sound else _("这一份有错。")
+        return _("Its closing balance is {amount} yuan. ").format(amount=money(closing))
+    return "" if table.is_sound else _("It has errors. ")
 
 
 def can_join(source: VillageMonth) -> bool:
@@ -162,16 +205,19 @@ def _about_other_months(source: VillageMonth) -> Iterator[RowQuestion]:
         period = other.table.draft.period
         comes_first = bool(source.drafts or source.is_nil) and period.end < source.month.start
         if comes_first or not (source.has_ledger or source.is_nil):
-            heading = _("「{file}」里有{month}的账，先办那个月吗？").format(
-                file=other.table.file, month=period.title
-            )
+            heading = _(
+                "“{file}” contains the ledger for {month}. Do you want to finish that month first?"
+            ).format(file=other.table.file, month=period.title)
             yield RowQuestion(
                 heading, buttons=[month_button(source, period), _set_aside_button(source, other)]
             )
 
 
 def _about_sheet(context: AppContext, source: VillageMonth, draft: DraftLedger) -> Iterator[RowQuestion]:
-    buttons = [_sheet_button(_("去看原表"), draft.upload), files_button(_("换一份账"), source, act="replace")]
+    buttons = [
+        _sheet_button(_("Open the sheet"), draft.upload),
+        files_button(_("Replace the ledger"), source, act="replace"),
+    ]
     for question in sheet_questions(context, draft):
         if not question.blocks and question.topic is not Topic.WORDING:
             continue
@@ -183,18 +229,26 @@ def _about_sheet(context: AppContext, source: VillageMonth, draft: DraftLedger) 
             finding = question.finding.finding
             yield RowQuestion(finding.desk_message, finding.desk_hint, buttons)
     if not draft.table.is_sound:
-        yield RowQuestion(_("改好错误才能提交"), draft.imported.summary.problem, buttons)
+        yield RowQuestion(
+            _("Can be submitted once errors are fixed"), draft.imported.summary.problem, buttons
+        )
 
 
 def _about_subtotal(draft: DraftLedger, question: Question) -> RowQuestion:
-    heading = _("第 {row} 行是不是上面 {count} 笔的小计？").format(
+    heading = _("Is row {row} the subtotal of the {count} entries above it?").format(
         row=question.row, count=len(question.parts)
     )
     amount = sum((part for _row, part in question.parts), ZERO)
-    answers = {Role.TOTAL: _("是小计，不另算"), Role.ENTRY: _("不是，另有一笔")}
+    answers = {
+        Role.TOTAL: _("A subtotal; do not count it again"),
+        Role.ENTRY: _("No, it is a separate entry"),
+    }
     return RowQuestion(
         heading,
-        _("这一行是 {amount} 元，和表上的合计正好差这个数，可能算了两遍。").format(amount=money(amount)),
+        _(
+            "This row is {amount} yuan, which is exactly the difference from the sheet's total. "
+            "It may have been counted twice."
+        ).format(amount=money(amount)),
         [
             _row_answer(label, draft, question, f"{question.row}={answer_word(role)}")
             for role, label in answers.items()
@@ -215,8 +269,8 @@ def _about_row(draft: DraftLedger, question: Question) -> RowQuestion | None:
     if not buttons:
         return None
     if len(buttons) == 1:
-        buttons.append(_sheet_button(_("去看原表"), draft.upload))
-    return RowQuestion(_("第 {row} 行是什么？").format(row=question.row), asked.message, buttons)
+        buttons.append(_sheet_button(_("Open the sheet"), draft.upload))
+    return RowQuestion(_("What is row {row}?").format(row=question.row), asked.message, buttons)
 
 
 def _row_answer(label: str, draft: DraftLedger, question: Question, answer: str) -> Button:
@@ -235,4 +289,4 @@ def _sheet_button(label: str, upload: Upload) -> Button:
 
 
 def _set_aside_button(source: VillageMonth, draft: DraftLedger) -> Button:
-    return row_button(_("不交这份"), source, "set-aside", draft=draft.upload.key, path=draft.path)
+    return row_button(_("Set this file aside"), source, "set-aside", draft=draft.upload.key, path=draft.path)

@@ -13,15 +13,15 @@ from generator._internal.desk.web.packet.packet_rows import PacketRow, Stage, pa
 from generator._internal.desk.web.packet.statement_questions import unplaced_statement_question
 from generator._internal.desk.web.packet.village_month import own_drafts, village_months
 from generator._internal.desk.web.stores.month_checks import Figures
-from generator._internal.messages.translate import N_, _, ngettext
+from generator._internal.messages.translate import N_, NP_, _, ngettext, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.model.table import known_sum
 
 _TITLES = {
-    Stage.ASKED: N_("要问您"),
-    Stage.MISSING: N_("没有文件"),
-    Stage.READY: N_("可以交"),
-    Stage.SUBMITTED: N_("已经交了"),
+    Stage.ASKED: NP_("for the clerk", "Questions"),
+    Stage.MISSING: N_("No file"),
+    Stage.READY: N_("Ready"),
+    Stage.SUBMITTED: N_("Submitted"),
 }
 
 
@@ -66,7 +66,9 @@ def month_packet(context: AppContext, board: MonthBoard) -> MonthPacket:
         listed = [*unplaced, *own] if stage is Stage.ASKED else own
         if listed:
             has_total = stage is Stage.READY and len(own) > 1
-            groups.append(RowGroup(_(title), listed, len(own), _total(own) if has_total else None))
+            groups.append(
+                RowGroup(translate_message(title), listed, len(own), _total(own) if has_total else None)
+            )
     drafts = (draft for source in sources for draft in source.drafts)
     files = {(draft.upload.key, file) for draft in drafts for file, _sheet in draft.table.sheets}
     unsent = (source for source in sources if source.drafts or not source.has_ledger)
@@ -94,17 +96,41 @@ def _banner(rows: Sequence[PacketRow], unplaced: int) -> Banner | None:
     if not ready:
         asked = unplaced + sum(row.stage is Stage.ASKED for row in rows)
         if asked:
-            return Banner(ngettext("这个月的账有 {count} 处要问您", asked).format(count=asked))
+            return Banner(
+                ngettext(
+                    "There is {count} question about this month's ledgers",
+                    "There are {count} questions about this month's ledgers",
+                    asked,
+                ).format(count=asked)
+            )
         if missing := sum(row.stage is Stage.MISSING for row in rows):
-            return Banner(ngettext("还有 {count} 个村的账没放进来", missing).format(count=missing))
+            return Banner(
+                ngettext(
+                    "{count} village's ledger has not been added yet",
+                    "{count} villages' ledgers have not been added yet",
+                    missing,
+                ).format(count=missing)
+            )
         return None
     if all(row.agrees for row in ready):
-        heading = ngettext("{count} 个村的账都对上了，可以交", count)
+        heading = ngettext(
+            "{count} village's ledger reconciles and is ready to submit",
+            "{count} villages' ledgers reconcile and are ready to submit",
+            count,
+        )
     else:
-        heading = ngettext("{count} 个村的账可以交", count)
-    text = _("各村分开送审，本村监委会签字以后才公开。")
+        heading = ngettext(
+            "{count} village's ledger is ready to submit",
+            "{count} villages' ledgers are ready to submit",
+            count,
+        )
+    text = _(
+        "Each village is reviewed separately, and is published after its own supervisory committee signs."
+    )
     if left := sum(row.stage in (Stage.ASKED, Stage.MISSING) for row in rows):
-        text += ngettext("另外 {count} 个村先留着。", left).format(count=left)
-    label = ngettext("提交这 {count} 个村", count).format(count=count)
+        text += ngettext(
+            " {count} other village is not included.", " {count} other villages are not included.", left
+        ).format(count=left)
+    label = ngettext("Submit {count} village", "Submit {count} villages", count).format(count=count)
     button = Button(label, "/packet/submit", {"rows": " ".join(row.digest for row in ready)})
     return Banner(heading.format(count=count), text, button)

@@ -96,16 +96,20 @@ def _drop_messages(context: AppContext, taken: Drop) -> Iterator[str]:
         if statement.export and statement.export not in (
             one.export for one in store.statements(statement.village)
         ):
-            text = _("「{file}」是{month}的对账单，那个月已经审核通过，对账单已存档。")
+            text = _(
+                "“{file}” is the statement for {month}. "
+                "That month is already approved, so the statement has been filed."
+            )
             yield text.format(file=statement.file, month=statement.months[-1].title)
     for upload in taken.ledgers:
         if upload.found.is_published:
-            yield _("{name}：{problem}").format(
-                name=_("、").join(upload.files), problem=_("与已公开的相同，不用再交")
+            yield _("{name}: {problem}").format(
+                name=_(", ").join(upload.files),
+                problem=_("Same as what is published, no need to submit it again"),
             )
     if taken.others:
-        names = _("、").join(name for upload in taken.others for name in upload.files)
-        yield _("这些文件在「补贴和别的表」里：{files}。").format(files=names)
+        names = _(", ").join(name for upload in taken.others for name in upload.files)
+        yield _("These files are under “Subsidies and other tables”: {files}.").format(files=names)
 
 
 @packet.get("/packet/progress")
@@ -119,7 +123,7 @@ def progress() -> Response:
     return jsonify(
         done=done,
         total=total,
-        text=for_user(_("正在读第 {number} 个，共 {total} 个").format(number=done + 1, total=total)),
+        text=for_user(_("Reading file {number} of {total}").format(number=done + 1, total=total)),
     )
 
 
@@ -140,13 +144,28 @@ def submit() -> Response:
         try:
             submit_row(context, source)
         except GitRefusedError as refusal:
-            flash(_("{village}没有提交：{problem}").format(village=source.village.name, problem=refusal))
+            flash(
+                _("{village} was not submitted: {problem}").format(
+                    village=source.village.name, problem=refusal
+                )
+            )
         else:
             count += 1
     if count:
-        flash(ngettext("已提交 {count} 个村，等各村监委会审核。", count).format(count=count))
+        flash(
+            ngettext(
+                "{count} village was submitted to its supervisory committee.",
+                "{count} villages were submitted to their supervisory committees.",
+                count,
+            ).format(count=count)
+        )
     if shown:
-        flash(_("有的村在您看过以后变了，或者已经交了，这次没有提交。请再看一遍。"))
+        flash(
+            _(
+                "Some villages were skipped because they changed after you saw them, "
+                "or were already submitted. Please check them again."
+            )
+        )
     return redirect(board_url())
 
 
@@ -206,7 +225,7 @@ def answer_statement(number: int) -> Response:
     if act == "place" and statement.export and not statement.village:
         village = context.snapshot().county.village_named(request.form.get("village", ""))
         if village is None:
-            raise BadFormError(_("没有这个村，请在单子里选。"))
+            raise BadFormError(_("There is no such village; please choose from the list."))
         # Her answer replaces the holder's name. The figures must still fit the village's ledger.
         statement = replace(statement, village=village.folder, export=replace(statement.export, holder=""))
     confirmed = tuple(override for override in Override if override in (*statement.overrides, act))

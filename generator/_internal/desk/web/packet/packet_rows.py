@@ -93,7 +93,9 @@ def packet_row(context: AppContext, source: VillageMonth, name: str, entry: Entr
     elif source.drafts:
         row = replace(row, figures=Figures(check.last_closing))
     elif source.is_nil:
-        row = replace(row, state=Mark(_("本期无")), buttons=[row_button(_("撤销"), source, "not-nil")])
+        row = replace(
+            row, state=Mark(_("Nothing this period")), buttons=[row_button(_("Undo"), source, "not-nil")]
+        )
     elif entry is None or entry.state in (State.DUE, State.OVERDUE):
         row = _without_file(row, source, entry)
     else:
@@ -123,8 +125,8 @@ def _with_draft(context: AppContext, row: PacketRow, draft: DraftLedger, check: 
 
 def _without_file(row: PacketRow, source: VillageMonth, entry: Entry | None) -> PacketRow:
     if source.is_before_start:
-        return replace(row, stage=Stage.MISSING, buttons=[files_button(_("交表"), source)])
-    buttons = [row_button(_("本期无"), source, "nil"), files_button(_("交表"), source)]
+        return replace(row, stage=Stage.MISSING, buttons=[files_button(_("Submit tables"), source)])
+    buttons = [row_button(_("Nothing this period"), source, "nil"), files_button(_("Submit tables"), source)]
     notices = [entry.note] if entry and entry.state is State.OVERDUE else []
     return replace(row, stage=Stage.MISSING, buttons=buttons, notices=notices, offers_nil=True)
 

@@ -42,7 +42,7 @@ def _doubt(word: str) -> Mark:
 
 
 def _difference(amount: Decimal) -> Mark:
-    return _doubt(_("差 {amount}").format(amount=money(abs(amount))))
+    return _doubt(_("Off by {amount}").format(amount=money(abs(amount))))
 
 
 class SheetSums:
@@ -68,21 +68,21 @@ class SheetSums:
                 if line.difference:
                     return _difference(line.difference)
         if self._table.is_proved:
-            return _tick(_("相符"))
-        return Mark(_("未核对") if self._table.is_sound else _("答了再对"))
+            return _tick(_("Adds up"))
+        return Mark(_("Not verified") if self._table.is_sound else _("Answer first"))
 
     def continues(self, opening: Decimal | None, last_closing: Decimal | None) -> Mark:
         """Return whether the month opens with the balance with which last month closed."""
         if last_closing is None:
-            return Mark(_("没有上月"))
+            return Mark(_("No previous month"))
         openings = [lines[0] for lines in self._accounts if lines]
         if difference := sum((line.difference for line in openings), ZERO):
             return _difference(difference)
         if opening is None:
-            return Mark(_("答了再对"))
+            return Mark(_("Answer first"))
         if opening != last_closing:
             return _difference(opening - last_closing)
-        return _tick(_("接得上")) if self._states_opening(openings) else Mark(_("按上月算"))
+        return _tick(_("Continues")) if self._states_opening(openings) else Mark(_("Carried over"))
 
     def _states_opening(self, openings: Sequence[ComparedLine]) -> bool:
         """Return whether the opening follows from the sheet, and was not just copied from last month."""
@@ -102,14 +102,14 @@ def bank_mark(source: VillageMonth, bank: BankCheck) -> Mark:
 def _bank_mark(source: VillageMonth, bank: BankCheck) -> Mark:
     statements = source.own_statements
     if source.drafts and not (source.draft and source.draft.table.is_sound):
-        return Mark(_("答了再对") if statements else _("没有对账单"))
+        return Mark(_("Answer first") if statements else _("No statement"))
     if any(statement.number in bank.refusals for statement in statements):
-        return _doubt(_("待查"))
+        return _doubt(_("Not settled"))
     marks = {
-        BankState.ABSENT: Mark(_("等账") if statements else _("没有对账单")),
-        BankState.UNDIVIDED: Mark(_("账没分账户") if statements else _("没有对账单")),
-        BankState.PARTIAL: Mark(_("对账单不全")),
-        BankState.DIFFERS: _difference(bank.difference) if bank.difference else _doubt(_("没有对平")),
-        BankState.AGREES: _tick(_("已对平")),
+        BankState.ABSENT: Mark(_("Needs the ledger") if statements else _("No statement")),
+        BankState.UNDIVIDED: Mark(_("No account column") if statements else _("No statement")),
+        BankState.PARTIAL: Mark(_("A statement is missing")),
+        BankState.DIFFERS: _difference(bank.difference) if bank.difference else _doubt(_("does not agree")),
+        BankState.AGREES: _tick(_("agrees")),
     }
     return marks[bank.state]

@@ -36,4 +36,4 @@ def row_button(label: str, source: VillageMonth, act: str, **fields: str) -> But
 def month_button(source: VillageMonth, period: Period) -> Button:
     """Return the link to the packet of another month."""
     month = Period.holding(period.end, "month")
-    return Button(_("去看那个月"), f"/?month={month.text}&township={source.village.township}")
+    return Button(_("Go to that month"), f"/?month={month.text}&township={source.village.township}")

@@ -16,20 +16,28 @@ from generator._internal.desk.web.packet.village_month import VillageMonth
 from generator._internal.desk.web.stores.month_checks import BankCheck, BankState, Refusal
 from generator._internal.desk.web.stores.packet_store import WaitingStatement
 from generator._internal.importer.staging.verdict import money
-from generator._internal.messages.translate import N_, _, ngettext
+from generator._internal.messages.translate import N_, _, ngettext, translate_message
 from generator._internal.site.parts.number_text import month_day
 
 _CONFIRMATIONS = {
-    Override.NEW_ACCOUNT: N_("确是本村的账户"),
-    Override.WHOLE: N_("确是整月的"),
-    Override.REPLACE: N_("以这一份为准"),
+    Override.NEW_ACCOUNT: N_("It is this village's account"),
+    Override.WHOLE: N_("It covers the whole month"),
+    Override.REPLACE: N_("Use this statement"),
 }
 # The keys are whether only the ledger has the transaction, and whether the money came in.
 _UNMATCHED = {
-    (False, True): N_("银行 {day} 收进 {amount} 元，账上没有对上的。是漏记了吗？"),
-    (False, False): N_("银行 {day} 付出 {amount} 元，账上没有对上的。是漏记了吗？"),
-    (True, True): N_("账上 {day} 收进 {amount} 元，银行没有对上的。是记错了吗？"),
-    (True, False): N_("账上 {day} 付出 {amount} 元，银行没有对上的。是记错了吗？"),
+    (False, True): N_(
+        "The bank shows {amount} yuan received on {day}, with no match in the ledger. Is an entry missing?"
+    ),
+    (False, False): N_(
+        "The bank shows {amount} yuan paid on {day}, with no match in the ledger. Is an entry missing?"
+    ),
+    (True, True): N_(
+        "The ledger shows {amount} yuan received on {day}, with no match at the bank. Is the entry wrong?"
+    ),
+    (True, False): N_(
+        "The ledger shows {amount} yuan paid on {day}, with no match at the bank. Is the entry wrong?"
+    ),
 }
 
 
@@ -38,10 +46,12 @@ def statement_questions(source: VillageMonth, bank: BankCheck) -> Iterator[RowQu
     is_unsent = bool(source.drafts) or source.is_nil
     if is_unsent and all(one.deferred_for == source.digest for one in source.statements):
         return
-    defer = [row_button(_("先交，记为待查"), source, "defer", digest=source.digest)] if is_unsent else []
+    defer = (
+        [row_button(_("Submit, and check later"), source, "defer", digest=source.digest)] if is_unsent else []
+    )
     for statement in source.statements:
         if statement.export is None:
-            bank_page = Button(_("单独对账"), f"/bank/{source.village.slug}")
+            bank_page = Button(_("Open the bank page"), f"/bank/{source.village.slug}")
             yield _about_unread(statement, bank_page, _as_ledger_button(source, statement))
         elif source.month not in statement.months:
             # The statements of a ledger without accounts are never filed, so last month's is still here.
@@ -59,20 +69,20 @@ def unplaced_statement_question(statement: WaitingStatement) -> RowQuestion:
     """Return the question about a statement that names none of the accountant's villages."""
     if statement.export is None:
         return _about_unread(statement)
-    opening = _("月初余额 {amount} 元。").format(amount=money(statement.export.opening))
+    opening = _(" Its opening balance is {amount} yuan.").format(amount=money(statement.export.opening))
     return RowQuestion(
-        _("「{file}」是哪个村的对账单？").format(file=statement.file),
-        _("从户名看不出是您负责的哪个村。") + opening,
+        _("Which village does the statement “{file}” belong to?").format(file=statement.file),
+        _("The account holder's name does not identify one of your villages.") + opening,
         [_discard_button(statement)],
-        _button(_("就是这个村"), statement, "place"),
+        _button(_("Use this village"), statement, "place"),
     )
 
 
 def _about_unread(statement: WaitingStatement, *buttons: Button) -> RowQuestion:
-    dismiss = _button(_("知道了"), statement, "discard")
+    dismiss = _button(_("Dismiss"), statement, "discard")
     if not statement.file:
         return RowQuestion(statement.problem, buttons=[dismiss])
-    heading = _("对账单「{file}」没有收下").format(file=statement.file)
+    heading = _("The statement “{file}” was not accepted").format(file=statement.file)
     return RowQuestion(heading, statement.problem, [*buttons, dismiss])
 
 
@@ -85,7 +95,7 @@ def _about_other_month(
     )
     # On the board of a month that is finished, a later month's statement is not a mistake.
     if not has_ledger and (defer or not source.has_ledger):
-        heading = _("「{file}」是{month}的对账单，是拿错了吗？").format(
+        heading = _("“{file}” is the statement for {month}. Is it the wrong file?").format(
             file=statement.file, month=month.title
         )
         yield RowQuestion(
@@ -97,41 +107,54 @@ def _about_missing_ledger(source: VillageMonth, statement: WaitingStatement) -> 
     if source.is_before_start or (statement.export and statement.export.lines):
         other = _as_ledger_button(source, statement)
     else:
-        other = row_button(_("本期无"), source, "nil")
+        other = row_button(_("Nothing this period"), source, "nil")
     return RowQuestion(
-        _("只有银行对账单，这个月的账呢？"),
-        _("「{file}」先留着，账放进来就对。").format(file=statement.file),
-        [files_button(_("交表"), source), other, _discard_button(statement)],
+        _("There is only a bank statement. Where is this month's ledger?"),
+        _("“{file}” is kept, and will be matched when you add the ledger.").format(file=statement.file),
+        [files_button(_("Submit tables"), source), other, _discard_button(statement)],
     )
 
 
 def _about_refusal(statement: WaitingStatement, refusal: Refusal, defer: list[Button]) -> RowQuestion:
     buttons = [_discard_button(statement), *defer]
     if refusal.override:
-        buttons.insert(0, _button(_(_CONFIRMATIONS[refusal.override]), statement, refusal.override))
+        buttons.insert(
+            0, _button(translate_message(_CONFIRMATIONS[refusal.override]), statement, refusal.override)
+        )
     return RowQuestion(
-        _("对账单「{file}」还对不了，是拿错了吗？").format(file=statement.file), refusal.problem, buttons
+        _("The statement “{file}” cannot be matched yet. Is it the wrong file?").format(file=statement.file),
+        refusal.problem,
+        buttons,
     )
 
 
 def _about_difference(source: VillageMonth, bank: BankCheck, defer: list[Button]) -> RowQuestion:
-    heading = _("账上的余额和银行的没有对平，是记错了吗？")
-    text = _("先交也行，网页上就不写「已与银行对账」。")
+    heading = _("The ledger's balance does not reconcile with the bank's. Is there a mistake in the ledger?")
+    text = _("You can still submit the ledger, but its page will not say “Reconciled with the bank”.")
     if bank.unmatched:
         first, *others = bank.unmatched
-        wording = _(_UNMATCHED[first.is_in_ledger, first.amount > 0])
+        wording = translate_message(_UNMATCHED[first.is_in_ledger, first.amount > 0])
         heading = wording.format(day=month_day(first.day), amount=money(abs(first.amount)))
         if others:
-            text = ngettext("另有 {count} 笔没有对上。", len(others)).format(count=len(others)) + text
-    return RowQuestion(heading, text, [files_button(_("换一份账"), source, act="replace"), *defer])
+            text = (
+                ngettext(
+                    "{count} more transaction is unmatched. ",
+                    "{count} more transactions are unmatched. ",
+                    len(others),
+                ).format(count=len(others))
+                + text
+            )
+    return RowQuestion(heading, text, [files_button(_("Replace the ledger"), source, act="replace"), *defer])
 
 
 def _as_ledger_button(source: VillageMonth, statement: WaitingStatement) -> Button:
-    return files_button(_("这就是账，重新放"), source, act="as-ledger", statement=str(statement.number))
+    return files_button(
+        _("Add it again as the ledger"), source, act="as-ledger", statement=str(statement.number)
+    )
 
 
 def _discard_button(statement: WaitingStatement) -> Button:
-    return _button(_("不要这份"), statement, "discard")
+    return _button(_("Discard this file"), statement, "discard")
 
 
 def _button(label: str, statement: WaitingStatement, act: str) -> Button:

@@ -29,7 +29,13 @@ def submit_row(context: AppContext, source: VillageMonth) -> None:
 def _submit_ledger(context: AppContext, draft: DraftLedger) -> None:
     result = submit_tables(context, draft.alone, {**draft.upload.form, "role": context.role_in({})})
     if not result.done:
-        raise GitRefusedError(result.problem or _("这个月的账别人刚改过，请点「预览」再交"))
+        raise GitRefusedError(
+            result.problem
+            or _(
+                "Somebody else has just changed this month's ledger. "
+                "Open the preview and submit it from there"
+            )
+        )
     settle(context, draft, result.done[0])
 
 
@@ -41,7 +47,7 @@ def _submit_nil(context: AppContext, source: VillageMonth) -> None:
     )
     outcome = context.office.hand_in(NewSubmission(tables, context.role_in({})), context.clock())
     if not isinstance(outcome, Submission):
-        raise GitRefusedError(_("其中有的刚刚交了表，请再看一遍。"))
+        raise GitRefusedError(_("Tables for some of them have just been submitted; please look again."))
     note_handed_in(context, [outcome])
 
 

@@ -47,7 +47,7 @@ def take_drop(context: AppContext, files: Iterable[tuple[str, bytes]], line: Tab
         try:
             uploads += begin_drafts(context, [(name, content)], line)
         except BadFormError as refusal:
-            drop.refusals.append(_("{name}：{problem}").format(name=name, problem=refusal))
+            drop.refusals.append(_("{name}: {problem}").format(name=name, problem=refusal))
     _sort_drafts(context, uploads, drop)
     drop.ledgers = _without_copies(context, drop.ledgers)
     file_approved(context, [statement.village for statement in drop.statements])

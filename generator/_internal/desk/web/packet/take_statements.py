@@ -50,7 +50,13 @@ def statement_in(
     village = _village_in(context, found.names, row)
     statement = _unread(context, name, village)
     if found.has_other_tables:
-        return replace(statement, problem=_("对账单和别的表在一个文件里，都没有收。请分成两个文件再放"))
+        return replace(
+            statement,
+            problem=_(
+                "This file contains both a bank statement and another table, so neither was accepted. "
+                "Save them as two files and add them again"
+            ),
+        )
     books = None
     if village is not None:
         books = books_with(context, DraftChange(village, ()))
@@ -60,7 +66,10 @@ def statement_in(
     except BankError as error:
         return replace(statement, problem=str(error))
     if village is not None and _may_be_corrected_ledger(context, village, export):
-        problem = _("这个月的账已经交了，文件里又没有账号和户名，看不出是对账单还是改过的账")
+        problem = _(
+            "The ledger for this month is already submitted, and the file has no account number or holder, "
+            "so it could be either a statement or a corrected ledger"
+        )
         return replace(statement, problem=problem)
     return replace(statement, export=export)
 

@@ -17,7 +17,7 @@ from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.staging.verdict import TableSums, Witness, money
-from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages import _, join_texts, pgettext, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import SkippedCells
 from generator._internal.tables.row_data.row_records import Record
@@ -76,7 +76,11 @@ def comparisons_of(table: ImportedTable, imported: ImportedUpload) -> list[Accou
     accounts = proof_of(table, upload).accounts
     if not accounts:
         return [] if upload.is_taken_up else list(_of_wrong_ledger(table, skipped))
-    last = _("上期账，待审核") if table.draft.village in imported.report.waiting else _("上期账的结余")
+    last = (
+        _("Last ledger, awaiting review")
+        if table.draft.village in imported.report.waiting
+        else _("last period's closing")
+    )
     comparisons = []
     for account in accounts:
         sums = account.sums
@@ -89,15 +93,15 @@ def comparisons_of(table: ImportedTable, imported: ImportedUpload) -> list[Accou
             # The balances in a file of ours may be computed ones.
             lines = [replace(line, hers=None, ours=line.ours or line.hers) for line in lines]
         if sums.given is not None:
-            hers = SourcedFigure(sums.given.amount, _("您给的数"))
+            hers = SourcedFigure(sums.given.amount, _("your figure"))
             title = (
-                _("付款单上的")
+                _("On the payment order")
                 if sums.opening is None
-                else _("现金")
+                else _("Cash")
                 if "现金" in sums.names
-                else _("存折上的")
+                else _("In the passbook")
             )
-            lines.append(ComparedLine("", title, hers, SourcedFigure(sums.result, _("按表算的"))))
+            lines.append(ComparedLine("", title, hers, SourcedFigure(sums.result, _("from the sheet"))))
         comparisons.append(
             AccountComparison(sums.stated_names, () if account.is_asked else tuple(lines), account)
         )
@@ -112,8 +116,9 @@ def opening_gaps(table: ImportedTable, imported: ImportedUpload) -> Iterator[tup
         if not account.is_asked and sums.opening is not None and last not in (None, sums.opening):
             assert last is not None
             text = _(
-                "{title}：上月结余是 {opening}，前面最近一期账的结余是 {closing}。"
-                "中间有没公开的账，才会不一样；请核对，审核的人也会看到这两个数。"
+                "{title}: the opening is {opening}, and the latest ledger before it closes with {closing}. "
+                "They can differ only if a ledger between them is unpublished. Please check; "
+                "the reviewer sees both figures too."
             )
             yield (
                 abs(last - sums.opening),
@@ -144,7 +149,7 @@ def _of_wrong_ledger(table: ImportedTable, skipped: _Skipped) -> Iterator[Accoun
         received = sum(income, _ZERO)
         paid = sum(expense, _ZERO)
         sums = TableSums(names, opening + received - paid, opening, received, len(income), paid, len(expense))
-        *lines, closing = _Ledger(table, sums, skipped).lines(_("上期账的结余"))
+        *lines, closing = _Ledger(table, sums, skipped).lines(_("last period's closing"))
         stated = tuple(name for name in names if name not in draft.item.schema.unnamed_book)
         # She may yet be asked for the passbook, and must not be able to copy our balance.
         yield AccountComparison(stated, (*lines, closing) if closing.hers else tuple(lines), None)
@@ -155,8 +160,8 @@ def _list_lines(table: ImportedTable, sums: TableSums, skipped: _Skipped) -> lis
         figure for _name, figure in _stated_totals(skipped, table.sheets) if figure.amount == sums.result
     )
     hers = next(stated, None) if Witness.TOTALS in sums.witnesses else None
-    ours = SourcedFigure(sums.result, _("各行相加"))
-    return [ComparedLine("", _("合计"), hers, ours, f"{sums.incomes} " + translate_term(sums.counts))]
+    ours = SourcedFigure(sums.result, _("sum of the rows"))
+    return [ComparedLine("", _("Total"), hers, ours, f"{sums.incomes} " + translate_term(sums.counts))]
 
 
 class _Ledger:
@@ -182,8 +187,8 @@ class _Ledger:
         sides = ledger_sides(self._table.draft.item.schema)
         assert sides is not None
         # A column's total includes loans, so it is not called income or expense.
-        income = self._side("＋", _("进账"), sides[0], sums.income, sums.incomes)
-        expense = self._side("－", _("出账"), sides[1], sums.expense, sums.expenses)
+        income = self._side("＋", _("Money in"), sides[0], sums.income, sums.incomes)
+        expense = self._side("－", _("Money out"), sides[1], sums.expense, sums.expenses)
         received = income.hers.amount if income.hers else sums.income
         paid = expense.hers.amount if expense.hers else sums.expense
         # An opening that was worked out from the sheet's balances cannot prove one of them.
@@ -193,7 +198,12 @@ class _Ledger:
             opening,
             income,
             expense,
-            ComparedLine("＝", _("本月结余"), closing, SourcedFigure(sums.result, _("上面三数加减"))),
+            ComparedLine(
+                "＝",
+                _("This month's balance"),
+                closing,
+                SourcedFigure(sums.result, _("from the three above")),
+            ),
         ]
 
     def _opening(self, source: str) -> ComparedLine:
@@ -205,15 +215,17 @@ class _Ledger:
         last = self._table.last_closings.get(self._sums.names)
         ours = None if last is None else SourcedFigure(last, source)
         if hers is None and last != amount:
-            ours = SourcedFigure(amount, _("由表推算"))
-        return ComparedLine("", _("上月结余"), hers, ours)
+            ours = SourcedFigure(amount, _("inferred from the sheet"))
+        return ComparedLine("", _("Last month's balance"), hers, ours)
 
     def _side(self, sign: str, title: str, column: str, amount: Decimal, count: int) -> ComparedLine:
         totals = _stated_totals(self._skipped, self._sheets)
         equal = (figure for name, figure in totals if name == column and figure.amount == amount)
         hers = self._reported("sheet-total", column, amount) or next(equal, None)
-        ours = SourcedFigure(amount, _("各笔相加"))
-        return ComparedLine(sign, title, hers, ours, _("{count} 笔").format(count=count))
+        ours = SourcedFigure(amount, _("sum of the entries"))
+        return ComparedLine(
+            sign, title, hers, ours, pgettext("in a ledger", "{count} entry").format(count=count)
+        )
 
     def _closing(self, by_her_totals: Decimal) -> SourcedFigure | None:
         amount, last = self._sums.result, self._records[-1]
@@ -250,7 +262,7 @@ def _stated_totals(
 
 
 def _in_row(amount: Decimal, row: int) -> SourcedFigure:
-    return SourcedFigure(amount, _("第 {row} 行").format(row=row))
+    return SourcedFigure(amount, _("Row {row}").format(row=row))
 
 
 def _account_of(table: ImportedTable, record: Record) -> tuple[str, ...]:

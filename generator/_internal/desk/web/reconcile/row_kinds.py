@@ -13,7 +13,7 @@ from generator._internal.desk.web.views.upload_view import Tab
 from generator._internal.formats.cells.grid import column_name
 from generator._internal.formats.cells.row_words import ANSWERS, Role
 from generator._internal.importer.import_results import ImportedTable, ImportReport
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import SkippedCells, SkippedKind
 
@@ -35,20 +35,20 @@ class Tint(StrEnum):
     @property
     def word(self) -> str:
         """Return what the column 这行是 says."""
-        return _(_WORDS[self])
+        return translate_message(_WORDS[self])
 
 
 _WORDS = {
-    Tint.TITLE: N_("标题"),
-    Tint.HEADING: N_("表头"),
-    Tint.OPENING: N_("上期结余"),
-    Tint.ENTRY: N_("一笔记录"),
-    Tint.TOTAL: N_("小计/合计"),
-    Tint.CLOSING: N_("本期结余"),
-    Tint.PART: N_("其中"),
-    Tint.NOTE: N_("不是记录"),
-    Tint.LEFT_OUT: N_("不收"),
-    Tint.UNDECIDED: N_("还没定"),
+    Tint.TITLE: N_("Title"),
+    Tint.HEADING: N_("heading"),
+    Tint.OPENING: N_("Opening balance"),
+    Tint.ENTRY: N_("A record"),
+    Tint.TOTAL: N_("Subtotal/total"),
+    Tint.CLOSING: N_("Closing balance"),
+    Tint.PART: N_("Of which"),
+    Tint.NOTE: N_("No record"),
+    Tint.LEFT_OUT: N_("Left out"),
+    Tint.UNDECIDED: N_("Undecided"),
 }
 _BY_ROLE = {
     Role.OPENING: Tint.OPENING,
@@ -198,6 +198,6 @@ def _unsure_first(rows: Sequence[RowView], kinds: Mapping[int, Tint], marks: Gri
         (unsure if is_unsure else top if is_top else rest).append(row)
     return [
         RowGroup("", top),
-        RowGroup(_("拿不准的 {count} 笔，请选类别").format(count=len(unsure)), unsure),
-        RowGroup(_("其余各行，照原表的顺序；类别不对就点它改"), rest),
+        RowGroup(_("Entries that need a category: {count}").format(count=len(unsure)), unsure),
+        RowGroup(_("The other rows, in the sheet's order; click a wrong category to change it"), rest),
     ]

@@ -91,7 +91,9 @@ def _upload_values(
     """
     gaps = [gap for table in imported.tables for gap in opening_gaps(table, imported)]
     doubt = _doubt(imported, [difference for difference, _text in gaps])
-    reservation = doubt or ("" if tables else _("这张表没有收，也没有核对；别的表可以往下走"))
+    reservation = doubt or (
+        "" if tables else _("This sheet was neither imported nor checked; you can go on with the others")
+    )
     return {
         "headline": _difference(imported, accounts) or headline(imported, reservation),
         "doubt": doubt,
@@ -166,7 +168,9 @@ def _difference(imported: ImportedUpload, accounts: Sequence[AccountComparison])
     line = next((line for line in lines if line.difference), None)
     if line is None or imported.questions:
         return ""
-    return _("{what}差 {difference} 元，还不能交").format(what=line.title, difference=money(line.difference))
+    return _("{what} differs by {difference} yuan; it cannot be submitted yet").format(
+        what=line.title, difference=money(line.difference)
+    )
 
 
 def _doubt(imported: ImportedUpload, gaps: Sequence[Decimal]) -> str:
@@ -175,13 +179,15 @@ def _doubt(imported: ImportedUpload, gaps: Sequence[Decimal]) -> str:
     lines = (
         line for table in proved for account in comparisons_of(table, imported) for line in account.lines
     )
-    differences = [(_("上月结余"), gap) for gap in gaps] or [
+    differences = [(_("Last month's balance"), gap) for gap in gaps] or [
         (one.title, one.difference) for one in lines if one.difference
     ]
     if not differences:
         return ""
     what, difference = differences[0]
-    return _("{what}差 {difference} 元，请先核对").format(what=what, difference=money(difference))
+    return _("{what} differs by {difference} yuan; please check first").format(
+        what=what, difference=money(difference)
+    )
 
 
 def _grid_values(

@@ -39,7 +39,7 @@ def show() -> str | AnyResponse:
     if found := referred_row(query, villages, context.package_of):
         resource, key = found
         if not key and not resource.item.is_document:
-            flash(_("找到了这张表，看不出问的是哪一行。"))
+            flash(_("This is the table, but it is unclear which row is meant."))
         table = url_for(".table", village=resource.village.slug, item=resource.item.name, stem=resource.stem)
         return redirect(f"{table}/{key}" if key else table)
     whole = context.whole_county()
@@ -87,7 +87,7 @@ def row(village: str, item: str, stem: str, row: str) -> AnyResponse | tuple[str
 
     def note(kind: StepKind) -> AnyResponse:
         note_step(context, books.village, flag, kind)
-        flash(_("问了。村里在「本月的事」里看得到。"))
+        flash(_("Asked. The village sees it on its month board."))
         return redirect(url_for("flags.one", village=books.village.slug, flag=flag.id))
 
     version = version_of(Question(flag, books.village, status))

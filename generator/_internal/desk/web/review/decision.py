@@ -47,18 +47,22 @@ def _is_approved(name: str) -> bool:
 
 def show_signed(asked: Submission) -> AnyResponse:
     """Lead from a posting or a revert that has been signed to the page of its table."""
-    text = _("已登记张贴：{titles}。") if asked.posting else _("已撤回：{titles}。原来的内容都还在记录里。")
-    flash(text.format(titles=_("、").join(asked.titles)))
+    text = (
+        _("Registered as posted: {titles}.")
+        if asked.posting
+        else _("Withdrawn: {titles}. The earlier content is all still in the records.")
+    )
+    flash(text.format(titles=_(", ").join(asked.titles)))
     return redirect(url_for("done.show_submission", name=submission_slug(asked.about[0])))
 
 
 def _show_approved(submission: Submission) -> AnyResponse:
     if submission.is_request:
         return show_signed(submission)
-    text = _("审核通过，已写进公开的记录：{titles}。")
+    text = _("Review passed, written to the public records: {titles}.")
     if submission.commit in current_context().office.unconfirmed():
-        text = _("审核通过：{titles}。这一页写了「已经公开」，才算办完。")
-    flash(text.format(titles=_("、").join(submission.titles)))
+        text = _("Approved: {titles}. It is finished only when this page says that it is public.")
+    flash(text.format(titles=_(", ").join(submission.titles)))
     return redirect(url_for("done.show_submission", name=submission_slug(submission.name)))
 
 
@@ -72,14 +76,14 @@ def _approve_or_reject(name: str) -> AnyResponse:
     if request.form.get("act") == "return":
         reason = reason_in(request.form)
         context.office.reject(submission.name, reviewer, passphrase, reason, context.clock())
-        flash(_("已退回：{titles}。").format(titles=_("、").join(submission.titles)))
+        flash(_("Returned: {titles}.").format(titles=_(", ").join(submission.titles)))
         return redirect(url_for("review.show"))
     if (
         submission.state is SubmissionStatus.WAITING
         and not submission.is_request
         and any(notice.is_barred for notice in review_notices(context, submission))
     ):
-        raise GitRefusedError(_("没有通过，原因见上面的说明。"))
+        raise GitRefusedError(_("Not approved, for the reason above."))
     sources = context.office.sources_of(submission.name)
     outcome = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
     if isinstance(outcome, Submission):

@@ -44,13 +44,13 @@ def _request_from_form() -> AdmissionRequest:
     scopes = [scope for scope in request.form.getlist("places") if scope]
     passphrase = request.form.get("passphrase", "")
     if not role:
-        raise BadFormError(_("请写审核人的身份，例如「村务监督委员会」。"))
+        raise BadFormError(_("Write the reviewer's role, such as “Village affairs supervision committee”."))
     if not scopes:
-        raise BadFormError(_("请选这位审核人管哪些村。"))
+        raise BadFormError(_("Choose which villages this reviewer is responsible for."))
     if passphrase != request.form.get("again", ""):
-        raise BadFormError(_("两次输入的密码不一样，请再输一次。"))
+        raise BadFormError(_("The two passphrases are not the same; please enter them again."))
     if len(passphrase) < SHORTEST:
-        raise BadFormError(_("密码要有 {count} 个字以上。").format(count=SHORTEST))
+        raise BadFormError(_("The passphrase must have {count} characters or more.").format(count=SHORTEST))
     if problem := password_problem(passphrase, [role, *"/".join(scopes).split("/")]):
         raise BadFormError(problem)
     return context.office.ask_admission(role, scopes, passphrase, context.clock().date())

@@ -23,14 +23,18 @@ def display_of(lines: Sequence[Publication], today: date) -> Publication | None:
 def names_text(item: DisclosureItem, slug: str, lines: Sequence[Publication], today: date) -> str:
     """Return how long the site shows a list's names; "" where the posting makes no difference."""
     if item.withholds(slug):
-        return _("这一项只公开合计，姓名不显示。")
+        return _("Only totals are published for this scheme.")
     if not item.is_private or item.names_during == item.names_after:
         return ""
     line = display_of(lines, today)
     if line is None:
-        return _("网页上不显示姓名。") if item.names_after == "totals" else _("网页上只显示遮住的姓名。")
-    names = _("姓名") if item.names_during == "full" else _("遮住的姓名")
-    text = _("网页上显示{names}，到 {last} 为止。")
+        return (
+            _("The site shows no names.")
+            if item.names_after == "totals"
+            else _("The site shows only masked names.")
+        )
+    names = _("names") if item.names_during == "full" else _("masked names")
+    text = _("The site shows {names} until {last}.")
     if line.posted_from is not None and line.posted_from > today:
-        text = _("网页上从 {first} 起显示{names}，到 {last} 为止。")
+        text = _("The site shows {names} from {first} until {last}.")
     return text.format(names=names, first=line.posted_from, last=line.posted_to)

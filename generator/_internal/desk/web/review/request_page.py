@@ -39,7 +39,7 @@ def request_page(
     signed = asked.paths
     try:
         if asked.is_open:
-            effects = context.office.effects_of(replace(asked, reviewer=_("审核人")))
+            effects = context.office.effects_of(replace(asked, reviewer=_("Reviewers")))
             notices = list(effects.notices)
             signed = tuple(sheet.path for sheet in effects.sheets)
             if asked.kind is SubmissionKind.POSTING:
@@ -85,14 +85,16 @@ def _notices(context: AppContext, posting: Posting, path: str) -> Iterator[str]:
     today = context.day(snapshot)
     newest = max(before, key=lambda line: line.attempt)
     if newest.posted_from:
-        text = _("原来登记的是 {first} 到 {last}。修改日期会留在公开的记录里。")
-        yield text.format(first=newest.posted_from, last=newest.posted_to or _("（空）"))
+        text = _("The register has {first} to {last}. A change of dates stays on the public record.")
+        yield text.format(first=newest.posted_from, last=newest.posted_to or _("(empty)"))
     if newest.reviewed_on and first < newest.reviewed_on:
-        text = _("从 {first} 起张贴，比这一份通过的日子（{day}）还早。请核对是不是写错了。")
+        text = _(
+            "A posting from {first} begins before this was approved ({day}). Check whether the day is wrong."
+        )
         yield text.format(first=first, day=newest.reviewed_on)
     least, basis = least_display(location.item, location.village.kind, snapshot.config, first)
     if last and (last - first).days + 1 < least:
-        yield _("{title}至少要贴满 {days} 天（{basis}）。").format(
+        yield _("{title} must stay up for at least {days} days ({basis}).").format(
             title=translate_term(location.item.title), days=least, basis=basis
         )
     if newest.kind == RegisterKind.NOTHING_TO_REPORT or not location.item.is_private:
@@ -102,7 +104,13 @@ def _notices(context: AppContext, posting: Posting, path: str) -> Iterator[str]:
         displays = (display_of(lines, today) for lines in (before, after))
         is_shown, stays_shown = (one and (one.posted_from or today) <= today for one in displays)
         if is_shown and not stays_shown:
-            yield _("名单正在网上公示。照这个日子，签字以后马上不再显示。")
+            yield _(
+                "The list is on display on the site. "
+                "With these days it is taken down as soon as they are signed."
+            )
         elif last and last < today:
-            yield _("到 {last} 为止，已经过去了：照这个日子，名单不会在网上公示。").format(last=last)
-        yield _("签字以后，{title}：{names}").format(title=location.title, names=names)
+            yield _(
+                "The last day, {last}, has passed: "
+                "with these days the list will not be displayed on the site."
+            ).format(last=last)
+        yield _("Once signed, {title}: {names}").format(title=location.title, names=names)

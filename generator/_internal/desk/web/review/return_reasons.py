@@ -27,7 +27,7 @@ class ReturnReason:
     def text(self) -> str:
         """Return the reason as it is recorded: for good, so without the contents of a row."""
         return (
-            _("{row}：{request}").format(row=self.row.key, request=self.request) if self.row else self.request
+            _("{row}: {request}").format(row=self.row.key, request=self.request) if self.row else self.request
         )
 
 
@@ -58,10 +58,10 @@ def return_reasons(tables: Sequence[TableReview]) -> list[ReturnReason]:
 def reason_in(form: MultiDict[str, str]) -> str:
     """Return the ticked reasons and the written one as one line; raises BadFormError."""
     parts = (*form.getlist("ticked"), form.get("reason", ""))
-    reason = _("；").join(part.strip() for part in parts if part.strip())
+    reason = _("; ").join(part.strip() for part in parts if part.strip())
     if not reason:
-        raise BadFormError(_("退回要写原因，让编制的人知道改什么。"))
+        raise BadFormError(_("To send it back, write the reason, so that the preparer knows what to fix."))
     if len(reason) > TEXT_LIMIT:
-        text = _("勾的和写的加起来超过 {limit} 个字了。请少勾几条，或者写短一些。")
+        text = _("The ticked and written reasons exceed {limit} characters. Tick fewer, or write less.")
         raise BadFormError(text.format(limit=TEXT_LIMIT))
     return text_field({"reason": reason}, "reason")

@@ -64,7 +64,13 @@ def revert_reviews(context: AppContext, submission: Submission, *, shows_persons
             shown = review_of(present, location, now) if now else None
             references = moved_references(package, reverted, [(location.item, location.stem)])
             if location.display_path in parties:
-                references = [*references, _("不公开的对方、经办人、审批人，也换回这一份以前的。")]
+                references = [
+                    *references,
+                    _(
+                        "The private payees, handlers and approvers go back "
+                        "to what they were before this submission too."
+                    ),
+                ]
             if not base:
                 gone = TableReview(location.title, (_gone_text(reverted, location, is_nil=not now),))
                 reviews.append(RevertReview(shown, gone, references=references))
@@ -106,8 +112,8 @@ def _with_content(package: Package, location: TablePath, content: bytes | None) 
 
 def _gone_text(reverted: Package, location: TablePath, *, is_nil: bool) -> str:
     if is_nil:
-        return _("「本期无」从网上拿掉，这一期又算没有公开。")
+        return _("The nil report leaves the site, and the period counts as unpublished again.")
     nil = (location.item.name, location.period.text, RegisterKind.NOTHING_TO_REPORT)
     if any((line.item, line.stem, line.kind) == nil for line in lines_of(reverted, location)):
-        return _("这一页从网上拿掉，这一期回到「本期无」。")
-    return _("这一页从网上拿掉，村民看不到这一份了。")
+        return _("The page leaves the site, and the period is a nil report again.")
+    return _("The page leaves the site, and villagers no longer see it.")

@@ -44,7 +44,7 @@ def _convert(office: SubmissionService, config: CountyConfig, path: Path, now: d
     roots = filter(None, (config.root, purged_lists(config.root, config.settings.private_content)))
     if any(purge.stat().st_mtime > written for root in roots for purge in list_records(root)):
         # What was typed before a purge may hold the erased value.
-        fields |= {"reason": _("（原来写的原因已经删去）"), "place": ""}
+        fields |= {"reason": _("(The reason that was given has been deleted)"), "place": ""}
     if "posted_from" in fields:
         request = posting_request(
             [approved],

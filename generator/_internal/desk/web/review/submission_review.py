@@ -33,7 +33,7 @@ from generator._internal.diff.file_diff import compare_versions
 from generator._internal.diff.row_updates import only_adds_receipts
 from generator._internal.git.queries import NO_VERSIONS
 from generator._internal.importer.staging.preview_checks import with_staged
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Publication, Resource
 from generator._internal.records.record_path import parse_record_path
@@ -89,7 +89,7 @@ class _SubmissionReview:
 
         The note was true of the submission's base, but the page compares with the current table.
         """
-        untrue = _("数目没有改，只动了票据")
+        untrue = _("No figure changed, only receipts")
         for path, current, _submitted in self._versions:
             if current != self._bases[path]:
                 self._notes[path] = tuple(note for note in self._notes.get(path, ()) if note[1] != untrue)
@@ -112,7 +112,9 @@ class _SubmissionReview:
             numbers = contact_changes(village, path, current, submitted)
             return TableReview(numbers.title, text=numbers, advice=numbers.summary)
         if location is None:
-            return TableReview(path, errors=(_("认不出这是哪个村的哪一项，这里显示不了"),))
+            return TableReview(
+                path, errors=(_("Its village and item are unknown, so it cannot be shown here"),)
+            )
         published = current if self._submission.is_open else self._bases[path]
         table = _ReviewedTable(path, location, published, submitted)
         review = self._contents_of(table)
@@ -139,7 +141,9 @@ class _SubmissionReview:
                 is_alone=bool(self._outdated),
             )
         else:
-            review = TableReview(location.title, (_("本期无：没有要公开的内容"),), is_nil=True)
+            review = TableReview(
+                location.title, (_("Nothing this period: there is nothing to publish"),), is_nil=True
+            )
         if self._submission.is_open:
             return review
         return replace(review, names="", is_outdated=table.path in self._outdated)
@@ -195,13 +199,14 @@ def _changes(
     if location.item.is_private:
         return replace(changes, rows=())
     is_personal = context.hides(context.snapshot())
-    return changes.reworded(lambda _column, text: _(HIDDEN) if is_personal(text) else text)
+    return changes.reworded(lambda _column, text: translate_message(HIDDEN) if is_personal(text) else text)
 
 
 def _with_parties(review: TableReview, ledger: Resource, parties: SubmittedVersions | None) -> TableReview:
     if parties is None:
         text = _(
-            "这一份还写了对方、经办人或审批人，没有带到这台电脑上：在这里通过，账照常公开，它们不会记下。"
+            "This submission also names payees, handlers or approvers, which are not on this machine. "
+            "If you approve it here, the ledger is published and they are not kept."
         )
         return replace(review, advice=text)
     rows, text = rows_with_parties(review.rows, ledger.table, parties, ledger.period.start.year)
@@ -232,7 +237,7 @@ def _with_notes(review: TableReview, notes: Notes) -> TableReview:
         return (translatable_note(text) for kind, text in notes if kind in kinds)
 
     reasons = (text for kind, text in notes if kind == OUTSTANDING)
-    outstanding = (_("未达账项：{reason}").format(reason=text) for text in reasons)
+    outstanding = (_("Outstanding items: {reason}").format(reason=text) for text in reasons)
     return replace(
         review,
         checked=(*of(PROVED), *review.checked),

@@ -185,7 +185,7 @@ def _continuity(village: VillageData, resource: Resource) -> _Opening:
     # Only one file is compared, so name that file if its period has several.
     title = last.as_part(last.period.title) if last else ""
     gaps = tuple(
-        _("{account}上期结余是 {opening}，而{period}的结余是 {closing}").format(
+        _("{account}The opening balance is {opening}, but {period} closed with {closing}").format(
             account=account_prefix(resource, flow),
             opening=money(flow.opening),
             period=title,
@@ -199,14 +199,20 @@ def _continuity(village: VillageData, resource: Resource) -> _Opening:
     if why := no_balance_text(resource):
         return _Opening((), gaps, (why,))
     if last is not None and no_balance_text(last):
-        return _Opening((), gaps, (_("上一期算不出结余，上期结余未核对"),))
+        return _Opening((), gaps, (_("The period before has no balance, so the opening was not checked"),))
     nil = {read_stem(line.stem) for line in nil_lines(village.checked_village.package, resource.item.name)}
     if last is None or not reaches(last.period, resource.period, nil, resource.slug):
-        return _Opening((), gaps, (_("没有上一期的账，上期结余未核对"),))
+        return _Opening(
+            (), gaps, (_("There is no directly preceding period to compare the opening balance with"),)
+        )
     openings = {flow.series: flow.opening for flow in flows if flow.opening}
     if openings == {series: closing for series, closing in closings.items() if closing}:
-        return _Opening((_("上期结余接得上{period}").format(period=title),))
-    return _Opening((), gaps, (_("上期结余和{period}的结余不完全一样").format(period=title),))
+        return _Opening((_("The opening balance continues {period}").format(period=title),))
+    return _Opening(
+        (),
+        gaps,
+        (_("The opening balance is not quite the closing balance of {period}").format(period=title),),
+    )
 
 
 def _closings(table: Resource) -> dict[Series, Decimal]:

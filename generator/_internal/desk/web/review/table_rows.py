@@ -52,7 +52,7 @@ def row_cards(table: Table) -> tuple[RowCard, ...]:
         cards.append(
             RowCard(
                 index + 1,
-                key or _("第 {row} 行").format(row=index + 1),
+                key or _("Row {row}").format(row=index + 1),
                 format_cell(lead, record[lead.name]),
                 tuple((translate_term(f.name), text) for f, text in filled if f.role in MONEY_ROLES),
                 tuple((heading(f), text) for f, text in filled if f.role not in MONEY_ROLES),
@@ -70,11 +70,12 @@ def rows_with_parties(
     named = fit_lines(read_party_lines(parties.ours, year) or (), keys)[0]
     stored = {line.key.number: line.parties for line in read_party_lines(parties.before or b"", year) or ()}
     before: Mapping[int, Parties] = {at: stored.get(key.number, Parties()) for at, key in enumerate(keys)}
-    text = _("有 {count} 行写了对方、经办人或审批人，在明细里，请一起核对；这些不公开。").format(
-        count=len(named)
-    )
+    text = _(
+        "{count} rows name a payee, handler or approver. Please check them among the rows; "
+        "they are not published."
+    ).format(count=len(named))
     if count := sum(any(old) and old != named.get(index) for index, old in before.items()):
-        text += _("有 {count} 行和已经记下的不同。").format(count=count)
+        text += _("{count} rows differ from what is stored.").format(count=count)
     return with_parties(rows, named, before), text
 
 
@@ -84,12 +85,12 @@ def with_parties(
     """Return ``rows`` with who is ``named`` beside each, by index, and who was ``before``."""
 
     def cells(index: int) -> Iterator[tuple[str, str]]:
-        headings = (_("对方（不公开）"), _("经办人（不公开）"), _("审批人（不公开）"))
+        headings = (_("Other party (private)"), _("Handler (private)"), _("Approver (private)"))
         for title, old, new in zip(
             headings, before.get(index, NOBODY), named.get(index, NOBODY), strict=True
         ):
             if old and old != new:
-                yield title, _("{new}（原来是{old}）").format(new=new or _("（空）"), old=old)
+                yield title, _("{new} (was {old})").format(new=new or _("(empty)"), old=old)
             elif new:
                 yield title, new
 

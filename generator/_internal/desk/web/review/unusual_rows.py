@@ -10,7 +10,7 @@ from generator._internal.desk.web.review.table_rows import RowCard
 from generator._internal.desk.web.stores.import_cache import IGNORED_CODES
 from generator._internal.desk.web.submitting.clerk_reminders import Reminder
 from generator._internal.desk.web.views.ticked_reasons import TickedReason
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.messages.translate import translated_as
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import ROLE
@@ -79,8 +79,8 @@ def _reminders(resource: Resource, rows: Sequence[RowCard]) -> Iterator[Remark]:
             line = str(finding.facts.get("line"))
             # A reviewer sees no line of the stored file.
             if line.isdecimal() and int(line) in indexes:
-                other = _("「{row}」那一行").format(row=rows[indexes[int(line)]].key)
-                text = translated_as(text.replace(_("第 {line} 行").format(line=line), other), text)
+                other = _("the row “{row}”").format(row=rows[indexes[int(line)]].key)
+                text = translated_as(text.replace(_("row {line}").format(line=line), other), text)
             yield Remark(index, text, request)
 
 
@@ -99,10 +99,14 @@ def _without_receipt(payments: Sequence[tuple[int, Decimal]], rows: Sequence[Row
     lacking = [index for index, _amount in payments if not rows[index].receipts]
     if len(lacking) == len(payments) > 1:
         yield Remark(
-            None, _("{count} 笔付款都没有附票据").format(count=len(lacking)), TickedReason.ADD_RECEIPT.text
+            None,
+            _("None of the {count} payments has a receipt").format(count=len(lacking)),
+            TickedReason.ADD_RECEIPT.text,
         )
     else:
-        yield from (Remark(index, _("没有附票据"), TickedReason.ADD_RECEIPT.text) for index in lacking)
+        yield from (
+            Remark(index, _("No receipt is attached"), TickedReason.ADD_RECEIPT.text) for index in lacking
+        )
 
 
 def _largest(
@@ -118,12 +122,14 @@ def _largest(
         rows = {entities[index] if entities else "": index for index, _value in reversed(payments)}
         for entity, index in rows.items():
             owner = translate_term(entity) if len(summary.accounts) > 1 else ""
-            yield Remark(index, _("{entity}本期最大的一笔出账").format(entity=owner))
+            yield Remark(
+                index, pgettext("unclassified", "The period's largest payment {entity}").format(entity=owner)
+            )
         return
     for entity, largest in summary.largest.items():
         for index, value in payments:
             is_entity = entities is None or entities[index] == entity
             if is_entity and value == largest.amount and (labels is None or labels[index] == largest.label):
                 owner = translate_term(entity) if len(summary.accounts) > 1 else ""
-                yield Remark(index, _("{entity}本期最大的一笔支出").format(entity=owner))
+                yield Remark(index, _("The period's largest payment {entity}").format(entity=owner))
                 break

@@ -50,7 +50,10 @@ def enter() -> AnyResponse:
     found = found or county_desk.accounts.authenticate(name, password, form.get("code", ""), context.clock())
     if found is None:
         county_desk.throttle.note_failure(name, address)
-        problem = _("登录名或密码不对；管理员还要填新的动态码。忘了密码，请找县管理员重设。")
+        problem = _(
+            "The login name or passphrase is wrong; administrators must also enter a new one-time code. "
+            "If you forgot your passphrase, ask the county's administrator to reset it."
+        )
         return Response(sign_in_page(problem, target, held), 401, mimetype="text/html")
     county_desk.throttle.note_success(name, address)
     sign_in(found)
@@ -62,7 +65,7 @@ def enter() -> AnyResponse:
 
 
 def _too_many_attempts() -> str:
-    return _("密码错的次数太多了，请过 {minutes} 分钟再试。").format(minutes=WAIT_MINUTES)
+    return _("Too many wrong passphrases. Try again in {minutes} min.").format(minutes=WAIT_MINUTES)
 
 
 def _held_fields(held: str) -> list[tuple[str, str]]:
@@ -79,7 +82,7 @@ def leave() -> AnyResponse:
     if request.form.get("act") == "everywhere":
         context.require_county_desk().sessions.end_all(context.require_account(), context.clock())
     sign_out()
-    flash(_("已经退出。"))
+    flash(_("You are signed out."))
     return redirect(url_for("account.sign_in_form"))
 
 
@@ -90,7 +93,7 @@ def invitation(token: str) -> AnyResponse:
     try:
         found = context.require_county_desk().accounts.invitation(token, context.clock())
     except AccountError as refused:
-        return problem_page(410, _("这份邀请不能用"), str(refused))
+        return problem_page(410, _("This invitation cannot be used"), str(refused))
     return Response(_invitation_page(found), mimetype="text/html")
 
 
@@ -103,7 +106,7 @@ def _invitation_page(found: Invitation, problem: str = "") -> str:
         "invitation.html.j2",
         view=account_view(found.account, snapshot),
         secret=" ".join(re.findall("....", found.code_secret)),
-        code=qr_svg(setup, _("给验证器扫的二维码")) if setup else "",
+        code=qr_svg(setup, _("QR code for the authenticator")) if setup else "",
         least=SHORTEST,
         problem=problem,
     )
@@ -119,11 +122,14 @@ def accept(token: str) -> AnyResponse:
         try:
             found = county_desk.accounts.invitation(token, moment)
         except AccountError as refused:
-            return problem_page(410, _("这份邀请不能用"), str(refused))
+            return problem_page(410, _("This invitation cannot be used"), str(refused))
         problem = _new_password_problem(found.account)
         step = step_of(request.form.get("code", ""), found.code_secret, moment) if found.code_secret else 0
         if problem or step is None:
-            problem = problem or _("动态码不对。请填验证器上现在的 6 位数；手机的时间要准。")
+            problem = problem or _(
+                "The one-time code is wrong. Enter the 6 digits that the authenticator shows now; "
+                "the phone's clock must be right."
+            )
             return Response(_invitation_page(found, problem), 422, mimetype="text/html")
         password = request.form["password"]
         signer = new_key(context, found.account, password)
@@ -131,14 +137,18 @@ def accept(token: str) -> AnyResponse:
         retire_unused_keys(context)
     county_desk.throttle.note_success(plain_name(accepted.name), request.remote_addr or "")
     sign_in(accepted)
-    flash(_("密码已设置。以后用登录名「{name}」和这个密码登录。").format(name=accepted.name))
+    flash(
+        _(
+            "Your passphrase is set. From now on, sign in with the login name “{name}” and this passphrase."
+        ).format(name=accepted.name)
+    )
     return redirect(url_for("home.show"))
 
 
 def _new_password_problem(owner: Account) -> str:
     password = request.form.get("password", "")
     if password != request.form.get("again", ""):
-        return _("两次输入的密码不一样，请再输一次。")
+        return _("The two passphrases are not the same; please enter them again.")
     places = [word for place in owner.places for word in place.split("/")]
     return password_problem(password, [owner.name, *places])
 
@@ -176,7 +186,9 @@ def change_password() -> AnyResponse:
     with county_desk.account_lock:
         if not county_desk.accounts.has_password(own, request.form.get("current", "")[: LONGEST + 1]):
             county_desk.throttle.note_failure(name, address)
-            return Response(_page(_("现在的密码不对，没有改。")), 422, mimetype="text/html")
+            return Response(
+                _page(_("The current passphrase is wrong; nothing was changed.")), 422, mimetype="text/html"
+            )
         county_desk.throttle.note_success(name, address)
         if problem := _new_password_problem(own):
             return Response(_page(problem), 422, mimetype="text/html")
@@ -185,5 +197,5 @@ def change_password() -> AnyResponse:
         county_desk.accounts.change_password(own, password, context.clock(), signer=signer)
         retire_unused_keys(context)
     sign_in(own)
-    flash(_("密码改好了。别的电脑和手机上要重新登录。"))
+    flash(_("Your passphrase is changed. Sign in again on other computers and phones."))
     return redirect(url_for("account.show"))

@@ -66,23 +66,30 @@ def add_village() -> AnyResponse:
         snapshot = context.whole_county()
         settings = snapshot.config.settings
         if settings.requires_sign_off:
-            raise AnswerError(_("本县不在这里新增村"))
+            raise AnswerError(_("This county adds no villages here"))
         month = next((one for one in _first_months(snapshot) if one.text == request.form.get("month")), None)
         if month is None:
-            raise AnswerError(_("请选择从哪个月起公开"))
+            raise AnswerError(_("Choose the first month to disclose"))
         added.append(village := plan_village(name, code, township, snapshot.county, settings))
         if (settings.content / township / village.slug).exists():
-            raise AnswerError(_("服务器上已有这个村的资料，请联系县里的技术人员"))
+            raise AnswerError(
+                _("The server already holds files of this village; ask the county's technician")
+            )
         files = place_files((), added, snapshot.config.catalogue, month.start)
         return {settings.content / path: content for path, content in files.items()}
 
     try:
-        context.office.write_evidence(first_files, context.role_in({}), context.clock(), _("新增村"))
+        context.office.write_evidence(first_files, context.role_in({}), context.clock(), _("Add a village"))
     except AnswerError as problem:
-        page = village_form(_("没有新增：{problem}。").format(problem=problem))
+        page = village_form(_("Nothing was added: {problem}.").format(problem=problem))
         return Response(page, 422, mimetype="text/html")
-    flash(_("已新增{name}。请邀请它的报账员和村务监督委员会。").format(name=added[0].name))
-    flash(_("它的网页和二维码随后就有。要用区划代码作网址，请技术人员更新一次网站的配置。"))
+    flash(_("{name} was added. Invite its clerk and its supervisory committee.").format(name=added[0].name))
+    flash(
+        _(
+            "Its pages and QR code will follow shortly. For its division code to work as an address, "
+            "a technician must update the web server's configuration."
+        )
+    )
     return redirect(
         url_for("administration.show", role=AccountRole.CLERK, place=f"{township}/{added[0].slug}")
     )
@@ -124,7 +131,7 @@ def invite() -> AnyResponse:
     try:
         role = next((role for role in AccountRole if role == request.form.get("role")), None)
         if role is None:
-            raise BadFormError(_("请选择岗位。"))
+            raise BadFormError(_("Choose what this person does."))
         place = _place_for(role, text_field(request.form, "place"), context.whole_county())
         invitation = context.require_county_desk().accounts.invite(
             text_field(request.form, "login"), role, (place,), context.clock(), context.account
@@ -139,9 +146,11 @@ def _place_for(role: AccountRole, place: str, snapshot: CountySnapshot) -> str:
     if role is AccountRole.ADMINISTRATOR:
         return EVERYWHERE
     if place not in {choice.value for group in place_choices(snapshot) for choice in group.choices}:
-        raise BadFormError(_("请选择负责范围。"))
+        raise BadFormError(_("Choose the place that this person is responsible for."))
     if role is AccountRole.CLERK and all(village.folder != place for village in snapshot.county.villages):
-        raise BadFormError(_("报账员只管一个村。管几个村的，请选「乡镇代理会计」。"))
+        raise BadFormError(
+            _("A clerk serves one village only. For several villages, choose “Township agency accountant”.")
+        )
     return place
 
 
@@ -160,7 +169,7 @@ def _invitation_page(invitation: Invitation) -> Response:
         "invited.html.j2",
         view=account_view(account, context.whole_county()),
         link=link,
-        code=qr_svg(link, _("邀请的二维码")),
+        code=qr_svg(link, _("QR code of the invitation")),
         expires=invitation.expires,
         lacks_supervisor=account.role is AccountRole.CLERK and not has_supervisor,
     )
@@ -205,7 +214,7 @@ def change(number: int) -> AnyResponse:
         chosen = _numbered(number)
         # So an administrator always remains, even if two close each other at once.
         if chosen.number == actor.number or _numbered(actor.number) != actor:
-            raise BadFormError(_("自己的账号，要由另一位管理员重设或停用。"))
+            raise BadFormError(_("Your own account must be reset or disabled by another administrator."))
         if act == "reset":
             invitation = county_desk.accounts.reset(chosen, context.clock(), actor)
             _retire_key()
@@ -213,8 +222,13 @@ def change(number: int) -> AnyResponse:
         if act == "close":
             county_desk.accounts.close(chosen, context.clock(), actor)
             _retire_key()
-            flash(_("「{name}」已停用，不能再登录。以前办的事都还在。").format(name=chosen.name))
+            flash(
+                _(
+                    "“{name}” is disabled and can no longer sign in. "
+                    "All that was done with the account remains."
+                ).format(name=chosen.name)
+            )
         elif act == "sign-out":
             county_desk.sessions.end_all(chosen, context.clock(), actor)
-            flash(_("「{name}」在各处的登录都已结束。").format(name=chosen.name))
+            flash(_("“{name}” has been signed out everywhere.").format(name=chosen.name))
     return redirect(url_for("administration.show"))

@@ -45,7 +45,9 @@ def row(key: str) -> Response:
         number = row_of(cell)
         column = (parse_cell_name(cell) or (0, 0))[1]
         if grid is None or word not in ANSWERS or not 0 < number <= len(grid.rows) or column >= grid.width:
-            raise BadFormError(_("表里没有这一行，或没有这个答案。请返回，刷新以后再选。"))
+            raise BadFormError(
+                _("The sheet has no such row, or there is no such answer. Go back, reload and choose again.")
+            )
         if cell.isdigit() or column in grid.added:
             # The answer for a whole row replaces those for its cells, which would otherwise win.
             cell = str(number)
@@ -65,7 +67,7 @@ def figure(key: str) -> Response:
         known = [*upload.figures, *(names_of(t, sums) for t in tables for sums in t.verdict.tallies)]
         names = next((names for names in known if figure_key(names) == form.get("account")), None)
         if names is None:
-            raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
+            raise BadFormError(_("This table has changed. Go back, reload and enter it again."))
         entered_figure = None if form.get("act") == "skip" else _parse_given_figure(form, names)
         return replace(upload, figures={**upload.figures, names: entered_figure})
 
@@ -94,7 +96,7 @@ def link(key: str) -> Response:
             return replace(upload, links=links)
         offers = (offer for table in context.read(upload).report.placed for offer in table.links)
         if set(named).difference(offer.key_of(choice) for offer in offers for choice in offer.choices):
-            raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
+            raise BadFormError(_("This table has changed. Go back, reload and enter it again."))
         return replace(upload, links=links | dict.fromkeys(named, form["act"] == "yes"))
 
     return apply_edit(context, key, edit, next_url(key))
@@ -103,7 +105,12 @@ def link(key: str) -> Response:
 def _parse_given_figure(form: Form, names: tuple[str, ...]) -> GivenFigure:
     amount = read_amount(text_field(form, "amount", _LONGEST_FIGURE))
     if amount is None or abs(amount.number) >= _LARGEST_FIGURE or amount.number != round(amount.number, 2):
-        raise BadFormError(_("请写一个以元为单位的数目，最多两位小数，例如 12345.60。请返回再填。"))
+        raise BadFormError(
+            _(
+                "Write an amount in yuan with at most two decimals, such as 12345.60. "
+                "Go back and enter it again."
+            )
+        )
     try:
         return GivenFigure(amount.number, names, reason_of(text_field(form, "reason")))
     except GitRefusedError as refused:

@@ -114,9 +114,11 @@ def _chosen_village_and_item(context: AppContext) -> tuple[Village, DisclosureIt
     name = text_field(request.form, "item", 60)
     item = next((candidate for candidate in document_items(snapshot) if candidate.name == name), None)
     if village is None or item is None:
-        raise BadFormError(_("请选是哪个村、要写什么。"))
+        raise BadFormError(_("Choose the village and what to write."))
     if village.kind not in item.applies_to:
-        raise BadFormError(_("{village}不用公开「{item}」。").format(village=village.name, item=item.title))
+        raise BadFormError(
+            _("{village} need not publish “{item}”.").format(village=village.name, item=item.title)
+        )
     return village, item
 
 
@@ -125,7 +127,12 @@ def _load_published_document(
 ) -> tuple[TableHints, Mapping[str, str]]:
     snapshot = context.snapshot()
     if all(candidate.stem != file_stem for candidate in published_documents(item, village, snapshot)):
-        raise BadFormError(_("没有这一份，请在单子里选。用 git 提交的计票表和原文，请仍在 git 里改。"))
+        raise BadFormError(
+            _(
+                "There is no such record; choose one from the list. "
+                "A tally or text that was committed with git is corrected there."
+            )
+        )
     period, _dash, slug = file_stem.partition("--")
     hints = TableHints(village, item.name, period, slug)
     file = file_of(hints, snapshot)
@@ -157,11 +164,17 @@ def save(key: str) -> AnyResponse:
 
     def edit(upload: Upload, form: Form) -> Upload:
         if upload.document is None or is_row(upload):
-            raise BadFormError(_("这里不是一份文书。请回到首页，从单子里进入。"))
+            raise BadFormError(
+                _("This is not a document. Go back to the home page and choose one from the list.")
+            )
         item = hinted_item(context, upload.hints)
         typed = {name.removeprefix(_PREFIX): text for name, text in form.items() if name.startswith(_PREFIX)}
         if any(len(text) > _TEXT_LIMIT for text in typed.values()):
-            raise BadFormError(_("写得太长了，不超过 {limit} 个字。请返回改短。").format(limit=_TEXT_LIMIT))
+            raise BadFormError(
+                _("This is too long: at most {limit} characters. Please go back and shorten it.").format(
+                    limit=_TEXT_LIMIT
+                )
+            )
         hints = upload.hints
         period = text_field(form, "period", 20)
         if period and period in {candidate.text for candidate in period_choices(context, item, hints)}:

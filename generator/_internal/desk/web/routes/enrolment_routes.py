@@ -63,7 +63,7 @@ def _request_page(asked: AdmissionRequest, problem: str = "") -> str:
             if reviewer.has_key and not folders_without_permission(reviewer.places, asked.person.places)
         ],
         has_remote=context.office.unsent() is not None,
-        picture=qr_svg(asked.code, _("申请码的二维码")),
+        picture=qr_svg(asked.code, _("QR code of the request code")),
         problem=problem,
         posted=request.form,
     )
@@ -79,5 +79,5 @@ def admit() -> AnyResponse:
     except (BadFormError, GitRefusedError) as problem:
         status = 422 if isinstance(problem, BadFormError) else 409
         return Response(_request_page(asked, str(problem)), status, mimetype="text/html")
-    flash(_("已批准审核人：{role}。").format(role=role_text(asked.person.role)))
+    flash(_("Reviewer admitted: {role}.").format(role=role_text(asked.person.role)))
     return redirect(url_for("enrolments.show_request", code=asked.code))

@@ -75,7 +75,7 @@ def show() -> str:
         documents=document_choices(snapshot),
         kept_days=KEPT_DAYS,
         invitation=invitation,
-        code=qr_svg(invitation, _("用手机扫的二维码")) if invitation else "",
+        code=qr_svg(invitation, _("QR code to scan with a phone")) if invitation else "",
     )
 
 
@@ -90,7 +90,12 @@ def begin() -> AnyResponse:
     for upload in uploads:
         fill_from_line(context, upload, line)
     if len(uploads) > 1:
-        flash(_("放进来的分成了 {count} 份，另外的在首页「没交完的」里。").format(count=len(uploads)))
+        flash(
+            _(
+                "What you put in became {count} documents; "
+                "the others are on the home page below “Not submitted yet”."
+            ).format(count=len(uploads))
+        )
     return redirect(url_for("sheet.show", key=uploads[0].key))
 
 
@@ -109,7 +114,12 @@ def correct() -> AnyResponse:
     path = next((found[stem] for found in map(stored_records, folders) if stem in found), None)
     location = parse_table_path(snapshot.config.display_path(path), snapshot) if path else None
     if path is None or location is None:
-        raise BadFormError(_("这张表不在这里了，名单到期就会删去。请把改好的表放进首页。"))
+        raise BadFormError(
+            _(
+                "The table is no longer here; a list is deleted when it expires. "
+                "Put the corrected sheet in on the first page."
+            )
+        )
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
     content = as_sheet(path.read_bytes(), location.display_path, location.village, snapshot.config)
     upload = context.begin_upload([(f"{location.title}.csv", content)], hints, is_taken_up=True)
@@ -142,7 +152,7 @@ def form(item: str) -> Response:
     items = (*table_items(snapshot), *document_items(snapshot))
     chosen = next((candidate for candidate in items if candidate.name == item), None)
     if chosen is None:
-        raise BadFormError(_("没有这个公开项目，请在单子里选。"))
+        raise BadFormError(_("There is no such disclosure item; please choose from the list."))
     name = text_field(request.args, "village", 60)
     village = snapshot.county.village_named(name) if name else None
     text = parse_period(text_field(request.args, "period", 40))

@@ -45,14 +45,16 @@ def read(key: str) -> AnyResponse:
     context, imported, table = _asked_table(key)
     chosen = [file for file in request.files.getlist("files") if file.filename]
     if not chosen:
-        raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
+        raise BadFormError(_("No photo or PDF chosen yet. Go back, take a photo or choose a file."))
     if len(chosen) > FILE_LIMIT:
-        raise BadFormError(_("一次最多 {limit} 个文件，请分几次放。").format(limit=FILE_LIMIT))
+        raise BadFormError(
+            _("At most {limit} files at a time; please put them in by turns.").format(limit=FILE_LIMIT)
+        )
     uploads = [
         attach_receipts.UploadedFile(
             display_file_name(file.filename or ""),
             file.stream.read(attach_receipts.FILE_LIMIT + 1),
-            _("发票"),
+            _("Invoice"),
         )
         for file in chosen
     ]
@@ -82,7 +84,7 @@ def confirm(key: str) -> AnyResponse:
     for picture in pictures:
         row = row_of(table, None, chosen[picture.name].split(","))
         if row is None:
-            flash(_("「{name}」没有选是哪一笔，没有附。").format(name=picture.file))
+            flash(_("No payment was chosen for “{name}”, so it was not attached.").format(name=picture.file))
             continue
         outcome = attach_offers(context, imported, table, row, offers_of(context.uploads, key, [picture]))
         if outcome.has_errors:
@@ -93,8 +95,8 @@ def confirm(key: str) -> AnyResponse:
         context.uploads.put_receipts(key, changes)
         added += len(changes)
         for finding in outcome.findings:
-            flash(finding.place.file + _("：") + finding.message + _("。") + finding.desk_hint)
-    flash(_("附好 {count} 张发票。").format(count=added))
+            flash(finding.place.file + _(": ") + finding.message + _(". ") + finding.desk_hint)
+    flash(_("Attached {count} invoice(s).").format(count=added))
     if refused:
         return _page(context.read(context.uploads.load(key)), table, refused, findings, chosen)
     context.uploads.let_go_of_pictures(key)

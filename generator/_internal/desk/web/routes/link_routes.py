@@ -88,28 +88,35 @@ def state(village: str) -> Response:
     """Store what an entry belongs to; without a ``link``, take back what was stored."""
     context = current_context()
     chosen = picked_links(request.form) if "link" in request.form else []
-    role = context.role_in({"role": _("报账员")})
+    role = context.role_in({"role": _("Accounts clerk")})
 
     def make() -> Mapping[Path, bytes]:
         books = _books(village)
         private = books.config.settings.private_content
         if private is None:
             raise BadFormError(
-                _("本县没有不公开的文件夹，记不下来。请更正那个月的账，写在「关联」「决议」里。")
+                _(
+                    "This county has no private folder to keep it in. "
+                    "Correct that month's ledger and fill in its link or meeting."
+                )
             )
         entry = next((one for one in books.net_entries if _name(one) == request.form.get("entry")), None)
         choices = link_choices(books, entry) if entry else ()
         cells = {one.role: one.cell for one in choices if one.name in chosen}
         if entry is None or len(cells) != len(chosen):
-            raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
+            raise BadFormError(_("This table has changed. Go back, reload and enter it again."))
         before = books.once(later_links).get(linked_entry(entry), {}) if chosen else {}
         content = with_line(
             books.package.links, linked_entry(entry), before | cells, by=role, day=books.as_of
         )
         if content is None:
-            raise BadFormError(_("{file} 的表头读不出来，请管理员先改好。").format(file=LINKS))
+            raise BadFormError(
+                _("The headings of {file} cannot be read. Ask the administrator to fix them first.").format(
+                    file=LINKS
+                )
+            )
         return {private / books.village.folder / LINKS: content}
 
-    context.office.write_evidence(make, role, context.clock(), _("补记关联"))
-    flash(_("记下了。") if chosen else _("已撤回。"))
+    context.office.write_evidence(make, role, context.clock(), _("Link a published entry"))
+    flash(_("Noted.") if chosen else _("Taken back."))
     return redirect(request.path)

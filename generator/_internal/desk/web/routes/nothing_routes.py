@@ -91,7 +91,7 @@ def hand_in() -> AnyResponse:
     village = context.snapshot().county.village_named(text_field(request.form, "village", 60))
     try:
         if village is None:
-            raise BadFormError(_("没有这个村，请在单子里选。"))
+            raise BadFormError(_("There is no such village; please choose from the list."))
         ticked = set(request.form.getlist("period"))
         tables = [
             nil_table(village, obligation, context)
@@ -99,23 +99,27 @@ def hand_in() -> AnyResponse:
             if obligation_key(obligation) in ticked
         ]
         if not tables:
-            raise BadFormError(_("请在没有发生的项目前打勾。"))
+            raise BadFormError(_("Tick the items that did not happen."))
         lines = tuple(open_line(table.item, table.stem, NOTHING) for table in tables)
         notices = nil_notices(context, DraftChange(village, (), lines))
         is_barred = any(notice.is_barred for notice in notices)
         if is_barred or (notices and request.form.get("told") != _told(notices)):
             text = (
-                _("没有提交。")
+                _("Not submitted.")
                 if is_barred
-                else _("还没有提交：别的表也受影响。看过了还要交的，请再按一次。")
+                else _("Not submitted yet: other tables are affected. To submit anyway, press again.")
             )
             return Response(_page(request.form, text, notices), 409, mimetype="text/html")
         new = NewSubmission(tuple(tables), context.role_in(request.form))
         outcome = context.office.hand_in(new, context.clock())
         note_handed_in(context, [outcome])
         if not isinstance(outcome, Submission):
-            raise GitRefusedError(_("其中有的刚刚交了表，请再看一遍。"))
+            raise GitRefusedError(_("Tables for some of them have just been submitted; please look again."))
     except (BadFormError, GitRefusedError) as problem:
         return Response(_page(request.form, str(problem)), 422, mimetype="text/html")
-    flash(_("已提交「本期无」，等第二个人审核：{titles}。").format(titles=_("、").join(outcome.titles)))
+    flash(
+        _("Submitted as “nothing this period”, waiting for a second person's review: {titles}.").format(
+            titles=_(", ").join(outcome.titles)
+        )
+    )
     return redirect(url_for("home.show"))

@@ -32,7 +32,7 @@ def cover(key: str) -> AnyResponse:
     context, imported, table, row = asked_row(key)
     pictures = pictures_in(request.form, AT_ONCE, context.uploads, key)
     if not pictures:
-        raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
+        raise BadFormError(_("No photo or PDF chosen yet. Go back, take a photo or choose a file."))
     if request.form.get("act") == "add":
         return Response(cover_page(imported, table, row, pictures), mimetype="text/html")
     files = offers_of(context.uploads, key, pictures)

@@ -85,8 +85,11 @@ def file(kind: str, key: str, path: str) -> Response:
 def _not_previewed() -> Response:
     page = render_template(
         "problem.html.j2",
-        title=_("这里没有这一页"),
-        advice=_("预览里只有这几个村；公开以后，别的村和县的页面照常能打开。请返回上一页。"),
+        title=_("There is no such page here"),
+        advice=_(
+            "The preview has only these villages; "
+            "once published, pages of other villages and the county open as usual. Please go back."
+        ),
     )
     return Response(page, 404, mimetype="text/html")
 

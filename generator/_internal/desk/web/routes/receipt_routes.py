@@ -122,7 +122,7 @@ def attach(key: str) -> AnyResponse:
     captions = [text_field(request.form, f"caption.{number}") for number in range(AT_ONCE)]
     files = _uploaded_files(captions)
     if not files:
-        raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
+        raise BadFormError(_("No photo or PDF chosen yet. Go back, take a photo or choose a file."))
     read, refusals = with_invoices(files)
     is_asked = any(file.is_asked for file in read)
     needs_check = request.form.get("act") == "cover" or not request.form.get("looked") or is_asked
@@ -172,12 +172,12 @@ def remove(key: str) -> AnyResponse:
         imported.snapshot.config, receipt_target(table, row), digest, table.target.content
     )
     if outcome.has_errors:
-        problems = (entry.message + _("。") + entry.desk_hint + _("。") for entry in outcome.findings)
+        problems = (entry.message + _(". ") + entry.desk_hint + _(". ") for entry in outcome.findings)
         raise BadFormError(join_texts(" ", problems))
     context.uploads.put_receipts(
         key, [receipt_change(imported, table, row, entry, outcome) for entry in outcome.added]
     )
-    flash(_("拿掉了「{caption}」。").format(caption=_("、").join(entry.caption for entry in outcome.added)))
+    flash(_("Took off “{caption}”.").format(caption=_(", ").join(entry.caption for entry in outcome.added)))
     return redirect(receipts_url(key, table, row.key, "row"))
 
 
@@ -206,7 +206,7 @@ def begin() -> AnyResponse:
     tables = published_tables(context, chosen.folder) if chosen is not None else []
     location = next((entry.location for entry in tables if entry.location.display_path == wanted), None)
     if location is None:
-        raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
+        raise BadFormError(_("There is no such table. Go back and choose from the list."))
     config = context.snapshot().config
     path = stored_table(
         config.settings.content / location.village.folder, location.item.name, location.stem, config

@@ -106,15 +106,15 @@ def annotated_copy(key: str, number: int) -> Response:
     upload = context.uploads.load(key)
     contents = context.uploads.contents(upload)
     if number >= len(contents):
-        raise BadFormError(_("没有这个文件。"))
+        raise BadFormError(_("There is no such file."))
     name, content = contents[number]
     imported = context.read(upload)
     workbook = imported.report.workbooks.get(name)
     if workbook is None or not workbook.grids:
-        raise BadFormError(_("这个文件读不出来，没有可以标的。"))
+        raise BadFormError(_("This file cannot be read, so there is nothing to mark."))
     findings = [finding for file, finding in imported.findings if file == name]
     copy = marked_copy(content, imported.report.workbook_to_mark(name), findings)
-    return download(copy, _("待修改-{name}.xlsx").format(name=name.rpartition(".")[0] or name))
+    return download(copy, _("to-fix-{name}.xlsx").format(name=name.rpartition(".")[0] or name))
 
 
 @sheet.post("/works/<key>/drop")

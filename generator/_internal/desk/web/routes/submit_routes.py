@@ -148,7 +148,7 @@ def hand_in(key: str) -> AnyResponse:
         imported = context.read(context.uploads.load(key))
     except UploadNotFoundError:
         # The second request of a double click: the first has submitted the upload.
-        flash(_("这一份已经交了，或者丢弃了。"))
+        flash(_("This one has been submitted or discarded."))
         return redirect(url_for("home.show"))
     form = parse_submission_form(request.form) | {"role": context.role_in(request.form)}
     attached = _attached(imported.upload)
@@ -181,7 +181,7 @@ def _submit_upload(context: AppContext, upload: Upload, form: Mapping[str, str])
             flash(message)
         return _refusal_page(context, imported, submitted, form)
     if upload.document is None and not is_complete:
-        flash(message + _("其余的还在这里。"))
+        flash(message + _("The others are still here."))
         return redirect(url_for("home.show"))
     context.uploads.drop(upload.key)
     flash(message)
@@ -193,12 +193,14 @@ def _submit_upload(context: AppContext, upload: Upload, form: Mapping[str, str])
 
 def _confirmation(context: AppContext, done: Sequence[Submission], *, has_original: bool) -> str:
     """Return the message that says what was submitted, and what happens next."""
-    titles = _("、").join(title for submission in done for title in submission.titles)
-    message = _("已提交，等第二个人审核：{titles}。").format(titles=titles)
+    titles = _(", ").join(title for submission in done for title in submission.titles)
+    message = _("Submitted, waiting for a second person's review: {titles}.").format(titles=titles)
     if context.county_desk is not None:
-        message += _("审核的人不会收到通知，请把那一份的链接发过去。")
+        message += _("The reviewer is not notified: please send her the submission's link.")
     if has_original:
-        message += _("原表留给审核和查账的人看，最多留 {days} 天。").format(days=KEPT_DAYS)
+        message += _("The original is kept for reviewers and auditors, for at most {days} days.").format(
+            days=KEPT_DAYS
+        )
     return message
 
 
@@ -240,7 +242,10 @@ def _look_again(context: AppContext, imported: ImportedUpload, form: Mapping[str
     if shown and replace(shown, version=upload.version, seen=upload.seen, form=form) == upload:
         # The second request of a double click, whose first may be submitting it now.
         return redirect(url_for("submit.show", key=upload.key))
-    problem = _("还没有提交：您看过以后，这份草稿或它的票据在别处改过。下面是现在的样子，请再看一遍再提交。")
+    problem = _(
+        "Not submitted yet: the draft or its receipts were changed elsewhere after you looked. "
+        "It is shown below as it is now; please look again before submitting."
+    )
     return Response(_form(context, imported, problem, form, is_changed=True), 409, mimetype="text/html")
 
 
@@ -252,13 +257,20 @@ def _form_problem(context: AppContext, imported: ImportedUpload, form: Mapping[s
     if not imported.tables:
         # A row can become wrong while its preview is open, by what a colleague hands in.
         errors = (found.finding.desk_message for _file, found in imported.findings if found.finding.is_error)
-        return _("没有可以提交的表：先把错误改好。") + (next(errors, "") if is_row(imported.upload) else "")
+        return _("No tables to submit: fix the errors first.") + (
+            next(errors, "") if is_row(imported.upload) else ""
+        )
     if not form["role"]:
-        return _("请写是谁编制的，例如「报账员」。")
+        return _("Write who prepared it, such as “Accounts clerk”.")
     if not form["reason"] and asks_why(context, imported):
-        return _("换掉已公开的内容，要写为什么更正，村民看得到。")
+        return _(
+            "To replace what is already published, write the reason for the correction; villagers can see it."
+        )
     if any(name in form["reason"] for name in removed_names(imported)):
-        return _("原因里写着这次删去的姓名。原因会登在网页和张贴稿上，请不要写姓名。")
+        return _(
+            "The reason repeats a name that this correction removes. "
+            "Leave the name out, because the reason appears on the site and on the poster."
+        )
     return ""
 
 
@@ -271,7 +283,9 @@ def take_up(name: str) -> AnyResponse:
     if submission.is_open and request.form.get("withdraw"):
         role = context.role_in({"role": submission.role})
         try:
-            submission = context.office.undo(submission.name, role, _("拿回去接着改"), context.clock())
+            submission = context.office.undo(
+                submission.name, role, _("Taken back to be edited"), context.clock()
+            )
         except GitRefusedError:
             if upload is not None:
                 context.uploads.drop(upload.key)
@@ -324,7 +338,12 @@ def _from_records(context: AppContext, submission: Submission) -> Upload:
         files.append((f"{location.title}.csv", sheet))
         sheets[f"{location.title}.csv", location.title] = hints
     if not files:
-        raise BadFormError(_("这一份里没有留下表，不能在这里接着改。要交的，请把表重新放进首页。"))
+        raise BadFormError(
+            _(
+                "No table is left in this submission, so it cannot be continued here. "
+                "To submit it, upload the sheet again on the first page."
+            )
+        )
     upload = context.begin_upload(files, TableHints(), is_taken_up=True)
     return context.uploads.save(replace(upload, sheets=sheets, form=form))
 
@@ -356,6 +375,11 @@ def give_up(key: str) -> AnyResponse:
 
     response = apply_edit(context, key, edit, url_for("submit.show", key=key))
     if response.status_code != 409 and not context.read(context.uploads.load(key)).tables:
-        flash(_("没有别的要交了。您的表还留在首页：还要交就点开，不要了再丢弃。"))
+        flash(
+            _(
+                "Nothing else is to be submitted. "
+                "Your table stays on the first page: open it to submit it after all, or discard it."
+            )
+        )
         return redirect(url_for("home.show"))
     return response

@@ -111,7 +111,11 @@ def hand_in(village: str) -> AnyResponse:
         except (BadFormError, GitRefusedError) as problem:
             problems = {"": str(problem)}
         else:
-            flash(_("已提交，等第二个人审核：{titles}。").format(titles=_("、").join(submission.titles)))
+            flash(
+                _("Submitted, waiting for a second person's review: {titles}.").format(
+                    titles=_(", ").join(submission.titles)
+                )
+            )
             return redirect(url_for("review.show_submission", name=submission_slug(submission.name)))
     return Response(_page(context, found, content, offices, problems), 422, mimetype="text/html")
 
@@ -133,21 +137,28 @@ def _problems(context: AppContext, village: Village, offices: Sequence[Contact])
     for number, office in enumerate(offices):
         if office in village.contacts:
             continue
-        for name, what, text in (("title", _("单位"), office.title), ("hours", _("时间"), office.hours)):
+        for name, what, text in (("title", _("Office"), office.title), ("hours", _("Hours"), office.hours)):
             try:
                 if text or name == "title":
                     validate_cell(text, what, longest=_LONGEST_TEXT)
             except GitRefusedError as problem:
                 problems[f"{name}.{number}"] = str(problem)
         if names_person(office.title):
-            problems[f"title.{number}"] = _("这里写单位（例如村务监督委员会），不写姓名。")
+            problems[f"title.{number}"] = _(
+                "Write the office here (such as the supervisory committee), not a person's name."
+            )
         lines = office_lines([office.phone])
         if not is_office_number(office.phone) and not (lines and lines <= public):
             is_mobile = any(hit.kind == "mobile" for hit in detect(office.phone))
             problems[f"phone.{number}"] = (
-                _("这是手机号，公开以后就删不掉了。请写办公室的座机；确是公用的值班手机，请县里登记。")
+                _(
+                    "This is a mobile number, and once public it cannot be deleted. Write the office's "
+                    "landline; if it really is a shared duty phone, ask the county to list it."
+                )
                 if is_mobile
-                else _("请写带区号的座机号码，例如 023-12345678，或者 12345 这样的热线。")
+                else _(
+                    "Write a landline with its area code, such as 023-12345678, or a hotline such as 12345."
+                )
             )
     return problems
 
@@ -155,15 +166,16 @@ def _problems(context: AppContext, village: Village, offices: Sequence[Contact])
 def _submit(context: AppContext, village: Village, content: bytes, offices: Sequence[Contact]) -> Submission:
     path = contacts_file(village, context.snapshot().config)
     changed_meanwhile = _(
-        "刚才别人改过这个村的电话，现在是：{numbers}。请核对；还是要换成下面的，再按一次提交。"
+        "Somebody has just changed this village's numbers. They are now: {numbers}. Check them; "
+        "to replace them with those below, submit again."
     )
-    numbers = _("、").join(f"{entry.title} {entry.phone}" for entry in contacts_in(content) or ()) or _(
-        "没有"
+    numbers = _(", ").join(f"{entry.title} {entry.phone}" for entry in contacts_in(content) or ()) or _(
+        "None"
     )
     if request.form.get("seen") != _digest(content):
         raise BadFormError(changed_meanwhile.format(numbers=numbers))
     if tuple(offices) == contacts_in(content):
-        raise BadFormError(_("电话没有改，没有要提交的。"))
+        raise BadFormError(_("The numbers are unchanged, so there is nothing to submit."))
     published = path.read_bytes()
     table = SubmittedTable(
         village,
@@ -179,5 +191,10 @@ def _submit(context: AppContext, village: Village, content: bytes, offices: Sequ
     outcome = context.office.hand_in(NewSubmission((table,), context.role_in(request.form)), context.clock())
     note_handed_in(context, [outcome])
     if not isinstance(outcome, Submission):
-        raise BadFormError(_("这个村的基本情况另有改动还没有办完，现在不能交。请稍后再试，或告诉县里。"))
+        raise BadFormError(
+            _(
+                "Another change to this village's details is not finished, so this cannot be submitted now. "
+                "Try later, or tell the county."
+            )
+        )
     return outcome

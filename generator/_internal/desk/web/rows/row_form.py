@@ -107,14 +107,18 @@ def _is_worked_out(item: DisclosureItem, column: Field) -> bool:
 def _field(item: DisclosureItem, column: Field, text: str, findings: list[CellFinding]) -> FieldView:
     view = field_view(column, column.name, text, findings)
     if _is_worked_out(item, column):
-        help_text = _("不填就接着往下编") if column == numbered_column(item) else _("不用改，照别的数算出来")
+        help_text = (
+            _("Left empty, it gets the next number")
+            if column == numbered_column(item)
+            else _("No need to change it: it is worked out from the other figures")
+        )
         return replace(view, is_required=False, help=help_text)
     if column.type == "date":
         return replace(
-            view, kind="text", help=translate_term(column.description) or _("写成 2026.3.5 或 3月5日")
+            view, kind="text", help=translate_term(column.description) or _("Write 2026.3.5 or “3月5日”")
         )
     if column.unit == "元" and not column.description:
-        return replace(view, kind="text", help=_("单位：元；也可以写成 1.8万"))
+        return replace(view, kind="text", help=_("In yuan; “1.8万” will do too"))
     is_long = view.kind == "text" and int(column.constraints.get("maxLength", 0)) >= _LONG_TEXT
     return replace(view, kind="long") if is_long else view
 
@@ -138,7 +142,7 @@ def periods_for(context: AppContext, tables: TablesSoFar, draft: RowDraft) -> li
     current = current_period(draft.item, context.day(context.snapshot()))
     if not choices or (draft.item.period_kind and choices[0][0].period < current):
         item = context.snapshot().config.catalogue.governing(draft.item.name, current) or draft.item
-        title = _("{period}（新起一张表，只有这一条）").format(period=current.title)
+        title = _("{period} (a new table with only this row)").format(period=current.title)
         choices.append((RowDraft(draft.village, item, current), title))
     return choices
 

@@ -21,7 +21,7 @@ from generator._internal.desk.web.views.choices import table_items, village_choi
 from generator._internal.diff.row_updates import is_kept_by_row, status_columns
 from generator._internal.importer.import_row import RowDraft, update_text
 from generator._internal.importer.write.masked_wording import masked_fields
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances
@@ -87,7 +87,7 @@ def choose(village: str, item: str) -> str:
 
 def _status(item: DisclosureItem, row: Mapping[str, str]) -> str:
     names = status_columns(item)
-    return _("，").join(cell for name, cell in row.items() if cell and name in names)
+    return pgettext("clauses", ", ").join(cell for name, cell in row.items() if cell and name in names)
 
 
 def _requested_row(context: AppContext, village: str, item: str) -> RowDraft:
@@ -100,7 +100,7 @@ def _requested_row(context: AppContext, village: str, item: str) -> RowDraft:
     for table in tables.newest(empty.village, empty.item):
         if table.stem == request.args.get("table"):
             return replace(table, key=key)
-    raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
+    raise BadFormError(_("There is no such table. Go back and choose from the list."))
 
 
 @rows.get("/rows/<village>/<item>/form")
@@ -145,7 +145,9 @@ def save(key: str) -> AnyResponse:
     def edit(upload: Upload, posted: Form) -> Upload:
         draft = row_draft(upload, context.snapshot())
         if draft is None:
-            raise BadFormError(_("这一份不是用表单填的。请回到首页，从单子里进入。"))
+            raise BadFormError(
+                _("This draft was not made with a form. Go back to the first page and open it from the list.")
+            )
         draft = typed_row(context, draft, posted)
         if posted.get("act") == "mask":
             display_path = config.display_path(draft.path(config))

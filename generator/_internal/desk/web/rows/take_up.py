@@ -39,7 +39,12 @@ def take_up_form(context: AppContext, submission: Submission) -> Response | None
         return None
     uploads = [begin_row(context, draft) for draft in missing_rows(context, submission)]
     if not uploads:
-        raise BadFormError(_("这一份里的内容已经在表里，或者在等审核，不用再交。"))
+        raise BadFormError(
+            _(
+                "What this submission holds is already in the table or waiting for review; "
+                "there is no need to submit it again."
+            )
+        )
     if not submission.commit and (form := form_of(context, submission.name)):
         uploads = [context.uploads.save(replace(one, form={**one.form, **form})) for one in uploads]
     if submission.is_sent_back:
@@ -49,7 +54,11 @@ def take_up_form(context: AppContext, submission: Submission) -> Response | None
         taken = FollowUp(context.role_in({}), {upload.key: "" for upload in uploads})
         context.follow_ups().put(name, FollowUpKind.TAKE_UP, taken)
     if len(uploads) > 1:
-        flash(_("这一份里有 {count} 条，另外的在首页等着您接着改。").format(count=len(uploads)))
+        flash(
+            _("This submission has {count} rows; the others are waiting for you on the first page.").format(
+                count=len(uploads)
+            )
+        )
     return redirect(url_for("sheet.show", key=uploads[0].key))
 
 

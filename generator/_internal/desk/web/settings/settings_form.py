@@ -17,7 +17,7 @@ from generator._internal.desk.submissions.contacts import is_office_number
 from generator._internal.desk.submissions.privacy_check import validate_cell
 from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.formats.cells.amounts import read_amount
-from generator._internal.messages import _, join_texts
+from generator._internal.messages import _, join_texts, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.model.shown_records import aspect_digest
 from generator._internal.privacy.detectors.fact_words import stated_facts
@@ -79,18 +79,20 @@ class Entry:
         if kind == "item":
             return item_titles.get(row[0], row[0])
         if kind == "amount":
-            return _("{amount} 元").format(amount=row[0])
+            return _("{amount} yuan").format(amount=row[0])
         return join_texts(" · ", filter(None, row))
 
     def as_change(self, item_titles: Mapping[str, str]) -> SettingChange:
         """Return the change for the history. No purge reaches the history, so it gets no mobile numbers."""
 
         def in_words(rows: Iterable[Row]) -> str:
-            return _MOBILE.sub(_("（手机号）"), _("、").join(self.worded(row, item_titles) for row in rows))
+            return _MOBILE.sub(
+                _("(mobile number)"), _(", ").join(self.worded(row, item_titles) for row in rows)
+            )
 
-        removed = in_words(self.removed) if self.stored else _(self.setting.unset)
-        added = in_words(self.added) if self.rows else _(self.setting.unset)
-        return SettingChange(_(self.setting.label), removed, added)
+        removed = in_words(self.removed) if self.stored else translate_message(self.setting.unset)
+        added = in_words(self.added) if self.rows else translate_message(self.setting.unset)
+        return SettingChange(translate_message(self.setting.label), removed, added)
 
     @property
     def value(self) -> object:
@@ -109,7 +111,9 @@ class Entry:
                 is_new = cell and not any(cell in old for old in self.stored)
                 if is_new or (column.is_required and not cell):
                     _validate(
-                        column, cell, _("「{label}」").format(label=_(column.label or self.setting.label))
+                        column,
+                        cell,
+                        _("“{label}”").format(label=translate_message(column.label or self.setting.label)),
                     )
 
 
@@ -154,10 +158,14 @@ def _validate(column: Column, cell: str, label: str) -> None:
     if column.kind == "text" or not cell:
         validate_cell(cell, label, longest=_LONGEST)
     if set(cell) & set("<>"):
-        raise BadFormError(_("{what}只能写文字，请去掉尖括号").format(what=label))
+        raise BadFormError(_("{what} takes plain text only; remove the angle brackets").format(what=label))
     if column.key == "title" and names_person(cell):
-        raise BadFormError(_("这里写单位（例如村务监督委员会），不写姓名。"))
+        raise BadFormError(
+            _("Write the office here (such as the supervisory committee), not a person's name.")
+        )
     if column.kind == "amount" and not _AMOUNT.fullmatch(cell):
-        raise BadFormError(_("金额请用数字写，单位是元，如 5000"))
+        raise BadFormError(_("Write the amount in figures, in yuan, such as 5000"))
     if column.kind == "phone" and not (is_office_number(cell) or _MOBILE.fullmatch(cell)):
-        raise BadFormError(_("请写带区号的座机号码，例如 023-12345678，或者 12345 这样的热线。"))
+        raise BadFormError(
+            _("Write a landline with its area code, such as 023-12345678, or a hotline such as 12345.")
+        )

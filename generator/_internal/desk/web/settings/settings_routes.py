@@ -20,7 +20,7 @@ from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.settings.settings_form import Entry, categories_of, read_entry
 from generator._internal.desk.web.settings.table_effects import find_effects, refuse_personal_data
 from generator._internal.git.repository import GitRefusedError
-from generator._internal.messages import _, for_user
+from generator._internal.messages import _, for_user, pgettext, translate_message
 from generator._internal.model.finding import SetupError
 
 settings = Blueprint("settings", __name__)
@@ -51,7 +51,7 @@ def change(page: str) -> AnyResponse:
     if act == "edit" or any(entry.is_overtaken for entry in changed):
         return _page("settings.html.j2", page, entries)
     if not changed:
-        flash(_("和现在的设置一样，不用保存。"))
+        flash(_("These are the present settings; there is nothing to save."))
         return redirect(url_for(".show", page=page))
     for entry in changed:
         try:
@@ -67,17 +67,21 @@ def change(page: str) -> AnyResponse:
         if act != "save":
             return _page("settings_preview.html.j2", page, entries, changed=changed, effects=effects)
         if not _is_confirmed(changed):
-            advice = _("要公开这些姓名，请先打勾确认")
+            advice = _("To publish these names, tick the confirmation box first")
             return _page("settings_preview.html.j2", page, entries, advice, changed=changed, effects=effects)
         _commit(before, after, changed)
     except SetupError as error:
         wrong = next((entry for entry in entries if error.key.startswith(entry.setting.key)), None)
-        said = _("必须填写") if wrong and not wrong.rows else error.problem
-        said = _("{where}：{problem}").format(where=_(wrong.setting.label), problem=said) if wrong else said
+        said = pgettext("by law", "Required") if wrong and not wrong.rows else error.problem
+        said = (
+            _("{where}: {problem}").format(where=translate_message(wrong.setting.label), problem=said)
+            if wrong
+            else said
+        )
         return _page("settings.html.j2", page, entries, said, wrong=wrong)
     except (BadFormError, GitRefusedError) as problem:
         return _page("settings.html.j2", page, _read(page)[1], str(problem))
-    flash(_("设置已保存，网站随后更新。"))
+    flash(_("The settings are saved. The site will follow shortly."))
     return redirect(url_for(".show", page=page))
 
 
@@ -105,10 +109,14 @@ def _commit(before: bytes, after: bytes, changed: Sequence[Entry]) -> None:
     def files() -> dict[Path, bytes]:
         # The check may take long, so it ran outside the lock.
         if (context.root / FILE).read_bytes() != before:
-            raise BadFormError(_("别人也正在保存设置，您填的都还在，请再办一次"))
+            raise BadFormError(
+                _("Somebody else was saving settings too. What you typed is still here; please try again")
+            )
         return {context.root / FILE: after}
 
-    subject = _("改设置：{names}").format(names=_("；").join(_(entry.setting.label) for entry in changed))
+    subject = _("Change settings: {names}").format(
+        names=_("; ").join(translate_message(entry.setting.label) for entry in changed)
+    )
     titles = {item.name: item.title for item in context.whole_county().config.catalogue.latest()}
     changes = [entry.as_change(titles) for entry in changed]
     moment = context.clock()

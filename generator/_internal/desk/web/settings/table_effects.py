@@ -14,7 +14,7 @@ from generator._internal.config.catalogue.county_words import FILE, CountyWords
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.resource import Resource
 from generator._internal.model.schemes import slug_of
 from generator._internal.privacy.allowlist import load_allowances
@@ -31,8 +31,11 @@ from generator._internal.site.village.period.table_warnings import public_warnin
 _SAMPLE = 20
 Effect = Literal["offline", "unlisted", "online", "named", "reread", "reminded"]
 _REFUSALS: dict[Effect, str] = {
-    "unlisted": N_("这种补贴已经有 {count} 份名单（如{title}），不能删去或改名"),
-    "offline": N_("这样改，已有的 {count} 张表（如{title}）就通不过检查，不能照常公开"),
+    "unlisted": N_("This subsidy has lists ({count}, such as {title}), so it cannot be removed or renamed"),
+    "offline": N_(
+        "With this change, existing tables ({count}, "
+        "such as {title}) would fail their checks and could not be published as they are"
+    ),
 }
 
 
@@ -54,7 +57,12 @@ def refuse_personal_data(snapshot: CountySnapshot, new: CountyConfig, content: b
         return sum(leak.is_error for leak in allowlist.keep(found, day))
 
     if leaks(FILE, content, after):
-        raise BadFormError(_("里面像是有个人的电话或证件号，会永远留在历史里，请换成单位的"))
+        raise BadFormError(
+            _(
+                "This seems to hold a personal telephone or identity number, "
+                "which would stay in the history; use the office's"
+            )
+        )
     if not endings:
         return
     for village in snapshot.county.villages:
@@ -62,7 +70,10 @@ def refuse_personal_data(snapshot: CountySnapshot, new: CountyConfig, content: b
             name = file.display_path
             text = b"" if file.is_private else _content_with(file, endings)
             if text and leaks(name, text, after) > leaks(name, text, before):
-                problem = _("{village}已有的表里写着原来的号码，删去它，那张表就不能照常公开")
+                problem = _(
+                    "A table of {village} quotes the former number, "
+                    "and could not be published as it is without it"
+                )
                 raise BadFormError(problem.format(village=village.name))
 
 
@@ -86,7 +97,7 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Effe
                         tables[effect].append(village.name + resource.title)
     for effect, refusal in _REFUSALS.items():
         if titles := tables.get(effect):
-            raise BadFormError(_(refusal).format(count=len(titles), title=titles[0]))
+            raise BadFormError(translate_message(refusal).format(count=len(titles), title=titles[0]))
     return Effects(dict(tables), len(tried) if len(tried) < len(villages) else 0)
 
 

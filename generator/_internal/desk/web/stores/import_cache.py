@@ -283,7 +283,7 @@ class ImportCache:
                 table.target = replace(table.target, state=ImportState.DIFFERENT)
                 table.state = ImportState.REPLACED
                 table.entry = None
-                table.update = _("公开的内容不变，只改不公开的对方、经办人、审批人")
+                table.update = _("Nothing public changes; only the private payees, handlers and approvers")
         if upload.is_taken_up:
             for table in report.placed:
                 _reconcile_by_figure_only(table)
@@ -311,7 +311,10 @@ def _hold_outside_periods(report: ImportReport, county: County) -> None:
     for table in report.placed:
         text = outside_text(table.draft.village, table.draft.period, county)
         if text and table.target.state == ImportState.NEW:
-            hint = _("请核对村和期间；您的账号不管那个村的，请县管理员另发邀请")
+            hint = _(
+                "Check the village and the period; if your account does not cover that village, "
+                "ask the county's administrator for another invitation"
+            )
             finding = Finding("period-outside", Place(table.file), text, hint, Severity.ERROR)
             table.findings.append(CellFinding(finding, table.draft.sheet))
             table.state = ImportState.HELD
@@ -325,7 +328,12 @@ def _outside_finding(file: str, village: Village, upload: Upload, county: County
     for old in county.villages:
         if village.slug in old.successors and not folders_without_permission(upload.places, [old.folder]):
             return replace(
-                finding, message=ending_text(old, county), hint=_("您的账号还不管那里，请县管理员另发邀请。")
+                finding,
+                message=ending_text(old, county),
+                hint=_(
+                    " Your account does not cover it yet; "
+                    "ask the county's administrator for another invitation."
+                ),
             )
     return finding
 

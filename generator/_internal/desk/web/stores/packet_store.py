@@ -128,10 +128,24 @@ class PacketStore:
             note = replace(statement, file="", export=None, brought=moment, purges=purges, deferred_for="")
             if statement.purges != purges:
                 self.update(
-                    replace(note, problem=_("县里清除了一处个人信息，没存档的对账单都已删去，请重新放"))
+                    replace(
+                        note,
+                        problem=_(
+                            "The county erased some personal data, so all unfiled statements were deleted. "
+                            "Please add this one again"
+                        ),
+                    )
                 )
             elif is_old and statement.export:
-                self.update(replace(note, problem=_("对账单放得太久还没有存档，已经删去，请重新放")))
+                self.update(
+                    replace(
+                        note,
+                        problem=_(
+                            "A statement waited too long without being filed and was deleted. "
+                            "Please add it again"
+                        ),
+                    )
+                )
             elif is_old:
                 self.delete(statement)
 

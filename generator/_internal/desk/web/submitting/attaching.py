@@ -46,7 +46,12 @@ def requested_table(imported: ImportedUpload, display_path: str) -> ImportedTabl
         tables if not display_path else []
     )
     if not found:
-        raise BadFormError(_("这里没有可以附票据的表。名单和文书不能附；请回到「整理」看看。"))
+        raise BadFormError(
+            _(
+                "There is no table here to attach receipts to. Lists of names and documents cannot have any; "
+                "go back to “Tidy up” and see."
+            )
+        )
     return found[0]
 
 
@@ -66,7 +71,10 @@ def asked_row(key: str) -> tuple[AppContext, ImportedUpload, ImportedTable, Rece
     row = row_of(table, store_of(imported.snapshot.config.settings), request.form.getlist("key_"))
     if row is None:
         raise BadFormError(
-            _("这一行现在没有了，或者同一个编号有两行。请先在「整理」里改好，再从列出的行里选。")
+            _(
+                "This row is no longer there, or two rows have the same reference. "
+                "First fix that under “Tidy up”, then choose from the rows listed."
+            )
         )
     return context, imported, table, row
 
@@ -87,11 +95,19 @@ def show_attached(
     )
     duplicates = len(files) - len(outcome.added)
     if outcome.added:
-        flash(_("附好 {count} 张，下面是留下的样子。请再看一眼。").format(count=len(outcome.added)))
+        flash(
+            _("{count} attached; below is what is kept. Please look once more.").format(
+                count=len(outcome.added)
+            )
+        )
     if duplicates:
-        flash(_("有 {count} 张这一行已经附过，没有重复附。").format(count=duplicates))
+        flash(
+            _("{count} are already attached to this row and were not attached again.").format(
+                count=duplicates
+            )
+        )
     for finding in outcome.findings:
-        flash(finding.place.file + _("：") + finding.message + _("。") + finding.desk_hint)
+        flash(finding.place.file + _(": ") + finding.message + _(". ") + finding.desk_hint)
     return redirect(receipts_url(key, imported_table, row.key, "row"))
 
 
@@ -152,7 +168,7 @@ def receipt_change(
 def require_store(config: CountyConfig) -> None:
     """Raise BadFormError if the county cannot keep receipts."""
     if reason := why_unavailable(config):
-        raise BadFormError(reason + _("。"))
+        raise BadFormError(reason + _(". "))
 
 
 def why_unavailable(config: CountyConfig) -> str:
@@ -160,5 +176,8 @@ def why_unavailable(config: CountyConfig) -> str:
     reason = unavailable_reason(config)
     if reason and current_context().county_desk is not None:
         log_problem(reason)
-        return _("县里还没有设好票据存在哪里，现在不能附。请告诉县里的技术人员。")
+        return _(
+            "The county has not set up a place for receipts, so none can be attached yet. "
+            "Tell the county's technician."
+        )
     return reason

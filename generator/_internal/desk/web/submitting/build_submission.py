@@ -181,7 +181,7 @@ def open_line(item: str, file_stem: str, cells: Mapping[str, str]) -> Publicatio
         attempt=int(attempt) if attempt.isdecimal() else 1,
         kind=cells.get("类型", ""),
         prepared_by=cells.get("编制", ""),
-        reviewed_by=_("（待审核）"),
+        reviewed_by=_("(awaiting review)"),
         reviewed_on=None,
         posted_from=_day(cells.get("张贴起", "")),
         posted_to=_day(cells.get("张贴止", "")),
@@ -213,7 +213,7 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
     The notes stay in the git history, so they give row numbers and never a row's contents.
     """
     if table.includes is not None:
-        yield TYPED, _("是在表单里填的，没有原表可以对")
+        yield TYPED, _("Typed into a form; there is no original sheet to compare it with")
     if upload.document is not None:
         yield from _document_notes(table, upload)
         return
@@ -233,12 +233,12 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
 def _document_notes(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
     """Yield notes on the paragraphs of a document's source that the clerk left out or changed."""
     if upload.left_out:
-        places = _joined_locations(_("第 {number} 段").format(number=n) for n in sorted(upload.left_out))
-        text = _("原文有 {count} 段，编制的人选了不收：{places}")
+        places = _joined_locations(_("paragraph {number}").format(number=n) for n in sorted(upload.left_out))
+        text = _("The preparer left out paragraphs of the original ({count}): {places}")
         yield LEFT_OUT, text.format(count=len(upload.left_out), places=places)
     if retyped := sorted(table.retyped.difference(upload.left_out)):
-        places = _joined_locations(_("第 {number} 段").format(number=n) for n in retyped)
-        yield DECIDED, _("填的和原文不一样：{places}").format(places=places)
+        places = _joined_locations(_("paragraph {number}").format(number=n) for n in retyped)
+        yield DECIDED, _("Differs from the original: {places}").format(places=places)
 
 
 def _left_out_notes(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
@@ -247,8 +247,8 @@ def _left_out_notes(table: ImportedTable, upload: Upload) -> Iterator[tuple[str,
     for word, title in answer_titles().items():
         rows = [choice.row for choice in choices if choice.title == title]
         if rows and ANSWERS[word] is not Role.ENTRY:
-            places = _joined_locations(_("第 {row} 行").format(row=row) for row in rows)
-            text = _("原表有 {count} 行，编制的人选了「{answer}」：{places}")
+            places = _joined_locations(_("Row {row}").format(row=row) for row in rows)
+            text = _("The preparer chose “{answer}” for rows of the sheet ({count}): {places}")
             yield LEFT_OUT, text.format(count=len(rows), answer=title, places=places)
 
 
@@ -256,8 +256,10 @@ def _custom_word_notes(table: ImportedTable) -> Iterator[tuple[str, str]]:
     """Yield a note for each custom word of the village that the clerk mapped to a standard one."""
     for line in table.words:
         numbers = (n for n, one in enumerate(table.draft.records, 1) if one.cells[line.column] == line.word)
-        places = _joined_locations(_("第 {row} 行").format(row=row) for row in numbers)
-        text = _("「{column}」里本村的一种叫法，各期都算作「{standard}」：{places}")
+        places = _joined_locations(_("Row {row}").format(row=row) for row in numbers)
+        text = _(
+            "A word of the village's own under “{column}” counts as “{standard}” in all periods: {places}"
+        )
         yield DECIDED, text.format(column=line.column, standard=line.standard, places=places)
 
 
@@ -266,20 +268,26 @@ def _uncompared(table: ImportedTable) -> Iterator[str]:
     tallies = table.verdict.tallies
     lacking = [sums for sums in tallies if sums.given is None]
     if table.verdict.wants_figure and lacking:
-        text = _("没对过付款单") if lacking[0].opening is None else _("没对过存折、现金")
-        accounts = _("、").join(" ".join(sums.names) for sums in lacking)
+        text = (
+            _("Not compared with the payment order")
+            if lacking[0].opening is None
+            else _("Not compared with the passbook or the cash")
+        )
+        accounts = _(", ").join(" ".join(sums.names) for sums in lacking)
         yield (
-            text if len(lacking) == len(tallies) else _("{row}：{request}").format(row=accounts, request=text)
+            text if len(lacking) == len(tallies) else _("{row}: {request}").format(row=accounts, request=text)
         )
     if table.verdict.guessed:
-        yield _("有的类别是程序按摘要填的，没法核对")
+        yield _("Some categories were filled in from the descriptions, and cannot be checked")
 
 
 def _decisions(table: ImportedTable, upload: Upload) -> Iterator[str]:
     """Yield where the clerk has typed over the sheet, or filled a column that it lacks."""
     draft = table.draft
     if draft.is_partial:
-        yield _("原表写的是「{span}」，编制的人说这一期只有这一次").format(span=draft.shorter_span)
+        yield _(
+            "The sheet says “{span}”; the preparer says that it was the only payment of the period"
+        ).format(span=draft.shorter_span)
     names = {column: name for block in draft.columns for name, column in block.items()}
     added = {column: name for record in draft.records for column, name in record.added.items()}
     edited: dict[int, list[int]] = {}
@@ -287,21 +295,29 @@ def _decisions(table: ImportedTable, upload: Upload) -> Iterator[str]:
         if (file, sheet) in table.sheets and (position := parse_cell_name(cell)):
             edited.setdefault(position[1], []).append(position[0] + 1)
     for column, rows in sorted(edited.items()):
-        places = _joined_locations(_("第 {row} 行").format(row=row) for row in sorted(rows))
+        places = _joined_locations(_("Row {row}").format(row=row) for row in sorted(rows))
         if column in added:
-            yield _("填了原表没有的「{column}」：{places}").format(column=added[column], places=places)
+            yield _("Filled in “{column}”, which the sheet lacks: {places}").format(
+                column=added[column], places=places
+            )
         elif column in names:
-            yield _("改了原表的「{column}」一栏：{places}").format(column=names[column], places=places)
+            yield _("Changed the sheet's column “{column}”: {places}").format(
+                column=names[column], places=places
+            )
         else:
-            yield _("改了原表：{places}").format(places=places)
+            yield _("Changed the sheet: {places}").format(places=places)
     replaced = upload.values.keys() - {(line.column, line.word) for line in table.words}
     for field in draft.item.schema.fields:
         if field.name in upload.constants:
-            yield _("原表没有「{column}」，整栏是一起填的").format(column=field.name)
+            yield _("The sheet has no “{column}”; the whole column was filled in at once").format(
+                column=field.name
+            )
         if any(column == field.name for column, _spelling in replaced):
-            yield _("「{column}」里有的写法，换成了规定的词").format(column=field.name)
+            yield _("Some spellings in “{column}” were replaced by the prescribed words").format(
+                column=field.name
+            )
 
 
 def _joined_locations(locations: Iterable[str]) -> str:
     listed = list(locations)
-    return _("、").join(listed[:_LISTED_PLACES]) + ("…" if len(listed) > _LISTED_PLACES else "")
+    return _(", ").join(listed[:_LISTED_PLACES]) + ("…" if len(listed) > _LISTED_PLACES else "")

@@ -13,7 +13,7 @@ from generator._internal.desk.submissions.submission_message import BY_RULE, REM
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
 from generator._internal.desk.web.submitting.stored_notes import translatable_note
 from generator._internal.importer.import_results import ImportedTable
-from generator._internal.messages import WORDING, _
+from generator._internal.messages import WORDING, _, translate_message
 from generator._internal.messages.translate import desk_term, translated_as
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
@@ -63,12 +63,12 @@ def reminder_notes(table: ImportedTable, imported: ImportedUpload) -> Iterator[t
         proposals = [word for word in standard_words if word not in cells.values()]
         text = without_contents(found.finding, (*columns, *PARTY_HEADER, *proposals), cells)
         if not (is_of_row or found.is_read_back) and (place := _place(found, columns, bool(records))):
-            text = _("{row}：{request}").format(row=place, request=text)
+            text = _("{row}: {request}").format(row=place, request=text)
         rows = grouped.setdefault((BY_RULE if found.is_read_back else REMINDED, found.finding.code, text), [])
         if index is not None and index + 1 not in rows:
             rows.append(index + 1)
     for (kind, code, text), rows in grouped.items():
-        more = _("（这样的共 {count} 行）").format(count=len(rows)) if len(rows) > _LISTED else ""
+        more = _(" ({count} such rows)").format(count=len(rows)) if len(rows) > _LISTED else ""
         yield kind, f"{code} [{_AND.join(map(str, rows[:_LISTED]))}] {text}{more}"
 
 
@@ -91,7 +91,7 @@ def _seen(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[str,
 
 def _place(found: CellFinding, columns: Collection[str], is_sheet: bool) -> str:
     if is_sheet and found.cell and _POSITION.fullmatch(found.cell):
-        text = _("原表第 {cell} 行") if found.cell.isdecimal() else _("原表 {cell}")
+        text = _("Original sheet, row {cell}") if found.cell.isdecimal() else _("Original sheet, {cell}")
         return text.format(cell=found.cell)
     column = found.finding.place.column or ""
     return column if column in columns else ""
@@ -109,8 +109,8 @@ def without_contents(finding: Finding, columns: Collection[str], cells: Mapping[
         return next((f"{{{name}}}" for name in columns if value and cells.get(name) == value), _OMITTED)
 
     wording = WORDING.get(finding.code)
-    text = re.sub(r"\{(\w+)[^}]*\}", filled, _(wording.message)) if wording else ""
-    return text if text.strip(_OMITTED) else _("程序提醒过编制的人，请对照原件看一看")
+    text = re.sub(r"\{(\w+)[^}]*\}", filled, translate_message(wording.message)) if wording else ""
+    return text if text.strip(_OMITTED) else _("The clerk was given a warning; compare with the original")
 
 
 def reminders_in(notes: Iterable[tuple[str, str]], shown: Table | None) -> Iterator[Reminder]:
@@ -127,9 +127,9 @@ def reminders_in(notes: Iterable[tuple[str, str]], shown: Table | None) -> Itera
 def by_rule_in(notes: Iterable[tuple[str, str]]) -> Iterator[str]:
     """Yield what a table's notes say was filled in by rule."""
     for _code, numbers, note in _parsed(notes, BY_RULE):
-        rows = _("第 {row} 行").format(row=_("、").join(map(str, numbers)))
+        rows = _("Row {row}").format(row=_(", ").join(map(str, numbers)))
         text = _with_cells(note, {})
-        yield _("{row}：{request}").format(row=rows, request=text) if numbers else text
+        yield _("{row}: {request}").format(row=rows, request=text) if numbers else text
 
 
 def _parsed(notes: Iterable[tuple[str, str]], wanted: str) -> Iterator[tuple[str, list[int], str]]:
@@ -142,10 +142,10 @@ def _with_cells(text: str, cells: Mapping[str, str]) -> str:
     """Return a note with its row's cells; a clause whose value was not kept is left out."""
     text = _CELL.sub(lambda name: name[0] if cells.get(name[1]) else _OMITTED, text)
     whole = translatable_note(text, cells)
-    clauses = re.split("(?<=[，；：。])", text.replace(f"「{_OMITTED}」", _("内容（见原表）")))
+    clauses = re.split("(?<=[，；：。])", text.replace(f"「{_OMITTED}」", _("the text (see the original)")))
     text = "".join(clause for clause in clauses if _OMITTED not in clause).rstrip("，；：")
     text = _CELL.sub(lambda name: cells[name[1]], text)
     if not text:
-        return _("程序提醒过编制的人，请对照原件看一看")
+        return _("The clerk was given a warning; compare with the original")
     # A translation has other clauses, so it shows the whole note, with dots for the missing values.
     return translated_as(text, whole)

@@ -49,9 +49,13 @@ def earlier_notices(context: AppContext, paths: Collection[str]) -> Iterator[str
     """Yield which of these tables return after a revert, and whose request for a posting would lapse."""
     for title in returning_titles(context, paths):
         yield _(
-            "「{title}」撤回过，再交算更正，要有原因。撤回以前上过网的，村民会在「更正记录」里看到前后的不同。"
+            "“{title}” was reverted, so submitting it again is a correction and needs a reason. "
+            "If it was online before, villagers will see the differences among the corrections."
         ).format(title=title)
-    text = _("「{title}」的张贴日子还在等监委会签字。这一份先通过，那些日子就不算了，要重新登记。")
+    text = _(
+        "The posting days of “{title}” still await the supervisors' signature. "
+        "If this is approved first, they lapse and must be entered again."
+    )
     for posting in _listed(context, SubmissionKind.POSTING):
         for path, title in zip(posting.paths, posting.titles, strict=True):
             if posting.is_open and path in paths:
@@ -102,7 +106,10 @@ def rival_notices(
     context: AppContext, paths: Collection[str], nil_paths: Collection[str] = ()
 ) -> Iterator[str]:
     """Yield where 本期无 and a named table of the same period meet, of which the other waits too."""
-    text = _("{role}交的「{title}」也在等审核。同一期，一份是「本期无」，一份有内容，请问清哪个对。")
+    text = _(
+        "“{title}” from {role} waits for review too. "
+        "For the same period, one says “nothing to report” and one has content. Ask which is right."
+    )
     ours = {(period_of(path), path in nil_paths) for path in paths}
     for other in context.handed_in()[0]:
         if not other.is_open:

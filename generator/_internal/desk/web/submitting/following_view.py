@@ -55,7 +55,7 @@ def upload_notices(imported: ImportedUpload) -> list[OtherTableNotice]:
     """Return what submitting an upload would do to other tables."""
     findings = (cell_finding.finding for table in imported.tables for cell_finding in table.findings)
     return [
-        OtherTableNotice(_("{message}。{hint}。").format(message=finding.message, hint=finding.desk_hint))
+        OtherTableNotice(_("{message}. {hint}.").format(message=finding.message, hint=finding.desk_hint))
         for finding in findings
         if finding.code in FOLLOWING_CODES
     ]
@@ -66,12 +66,14 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
     findings = [found.finding for table in imported.tables for found in table.findings]
     findings += [found.finding for _file, found in imported.report.findings]
     named = {finding.facts["title"] for finding in findings if finding.code == "sheet-other-wrong"}
-    doubt = _("第 {row} 行像是「{category}」，还没有回答，收支可能算错。审核的人也会看到。")
+    doubt = _(
+        "Row {row} reads like “{category}”. Unanswered, it may be counted wrongly, and the reviewer is told."
+    )
     weighty = (finding for finding in findings if finding.code in _SAID_AGAIN)
     notices = [
         *upload_notices(imported),
         *(
-            OtherTableNotice(_("{message}。{hint}。").format(message=one.message, hint=one.desk_hint))
+            OtherTableNotice(_("{message}. {hint}.").format(message=one.message, hint=one.desk_hint))
             for one in weighty
         ),
         *(
@@ -83,7 +85,10 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
         *map(OtherTableNotice, rival_notices(context, paths_of(imported))),
     ]
     if removed_names(imported):
-        warning = _("删去的文字像是有姓名，更正记录里还看得到原文。要从网上去掉，请县管理员清除。")
+        warning = _(
+            "The text that you removed seems to contain a name, and the list of corrections will still show "
+            "it. To remove it from the site, ask the county administrator to purge it."
+        )
         notices.append(OtherTableNotice(warning))
     for change in changes_of(imported, {}):
         package = context.package_of(change.village)
@@ -115,20 +120,26 @@ def _broken(context: AppContext, change: DraftChange) -> list[BrokenTable]:
 
 
 def _waiting_month_notices(context: AppContext, change: DraftChange) -> Iterator[OtherTableNotice]:
-    text = _("这一份通过以后，还在等审核的「{title}」就接不上了：{problem}。那一份要拿出来改了再交。")
+    text = _(
+        'Once this is approved, "{title}", which is waiting for review, will no longer match: {problem}. '
+        "It will have to be fixed and submitted again."
+    )
     for broken in months_barred_by(context, change):
         yield OtherTableNotice(text.format(title=broken.resource.title, problem=broken.finding.desk_message))
 
 
 def _withheld_text(broken: BrokenTable) -> str:
-    text = _("通过以后「{title}」会对不上，页面上会注明：{problem}。那一张也要更正。")
+    text = _(
+        "After approval “{title}” will no longer agree, and its page will say so: {problem}. "
+        "That table needs correcting too."
+    )
     return text.format(title=broken.resource.title, problem=broken.finding.message)
 
 
 def _nil_text(broken: BrokenTable) -> str:
     text = _(
-        "登记了「本期无」，已经公开的「{title}」就接不上：{problem}。"
-        "中间有收支的，要交那一期的表；是已经公开的写错了，要先更正。"
+        "With this nil report the published “{title}” no longer follows on: {problem}. If money moved "
+        "in between, submit that period's table; if the published one is wrong, correct it first."
     )
     return text.format(title=broken.resource.title, problem=broken.finding.message)
 
@@ -141,8 +152,8 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
     notices = [OtherTableNotice(text) for text in earlier_notices(context, submission.paths)]
     notices += map(OtherTableNotice, rival_notices(context, submission.paths, submission.nil_paths))
     for one in context.office.overwritten_by(submission.name):
-        changes = _("；").join(one.changes[:_LISTED_CHANGES]) + ("…" if one.changes[_LISTED_CHANGES:] else "")
-        text = _("「{title}」换掉了{role}先交的内容：{changes}。请问清哪个对。")
+        changes = _("; ").join(one.changes[:_LISTED_CHANGES]) + ("…" if one.changes[_LISTED_CHANGES:] else "")
+        text = _("“{title}” replaces what {role} submitted before: {changes}. Ask which is right.")
         notices.append(
             OtherTableNotice(text.format(title=one.title, role=role_text(one.role), changes=changes))
         )
@@ -158,7 +169,8 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
                 text = _nil_text(broken)
             elif broken.is_same_item:
                 text = _(
-                    "「{title}」会接不上：{problem}。请退回；编制的人「拿出来接着改」，按现在的记录再交一次。"
+                    "“{title}” would not follow on: {problem}. Return the submission; "
+                    "its author can take it up and submit it again on today's records."
                 ).format(title=broken.resource.title, problem=broken.finding.message)
             notices.append(OtherTableNotice(text, broken.is_same_item))
     return notices
@@ -169,7 +181,10 @@ def _order_notices(context: AppContext, submission: Submission, package: Package
     months = context.months()
     if waiting := list(months.before(submission.paths)):
         other, _village, tables = min(waiting, key=lambda found: found[2][0].period.start)
-        text = _("{period}的账还在等审核。这一份接着它算，那一份通过了，这一份才能通过。")
+        text = _(
+            "The ledger for {period} is still waiting for review. "
+            "This one continues it, and can be approved only after it."
+        )
         return [
             OtherTableNotice(text.format(period=tables[0].period.title), True, submission_slug(other.name))
         ]
@@ -179,7 +194,10 @@ def _order_notices(context: AppContext, submission: Submission, package: Package
         settled = {one.period for one in package.of_item(table.item.name)}
         settled |= {read_stem(line.stem)[0] for line in nil_lines(package, table.item.name)}
         if table.period not in settled:
-            text = _("这一份接着{period}的账算，那一份却没有公开。请等它重新交来、通过，或者把这一份也退回。")
+            text = _(
+                "This continues the ledger for {period}, which is not published. "
+                "Wait until that is submitted again and approved, or return this one too."
+            )
             return [OtherTableNotice(text.format(period=table.period.title), True)]
     return []
 
@@ -202,15 +220,21 @@ def _period_notices(context: AppContext, change: DraftChange, package: Package) 
         if line.kind == RegisterKind.NOTHING_TO_REPORT:
             for resource in package.of_item(line.item):
                 if line.stem in (resource.stem, resource.period.text):
-                    text = _("{title}已经公开了内容，不能登记为「本期无」").format(title=resource.title)
+                    text = _(
+                        "{title} has been published with contents "
+                        "and cannot be registered as “nothing this period”"
+                    ).format(title=resource.title)
                     yield OtherTableNotice(
-                        _("{message}。{hint}").format(message=text, hint=_("请退回。")), True
+                        _("{message}. {hint}").format(message=text, hint=_(" Please send it back.")), True
                     )
         if (line.item, line.stem) in on_record:
             continue
         if text := outside_text(change.village, period, county):
-            yield OtherTableNotice(text + _("请退回。"), is_barred=True)
+            yield OtherTableNotice(text + _(" Please send it back."), is_barred=True)
         was_nil = any(nil.stem in (line.stem, period.text) for nil in nil_lines(package, line.item))
         if was_nil and line.kind != RegisterKind.NOTHING_TO_REPORT:
-            text = _("{period}原来公开的是「本期无」。通过以后换成这一份，村民会在「更正记录」里看到。")
+            text = _(
+                "{period} was published as nil. "
+                "Approval puts this in its place, and villagers see that among the corrections."
+            )
             yield OtherTableNotice(text.format(period=period.title))

@@ -108,12 +108,12 @@ def _text(context: AppContext, source: _Source, table: ImportedTable) -> Origina
         OriginalRow(
             line.number,
             (OriginalCell(source.shown(line.text)),),
-            _("没有收") if line.disposition == LEFT_OUT else "",
+            _("left out") if line.disposition == LEFT_OUT else "",
         )
         for line in lines
         if line.disposition == TAKEN or not source.other_villages.search(line.text)
     )
-    return OriginalSheet(_("原文"), rows, len(rows) < len(lines))
+    return OriginalSheet(_("Original"), rows, len(rows) < len(lines))
 
 
 def _sheets(

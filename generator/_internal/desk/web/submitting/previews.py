@@ -35,7 +35,8 @@ def previewed_pages(context: AppContext, paths: Sequence[str]) -> list[tuple[str
     homes |= {village.slug: village for path in paths if (village := village_of(path, snapshot))}
     pages = [(location.title, location.address) for location in locations]
     return pages + [
-        (_("{village}首页").format(village=village.name), f"{village.slug}/") for village in homes.values()
+        (_("Home page of {village}").format(village=village.name), f"{village.slug}/")
+        for village in homes.values()
     ]
 
 

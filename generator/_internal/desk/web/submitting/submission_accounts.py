@@ -35,5 +35,5 @@ def accounts_line(context: AppContext, submission: Submission) -> str:
     authors = dict.fromkeys(one.name for one in accounts if one.role is not AccountRole.SUPERVISOR)
     # An approval that the server refused may be followed by another's.
     signers = [one.name for one in accounts if one.role is AccountRole.SUPERVISOR and submission.commit][-1:]
-    phrases = ((_("提交账号：{names}"), authors), (_("审核账号：{names}"), signers))
-    return join_texts(" · ", (text.format(names=_("、").join(names)) for text, names in phrases if names))
+    phrases = ((_("Submitted by account: {names}"), authors), (_("Approved by account: {names}"), signers))
+    return join_texts(" · ", (text.format(names=_(", ").join(names)) for text, names in phrases if names))

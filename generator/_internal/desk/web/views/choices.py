@@ -36,7 +36,7 @@ def village_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
     groups: dict[str, list[Choice]] = {}
     for village in snapshot.county.villages:
         title = names.get(village.township, snapshot.config.settings.county_name)
-        ended = _("（到 {day} 为止）").format(day=village.valid_to) if village.valid_to else ""
+        ended = _(" (until {day})").format(day=village.valid_to) if village.valid_to else ""
         groups.setdefault(title, []).append(Choice(village.slug, village.name + ended))
     return [ChoiceGroup(title, tuple(choices)) for title, choices in groups.items()]
 
@@ -45,14 +45,14 @@ def place_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
     """Return what a person may be responsible for: everything, a township, a village."""
     villages = snapshot.county.villages
     offices = tuple(Choice(village.folder, village.name) for village in villages if not village.township)
-    groups = [ChoiceGroup(_("全县"), (Choice(EVERYWHERE, _("所有的村")), *offices))]
+    groups = [ChoiceGroup(_("Whole county"), (Choice(EVERYWHERE, _("All villages")), *offices))]
     for township in snapshot.county.townships:
         members = [
             Choice(village.folder, village.name)
             for village in villages
             if village.township == township.folder
         ]
-        every = Choice(township.folder, _("{name}所有的村").format(name=township.name))
+        every = Choice(township.folder, _("All villages of {name}").format(name=township.name))
         groups.append(ChoiceGroup(township.name, (every, *members)))
     return groups
 
@@ -61,8 +61,8 @@ def place_titles(places: Iterable[str], snapshot: CountySnapshot) -> str:
     """Return the names of the county, townships or villages that ``places`` mean."""
     titles = distinct_names(snapshot.county.villages, snapshot.county.townships)
     titles |= {entry.folder: entry.name for entry in snapshot.county.townships}
-    titles[EVERYWHERE] = _("全县")
-    return _("、").join(titles.get(place, place) for place in places)
+    titles[EVERYWHERE] = _("Whole county")
+    return _(", ").join(titles.get(place, place) for place in places)
 
 
 def item_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
@@ -80,7 +80,7 @@ def _by_category(snapshot: CountySnapshot, items: Iterable[DisclosureItem]) -> l
     groups = dict(snapshot.config.item_groups(items))
     return [
         ChoiceGroup(
-            translate_term(title) or _("本县要公开的"),
+            translate_term(title) or _("What this county publishes"),
             tuple(Choice(item.name, translate_term(item.title)) for item in members),
             is_folded=bool(title) and "" in groups,
         )

@@ -8,7 +8,7 @@ from generator._internal.desk.submissions.contacts import CONTACTS, FILE, contac
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.stores.preview_site import DraftChange
 from generator._internal.desk.web.views.diff_view import RowChangeView, TableChanges
-from generator._internal.messages import _, join_texts
+from generator._internal.messages import _, join_texts, translate_message
 from generator._internal.model.village import Village
 
 
@@ -30,8 +30,11 @@ def contact_changes(village: Village, display_path: str, before: bytes | None, a
         rows.append(
             RowChangeView(kind, office.title, (("", text, "") if kind == "removed" else ("", "", text),))
         )
-    summary = _("村民有疑问就打这些电话。新加的请拨一下：要打得通，而且是单位的，不是个人家里的。")
-    title = join_texts(" ", (village.name, _(CONTACTS.title)))
+    summary = _(
+        "Villagers call these numbers with their questions. "
+        "Dial each new one: it must work, and be an office's, not somebody's home."
+    )
+    title = join_texts(" ", (village.name, translate_message(CONTACTS.title)))
     return TableChanges(title, display_path, summary, tuple(rows), 0, False)
 
 

@@ -24,7 +24,7 @@ from generator._internal.importer.receipts.attach_receipts import FILE_LIMIT, At
 from generator._internal.importer.receipts.clean_receipt import cleaned
 from generator._internal.importer.receipts.cover_numbers import proposed_bars
 from generator._internal.importer.receipts.propose_rows import Proposal, described
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.messages.findings.privacy_findings import KINDS, REASONS
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
@@ -33,8 +33,8 @@ from generator._internal.privacy.redact.receipt_format import Bar, ReceiptReject
 _POINTS = re.compile(r"[0-9]{1,4},[0-9]{1,4}(?: [0-9]{1,4},[0-9]{1,4}){3}")
 _SIDES = ("left", "right", "top", "bottom")
 _SCALE = 1_000
-BY_HAND = N_("自己加的")
-_UNCLEAR = N_("有号码，没有看清")
+BY_HAND = N_("added by hand")
+_UNCLEAR = N_("holds a number that could not be read")
 
 
 @frozen
@@ -85,8 +85,8 @@ def pictures_to_cover(
 
 def _reason_text(kind: str) -> str:
     if kind in REASONS:
-        return _(REASONS[kind])
-    return _(_UNCLEAR) if kind == "unreadable" else _(KINDS[kind].message)
+        return translate_message(REASONS[kind])
+    return translate_message(_UNCLEAR) if kind == "unreadable" else translate_message(KINDS[kind].message)
 
 
 def _points(bar: Bar) -> str:
@@ -108,10 +108,13 @@ def pictures_in(
             break
         points = [polygon for polygon in form.getlist(f"bar.{number}") if _POINTS.fullmatch(polygon)]
         reasons = dict(zip(form.getlist(f"known.{number}"), form.getlist(f"why.{number}"), strict=False))
-        bars = [BarView(polygon, reasons.get(polygon, _(BY_HAND))) for polygon in dict.fromkeys(points)]
+        bars = [
+            BarView(polygon, reasons.get(polygon, translate_message(BY_HAND)))
+            for polygon in dict.fromkeys(points)
+        ]
         typed = _typed_bar(form, number)
         if typed:
-            bars.append(BarView(typed, _(BY_HAND)))
+            bars.append(BarView(typed, translate_message(BY_HAND)))
         caption = text_field(form, f"caption.{number}")
         file = text_field(form, f"file.{number}")
         is_pdf = f"pdf.{number}" in form
@@ -126,10 +129,10 @@ def _typed_bar(form: Mapping[str, str], number: int) -> str:
     if not any(sides):
         return ""
     if not all(side.isdecimal() and len(side) <= len("100") for side in sides):
-        raise BadFormError(_("要涂黑的地方，四个数都写 0 到 100。"))
+        raise BadFormError(_("Write all four numbers of the place to be black, from 0 to 100."))
     left, right, top, bottom = (min(100, int(side)) * _SCALE // 100 for side in sides)
     if left >= right or top >= bottom:
-        raise BadFormError(_("要涂黑的地方，「到」要比「从」大。"))
+        raise BadFormError(_("Of the place to be black, “to” must be larger than “from”."))
     return f"{left},{top} {right},{top} {right},{bottom} {left},{bottom}"
 
 
@@ -179,6 +182,6 @@ def cover_page(
         back=url_for(
             "receipts.show", key=key, table=display_path, key_=list(row.key) if row else None, _anchor="row"
         ),
-        by_hand=_("涂黑：{why}").format(why=_(BY_HAND)),
+        by_hand=_("Black: {why}").format(why=translate_message(BY_HAND)),
         can_read=not ocr_problem(),
     )

@@ -10,7 +10,7 @@ from difflib import SequenceMatcher
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.desk.web.stores.table_location import TablePath
 from generator._internal.importer.staging.table_csv import Row, RowsDiff, difference, parse_table_rows
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.receipt import ROLE
@@ -70,14 +70,18 @@ def table_changes(
     """
     item = location.item
     if before is None and not after:
-        return TableChanges(location.title, "", _("本期无：没有要公开的内容"), (), 0, item.is_private)
+        return TableChanges(
+            location.title, "", _("Nothing this period: there is nothing to publish"), (), 0, item.is_private
+        )
     if item.is_document:
         return _document_changes(location, before, after)
     new = parse_table_rows(after, item.schema, location.display_path) or []
     old = parse_table_rows(before, item.schema, location.display_path) if before is not None else []
     if before is None or old is None:
         summary = (
-            _("新的一期，共 {count} 行") if before is None else _("原来的文件读不懂，整份换成这 {count} 行")
+            _("New period, {count} rows in total")
+            if before is None
+            else _("The earlier file cannot be read; all of it is replaced by these {count} rows")
         )
         return TableChanges(
             location.title, location.display_path, summary.format(count=len(new)), (), 0, item.is_private
@@ -115,7 +119,7 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
         kind = _WHOLE if is_new else ""
         title = "" if _is_of_articles(schema) else translate_term(schema.title or list_name) + " "
         rows += [replace(row, kind=kind or row.kind, label=title + row.label) for row in listed]
-    summary = _("新的一份，全文如下") if is_new else _("改了 {count} 处").format(count=len(rows))
+    summary = _("New; the full text follows") if is_new else _("{count} changes").format(count=len(rows))
     return TableChanges(location.title, location.display_path, summary, tuple(rows), 0, False)
 
 
@@ -124,8 +128,8 @@ def describe_diff(title: str, display_path: str, item: DisclosureItem, found: Ro
     rows = list(_rows(item, found, {}))
     phrases = change_counts(found)
     if found.is_reordered:
-        phrases.append(_("各行相同，先后不同"))
-    summary = _("，").join(phrases) or _("内容相同")
+        phrases.append(_("Same rows in a different order"))
+    summary = pgettext("clauses", ", ").join(phrases) or _("Same content")
     return TableChanges(
         title, display_path, summary, tuple(rows[:SHOWN]), max(0, len(rows) - SHOWN), item.is_private
     )
@@ -134,10 +138,10 @@ def describe_diff(title: str, display_path: str, item: DisclosureItem, found: Ro
 def change_counts(diff: RowsDiff) -> list[str]:
     """Return how many rows are changed, added and removed, each in words unless there are none."""
     texts = {
-        _("改 {count} 行"): diff.changed,
-        _("加 {count} 行"): diff.added,
-        _("少 {count} 行"): diff.removed,
-        _("另有 {count} 行的结余或合计跟着变"): diff.followed,
+        _("{count} rows changed"): diff.changed,
+        _("{count} rows added"): diff.added,
+        _("{count} rows removed"): diff.removed,
+        _("the balances or totals of {count} more rows follow"): diff.followed,
     }
     return [text.format(count=len(rows)) for text, rows in texts.items() if rows]
 
@@ -165,7 +169,7 @@ def _changed_cell(item: DisclosureItem, name: str, old: str, new: str) -> tuple[
     before = cell_text(item, name, old)
     after = cell_text(item, name, new)
     # A receipt may keep its caption, and a masked name its surname.
-    return name, before, _("{text}（换过了）").format(text=after) if before == after else after
+    return name, before, _("{text} (replaced)").format(text=after) if before == after else after
 
 
 def _is_of_articles(schema: TableSchema) -> bool:
@@ -175,13 +179,13 @@ def _is_of_articles(schema: TableSchema) -> bool:
 def _label(item: DisclosureItem, names: Sequence[str], row: Row, *, with_subject: bool = False) -> str:
     keys = item.schema.primary_key or (names[0],)
     if _is_of_articles(item.schema):
-        return _("第 {name} 条").format(name=row[names.index(keys[0])])
+        return _("entry {name}").format(name=row[names.index(keys[0])])
     persons = {column.name for column in item.schema.fields if column.role == "person" or column.privacy}
     parts = [translate_term(key) + f" {row[names.index(key)]}" for key in keys if key not in persons]
     subject = item.schema.name_of("lead") or item.schema.name_of("person")
     if with_subject and subject and (subject not in keys or subject in persons):
         parts.append(cell_text(item, subject, row[names.index(subject)]))
-    return _("，").join(parts) or _("一行")
+    return pgettext("clauses", ", ").join(parts) or _("one row")
 
 
 def _all_cells(
@@ -199,4 +203,4 @@ def cell_text(item: DisclosureItem, name: str, cell: str) -> str:
     if item.is_private and item.names_during != "full" and privacy in MASKS:
         return MASKS[privacy](cell)
     receipts = receipts_in(cell) if name == item.schema.name_of(ROLE) else ()
-    return _("；").join(receipt.caption for receipt in receipts) or cell
+    return _("; ").join(receipt.caption for receipt in receipts) or cell

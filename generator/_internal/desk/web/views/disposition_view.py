@@ -13,7 +13,7 @@ from generator._internal.desk.web.views.upload_view import OPEN_CATEGORIES, Tab
 from generator._internal.formats.cells.grid import Grid, cell_name, column_name
 from generator._internal.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
 from generator._internal.importer.import_results import ImportedTable, ImportReport
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.frozen import frozen
 
 _LISTED_SPANS = 12
@@ -52,7 +52,7 @@ def dispositions_of(report: ImportReport, tab: Tab) -> list[DispositionView]:
         if by_reason:
             count = sum(span.count for group in by_reason.values() for span in group)
             reasons = tuple((why, _format_spans(group)) for why, group in by_reason.items())
-            views.append(DispositionView(disposition.value, _(title), count, reasons))
+            views.append(DispositionView(disposition.value, translate_message(title), count, reasons))
     return views
 
 
@@ -61,7 +61,7 @@ def _spans(report: ImportReport, tab: Tab) -> list[CellSpan]:
 
 
 def _format_spans(spans: Sequence[CellSpan]) -> str:
-    text = _("、").join(span.cells for span in spans[:_LISTED_SPANS])
+    text = _(", ").join(span.cells for span in spans[:_LISTED_SPANS])
     return text + ("…" if len(spans) > _LISTED_SPANS else "")
 
 

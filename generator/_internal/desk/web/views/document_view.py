@@ -105,7 +105,7 @@ def _list(
     for number, row in enumerate(
         [*filled, *({} for _row in range(_MORE_ROWS if wants_more else _BLANK_ROWS))]
     ):
-        row_title = _("{list}第 {number} 行").format(list=title, number=number + 1)
+        row_title = _("{list}, row {number}").format(list=title, number=number + 1)
         cells = []
         for index, column in enumerate(schema.fields):
             name = field_name(part, number, column.name)
@@ -154,13 +154,13 @@ def field_view(field: Field, name: str, text: str, findings: list[CellFinding], 
 def _help(field: Field, kind: str) -> str:
     phrases = [translate_term(field.description)] if field.description else []
     if field.unit:
-        phrases.append(_("单位：{unit}").format(unit=translate_term(field.unit)))
+        phrases.append(_("Unit: {unit}").format(unit=translate_term(field.unit)))
     if field.example and kind in ("text", "number") and not field.description:
-        phrases.append(_("例如 {example}").format(example=field.example))
-    return _("；").join(phrases)
+        phrases.append(_("For example {example}").format(example=field.example))
+    return _("; ").join(phrases)
 
 
 def finding_text(finding: CellFinding) -> str:
     """Return what is wrong and what to do about it."""
     hint = finding.finding.desk_hint
-    return finding.finding.desk_message + _("。") + hint if hint else finding.finding.desk_message
+    return finding.finding.desk_message + _(". ") + hint if hint else finding.finding.desk_message

@@ -67,7 +67,7 @@ def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
     """Return what is proved of a table."""
     errors = {finding.finding.code for finding in table.findings if finding.finding.is_error}
     if table.state == ImportState.HELD and errors != {FIGURE_DIFFERS}:
-        return ProofView(False, _("未核对：先答问题、改错误"), ())
+        return ProofView(False, _("Not checked: answer the questions and correct the errors first"), ())
     accounts = tuple(
         SumsView(
             figure_key(names_of(table, sums)),
@@ -93,11 +93,13 @@ def changes_only_receipts(table: ImportedTable) -> bool:
 def status_of(table: ImportedTable, upload: Upload) -> str:
     """Return 已核对 and by what, or 未核对 and why, in words that suit the clerk and the reviewer."""
     if table.is_proved or any(sums.differs for sums in table.verdict.tallies):
-        return table.verdict.status(N_("存折或付款单上的数"))
+        return table.verdict.status(N_("the figure in the passbook or payment order"))
     if changes_only_receipts(table):
-        return _("数目没有改，只动了票据")
+        return _("No figure changed, only receipts")
     if upload.is_taken_up and table.verdict.tallies:
-        return _("未核对：是从交过的记录里拿出来的，这一次没有和原表对")
+        return _(
+            "Not checked: taken from a submitted record, and not compared with the original sheet this time"
+        )
     return table.verdict.status()
 
 
@@ -117,32 +119,36 @@ def _needs_figure(table: ImportedTable, sums: TableSums, upload: Upload) -> bool
 def headline(imported: ImportedUpload, doubt: str = "") -> str:
     """Return what the clerk must do next; 都对上了 only if all is proved, and without a ``doubt``."""
     if any(found.finding.code == OUTSIDE for _file, found in imported.findings):
-        return _("有别的村的表，不能交")
+        return _("Another village's table cannot be submitted")
     if imported.questions:
-        text = _("有 {count} 个问题要答").format(count=imported.questions)
+        text = _("{count} question to answer").format(count=imported.questions)
         if len(imported.report.placed) > 1 and not imported.row_questions:
-            text += _("，答一次，几张表都算")
+            text += _(", each once for all these sheets")
         return text + (
-            _("；另有 {count} 处要改").format(count=imported.errors_to_fix) if imported.errors_to_fix else ""
+            _("; {count} more to put right").format(count=imported.errors_to_fix)
+            if imported.errors_to_fix
+            else ""
         )
     proofs = [proof_of(table, imported.upload) for table in imported.report.placed]
     accounts = [account for proof in proofs for account in proof.accounts]
     differences = [account.difference for account in accounts if account.is_unexplained]
     if imported.errors == len(differences) == 1:
-        return _("差 {difference} 元，还不能交").format(difference=differences[0])
+        return _("A difference of {difference} yuan: it cannot be submitted yet").format(
+            difference=differences[0]
+        )
     if imported.errors:
-        return _("有 {count} 处要改").format(count=imported.errors)
+        return _("{count} things to fix").format(count=imported.errors)
     if not imported.tables:
-        return _("没有要提交的") if imported.report.placed else _("还没有读出表来")
+        return _("Nothing to submit") if imported.report.placed else _("No table could be read yet")
     if any(account.is_asked for account in accounts):
-        return _("还未核对：请先对一下存折或付款单")
+        return _("Not checked yet: first compare with the passbook or payment order")
     if doubt:
         return doubt
     if all(map(changes_only_receipts, imported.tables)):
-        return _("数目没有改，只动了票据")
+        return _("No figure changed, only receipts")
     if unproved := sum(not table.is_proved for table in imported.tables):
-        return _("可以往下走，有 {count} 张表未核对").format(count=unproved)
-    return _("都对上了，可以往下走")
+        return _("You can go on; tables not checked: {count}").format(count=unproved)
+    return _("Everything matches, go on")
 
 
 def withheld_balances(imported: ImportedUpload, file: str, sheet: str) -> set[tuple[int, int]]:

@@ -47,23 +47,26 @@ def moved_references(
 def _sentence(
     title: str, reference: RowReference, was: dict[str, object] | None, now: dict[str, object] | None
 ) -> str:
-    who = _("「{record}」里的「{words}」") if reference.cited_in else _("村民问的「{words}」")
+    who = _("“{words}” in “{record}”") if reference.cited_in else _("a villager's question “{words}”")
     if not reference.key:
-        text = _("「{title}」没有了，而{who}还指着这一页。")
+        text = _("“{title}” goes, but {who} still points to this page.")
     elif now is None:
-        text = _("「{title}」第 {row} 号没有了，而{who}还指着这一行。")
+        text = _("No. {row} of “{title}” goes, but {who} still points to this row.")
     elif was is None:
-        text = _("{who}指着「{title}」第 {row} 号。现在没有这一行，以后它指的就是「{cells}」。")
+        text = _(
+            "No. {row} of “{title}” does not exist now, but {who} points to it, "
+            "and will then point to “{cells}”. "
+        )
     else:
-        text = _("「{title}」第 {row} 号的{columns}改了，而{who}还指着这一行。")
+        text = _("No. {row} of “{title}” changes in {columns}, and {who} still points to this row. ")
     changed = (name for name, cell in (now or {}).items() if cell != (was or {}).get(name))
     return text.format(
         title=title,
         row=spoken_row(reference.key),
         who=who.format(record=reference.cited_in, words=reference.words),
-        columns=_("、").join(map(translate_term, changed)),
+        columns=_(", ").join(map(translate_term, changed)),
         cells=" ".join(str(cell) for cell in (now or {}).values() if cell),
-    ) + ("" if now is None else _("不是同一笔的，要把指着它的那一条也改过来。"))
+    ) + ("" if now is None else _("If it is not the same entry, correct the record that points to it too."))
 
 
 def _asked_rows(resources: Iterable[Resource], stem: str) -> _Rows:

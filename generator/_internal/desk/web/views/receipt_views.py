@@ -16,7 +16,7 @@ from generator._internal.desk.web.stores.table_location import TablePath, parse_
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.receipts.receipt_changes import key_of, row_words
 from generator._internal.importer.staging.table_csv import parse_table_rows
-from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages import _, join_texts, pgettext, translate_term
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
@@ -38,8 +38,8 @@ class ReceiptView:
     @property
     def size(self) -> str:
         """Return the receipt's type and size for display."""
-        kind = "PDF" if self.stored.kind == "pdf" else _("照片")
-        return _("{kind}，{size} kB").format(kind=kind, size=max(1, round(self.stored.size / 1000)))
+        kind = "PDF" if self.stored.kind == "pdf" else _("picture")
+        return _("{kind}, {size} kB").format(kind=kind, size=max(1, round(self.stored.size / 1000)))
 
 
 @frozen
@@ -59,7 +59,7 @@ class ReceiptRow:
 
 def _label(schema: TableSchema, key: Sequence[str]) -> str:
     """Return a key with its columns: rows may say the same and still be different payments."""
-    return _("，").join(
+    return pgettext("clauses", ", ").join(
         translate_term(name) + f" {value}" for name, value in zip(schema.primary_key, key, strict=True)
     )
 
@@ -82,13 +82,16 @@ def unavailable_reason(config: CountyConfig) -> str:
     """Return why this county cannot keep receipts and what to set, or ""."""
     if config.settings.receipts is None:
         return _(
-            "县里还没有写票据图像放在哪里，现在不能附。请县里的技术人员在 site_config/county.yaml 里加一行 "
-            "receipts: ../receipts（写一个仓库外面、会备份的文件夹），再回来附"
+            "The county has not said where receipt images are kept, so none can be attached yet. "
+            "Ask the county's technical staff to add a line receipts: ../receipts to site_config/county.yaml "
+            "(a folder outside the repository that is backed up), then come back and attach"
         )
     try:
         require_receipt_store(config, is_needed=True)
     except SetupError as error:
-        return _("票据库的位置不对，现在不能附：{problem}").format(problem=error)
+        return _("The receipt store is in the wrong place, so nothing can be attached: {problem}").format(
+            problem=error
+        )
     return ""
 
 

@@ -10,22 +10,26 @@ from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.problem_page import problem_page
 from generator._internal.desk.web.stores.uploads import KEPT_DAYS, Removal, RemovalReason, UploadRemovedError
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 
 removals = Blueprint("removals", __name__)
 # How long the first page tells of a deleted draft; its own address does so for KEPT_DAYS.
 _TOLD_DAYS = 7
 _REASONS = {
-    RemovalReason.AGE: N_("放了 {days} 天还没有交"),
-    RemovalReason.DISPLAY_ENDED: N_("里面的名单公示期已满，不能再留"),
-    RemovalReason.PURGE: N_("县里清除了一处个人信息，草稿里可能也有"),
-    RemovalReason.RECEIPT: N_("县里删去了一张票据，草稿里可能也有它"),
+    RemovalReason.AGE: N_("it was not submitted for {days} days"),
+    RemovalReason.DISPLAY_ENDED: N_("the display of its list has ended, so it may not be kept"),
+    RemovalReason.PURGE: N_("the county has erased personal data that the draft may also have held"),
+    RemovalReason.RECEIPT: N_("the county has erased a receipt that the draft may also have held"),
 }
 
 
 def _sentence(removal: Removal) -> str:
-    return _("{begun} 开始的一份草稿已经删去：{reason}。还要交的，请重新放一次。").format(
-        begun=f"{removal.begun:%Y-%m-%d %H:%M}", reason=_(_REASONS[removal.reason]).format(days=KEPT_DAYS)
+    return _(
+        "A draft begun on {begun} has been deleted: {reason}. "
+        "If it is still to be submitted, upload it again."
+    ).format(
+        begun=f"{removal.begun:%Y-%m-%d %H:%M}",
+        reason=translate_message(_REASONS[removal.reason]).format(days=KEPT_DAYS),
     )
 
 
@@ -34,13 +38,14 @@ def _failures(context: AppContext) -> Iterator[str]:
         return
     if count := context.office.deletions.owed_count:
         yield _(
-            "有 {count} 处该删的草稿、原表或名单没有删掉，可能被别的程序占用。"
-            "这些内容已不能查看，稍后自动重试；一直这样，请告诉技术人员。"
+            "{count} drafts, originals or lists that are due for deletion could not be deleted; "
+            "another program may have them open. The desk no longer shows them and will try again. "
+            "If this persists, tell the technician."
         ).format(count=count)
     if context.has_clean_up_failed:
         yield _(
-            "上一次清理没有做完，到期的草稿、原表或名单可能还留着。"
-            "会自己再试；一直这样，请告诉技术人员，原因记在填报台的日志里。"
+            "The last clean-up did not finish, so expired drafts, originals or lists may still be there. "
+            "The desk will try again. If this persists, tell the technician: the cause is in the desk's log."
         )
 
 
@@ -66,4 +71,4 @@ def explain(error: UploadRemovedError) -> Response:
     """Return the page at the address of a deleted draft."""
     if not current_context().may(Action.PREPARE, error.removal.places):
         return problem_page(404)
-    return problem_page(404, _("这份草稿已经删去"), _sentence(error.removal))
+    return problem_page(404, _("This draft has been deleted"), _sentence(error.removal))

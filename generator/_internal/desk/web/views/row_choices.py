@@ -9,16 +9,16 @@ from generator._internal.desk.web.stores.uploads import Upload
 from generator._internal.formats.cells.grid import cell_name, column_name, parse_cell_name
 from generator._internal.formats.cells.row_words import ANSWERS, Role
 from generator._internal.importer.import_results import ImportedTable
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.frozen import frozen
 
 _TITLES = {
-    Role.ENTRY: N_("是一笔记录"),
-    Role.TOTAL: N_("合计"),
-    Role.OPENING: N_("上期结余"),
-    Role.CLOSING: N_("本期结余"),
-    Role.PART: N_("上面一笔的一部分"),
-    Role.OTHER: N_("不收"),
+    Role.ENTRY: N_("It is an entry"),
+    Role.TOTAL: N_("Total"),
+    Role.OPENING: N_("Opening balance"),
+    Role.CLOSING: N_("Closing balance"),
+    Role.PART: N_("Part of the entry above"),
+    Role.OTHER: N_("Left out"),
 }
 
 
@@ -35,7 +35,7 @@ def answer_titles(tables: Sequence[ImportedTable] = ()) -> dict[str, str]:
     """Return the title of each answer by its word; no balances where none of ``tables`` keeps one."""
     has_balance = not tables or any(table.draft.item.has_check(RunningBalance) for table in tables)
     excluded = () if has_balance else (Role.OPENING, Role.CLOSING)
-    return {word: _(_TITLES[role]) for word, role in ANSWERS.items() if role not in excluded}
+    return {word: translate_message(_TITLES[role]) for word, role in ANSWERS.items() if role not in excluded}
 
 
 def row_of(cell: str) -> int:
@@ -70,8 +70,8 @@ def row_parts(tables: Iterable[ImportedTable], row: int) -> list[tuple[str, str]
             (min(columns), max(columns)) for columns in exclusive if columns and len(block_columns) > 1
         }
     if len(column_ranges) < 2:
-        return [(_("第 {row} 行是：").format(row=row), str(row))]
-    text = _("第 {row} 行的 {first} 至 {last} 列是：")
+        return [(_("Row {row} is:").format(row=row), str(row))]
+    text = _("Columns {first} to {last} of row {row} are:")
     return [
         (text.format(row=row, first=column_name(first), last=column_name(last)), cell_name(row - 1, last))
         for first, last in sorted(column_ranges)

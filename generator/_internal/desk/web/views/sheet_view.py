@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, cell_name, column_name, parse_cell_name
 from generator._internal.importer.import_results import ImportedTable
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
@@ -17,8 +17,8 @@ PAGE_COLUMNS = 40
 _AROUND_LIMIT = 100
 _HEAD_ROWS = 6
 _PLACEHOLDERS = {
-    Kind.UNCOUNTED: N_("（公式没有算出结果）"),
-    Kind.LOST: N_("（数字太长，后几位丢了）"),
+    Kind.UNCOUNTED: N_("(formula without a result)"),
+    Kind.LOST: N_("(number too long, last digits lost)"),
 }
 
 
@@ -206,8 +206,8 @@ class _SheetCells:
 
 def _text(cell: Cell) -> str:
     # A digest means nothing to a reader, and its digits look like a personal number.
-    captions = _("；").join(receipt.caption for receipt in receipts_in(cell.text))
-    return captions or _(_PLACEHOLDERS.get(cell.kind, cell.text))
+    captions = _("; ").join(receipt.caption for receipt in receipts_in(cell.text))
+    return captions or translate_message(_PLACEHOLDERS.get(cell.kind, cell.text))
 
 
 def _editable_text(cell: Cell) -> str:

@@ -72,7 +72,10 @@ def later_slug(context: AppContext, closed: Submission) -> str:
 def tell_of_included(context: AppContext, withdrawn: Submission) -> None:
     """Say on the next page that what was merged into a withdrawn submission waits again."""
     for earlier in context.office.included_in(withdrawn.name):
-        text = _("{role}先交的内容原来并在这一份里，没有跟着收回，还在等审核。")
+        text = _(
+            "What {role} submitted earlier had been merged into this one. "
+            "It was not withdrawn with it, and still awaits review."
+        )
         flash(text.format(role=role_text(earlier.role)))
 
 
@@ -102,18 +105,24 @@ def clash_view(context: AppContext, clash: Conflict) -> tuple[Conflict, TableCha
     """Return a conflict with its changes described, from theirs to ours."""
     location = parse_table_path(clash.path, context.snapshot())
     if location is None:
-        return clash, TableChanges(clash.title, clash.path, _("内容不同"), (), 0, False)
+        return clash, TableChanges(clash.title, clash.path, _("different content"), (), 0, False)
     if clash.theirs == b"" or not clash.ours:
         summary = (
-            _("那一份登记的是「本期无」，这一份却有内容。只能有一份是对的，请问清楚。")
+            _(
+                "The other says “nothing to report”, but this one has content. "
+                "Only one can be right; please ask."
+            )
             if clash.ours
-            else _("这一份登记的是「本期无」，那一份却有内容。只能有一份是对的，请问清楚。")
+            else _(
+                "This one says “nothing to report”, but the other has content. "
+                "Only one can be right; please ask."
+            )
         )
         return clash, TableChanges(location.title, clash.path, summary, (), 0, location.item.is_private)
     if location.item.is_document:
         return clash, table_changes(location, clash.theirs, clash.ours)
     if not clash.difference and parse_table_rows(clash.theirs or b"", location.item.schema) is None:
-        return clash, TableChanges(location.title, clash.path, _("内容不同"), (), 0, False)
+        return clash, TableChanges(location.title, clash.path, _("different content"), (), 0, False)
     return clash, describe_diff(location.title, clash.path, location.item, clash.difference)
 
 
@@ -127,9 +136,9 @@ def displaced_by(context: AppContext, clash: Conflict) -> str:
         schema, rows_by_name(clash.theirs, schema, clash.path), rows_by_name(clash.ours, schema)
     )
     text = _(
-        "{title}：先交的那一份里有 {count} 行{part}您的表里没有。"
-        "选「用我的」是整份换掉，不是合并，这几行就不公开了。"
-        "两份都要的，请回首页，把两张表一起放进来再交。"
+        "{title}: the earlier submission has {count} rows{part} that your sheet lacks. "
+        "“Use mine” replaces it whole and merges nothing, so those rows will not be published. "
+        "To keep both, go back to the home page and put both sheets in together."
     )
     is_partial = part or (count and not location.item.is_ledger)
     return text.format(title=location.title, count=count, part=part) if is_partial else ""

@@ -25,7 +25,7 @@ from generator._internal.formats.cells.row_words import Role, answer_word
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.guessed_categories import UNCONFIRMED_INCOME, side_of
 from generator._internal.importer.staging.import_target import ImportState
-from generator._internal.messages import N_, _, join_texts, translate_term
+from generator._internal.messages import N_, _, join_texts, pgettext, translate_message, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.schemes import spelt_name
@@ -36,10 +36,10 @@ PAGE_FINDINGS = 40
 OPEN_CATEGORIES = ("sheet-category-unsure", UNCONFIRMED_INCOME)
 CATEGORY_DOUBTS = (*OPEN_CATEGORIES, "category-unstated")
 _STATES = {
-    ImportState.NEW: (N_("新的一期"), "new"),
-    ImportState.SAME: (N_("与已公开的相同，不用再交"), "same"),
-    ImportState.REPLACED: (N_("要换掉已有的内容"), "replaced"),
-    ImportState.HELD: (N_("改好错误才能提交"), "held"),
+    ImportState.NEW: (N_("New period"), "new"),
+    ImportState.SAME: (N_("Same as what is published, no need to submit it again"), "same"),
+    ImportState.REPLACED: (N_("Replaces what is already there"), "replaced"),
+    ImportState.HELD: (N_("Can be submitted once errors are fixed"), "held"),
 }
 # Further findings after which the clerk is asked for a sheet's village, item and period.
 _IDENTITY_CODES = frozenset(
@@ -133,18 +133,20 @@ def recognised_tables(imported: ImportedUpload) -> list[TableView]:
 def _table(table: ImportedTable, upload: Upload) -> TableView:
     draft = table.draft
     title, kind = _STATES[table.state]
-    state = _(title)
+    state = translate_message(title)
     if table.replaces_nil:
-        state = _("更正原来的「本期无」")
+        state = _("Corrects the earlier nil report")
         kind = "replaced"
     if table.update:
-        state = _("更新")
+        state = _("Update")
         kind = "new"
     if table.target.display_path in upload.given_up:
-        state = _("已经交了，或不交了")
+        state = _("Already submitted, or no longer to be submitted")
         kind = "same"
     detail = (
-        _("，").join(change_counts(table.target.difference)) if table.state == ImportState.REPLACED else ""
+        pgettext("clauses", ", ").join(change_counts(table.target.difference))
+        if table.state == ImportState.REPLACED
+        else ""
     )
     title = join_texts(
         " ",

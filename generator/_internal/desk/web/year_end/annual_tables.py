@@ -11,13 +11,17 @@ from generator._internal.desk.web.board.month_board import MonthBoard
 from generator._internal.desk.web.board.states import SHAREABLE, PublicationProof, State
 from generator._internal.desk.web.stores.record_status import RecordStatus
 from generator._internal.importer.documents.statements.read_statement import BALANCE, INCOME, INTERIM
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 
 # The titles of the annual tables, by item.
-ANNUAL_TITLES = {"finance_summary": N_("全年收支表"), BALANCE: N_("资产负债表"), INCOME: N_("收益分配表")}
+ANNUAL_TITLES = {
+    "finance_summary": N_("Annual statement"),
+    BALANCE: N_("Balance sheet"),
+    INCOME: N_("Income and distribution"),
+}
 
 
 class AnnualTables:
@@ -35,7 +39,7 @@ class AnnualTables:
     def of(self, village: Village) -> dict[str, Entry]:
         """Return the most pressing entry about each table that the village needs, by item."""
         return {
-            item.name: replace(self._entry(village, item), title=_(ANNUAL_TITLES[item.name]))
+            item.name: replace(self._entry(village, item), title=translate_message(ANNUAL_TITLES[item.name]))
             for item in self.items
             if village.kind in item.applies_to and village.is_open_on(self._year.end)
         }
@@ -69,14 +73,18 @@ class AnnualTables:
             state = PublicationProof.at(self._context).state_of(village, records[0], None)
             return Entry("", State.NIL if records[0].is_nil else state)
         line = {"line.village": village.slug, "line.item": item.name, "line.period": self._year.text}
-        button = Button(_("交表"), "/packet", line, takes_files=True)
+        button = Button(_("Submit tables"), "/packet", line, takes_files=True)
         return Entry("", owed[0].state if owed else State.DUE, Turn.CLERK, button=button)
 
 
 def _to_correct(entry: Entry, village: Village, record: RecordStatus) -> Entry:
     """Return the entry of a table whose closing balance is not December's."""
     difference = record.closing_difference
-    wording = _("比 12 月的结余少 {amount} 元") if difference < 0 else _("比 12 月的结余多 {amount} 元")
+    wording = (
+        _("{amount} yuan less than December's closing balance")
+        if difference < 0
+        else _("{amount} yuan more than December's closing balance")
+    )
     note = wording.format(amount=money(abs(difference)))
-    button = correction_button(_("去更正"), village, record)
+    button = correction_button(_("Correct"), village, record)
     return replace(entry, state=State.HELD, turn=Turn.CLERK, note=note, task="", button=button)

@@ -16,7 +16,7 @@ from generator._internal.desk.web.packet.row_question import files_button
 from generator._internal.desk.web.packet.village_month import VillageMonth, village_months
 from generator._internal.desk.web.stores.month_checks import BankState
 from generator._internal.desk.web.year_end.annual_tables import ANNUAL_TITLES, AnnualTables
-from generator._internal.messages.translate import _, ngettext
+from generator._internal.messages.translate import _, ngettext, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import month_name
 
@@ -54,11 +54,15 @@ def year_end_list(context: AppContext, board: MonthBoard) -> YearEndList:
     sources = village_months(context, [line.village for line in board.ledgers], board.month)
     rows = [_row(context, line, source, annual) for line, source in zip(board.ledgers, sources, strict=True)]
     by_turn = {turn: [row for row in rows if row.step.turn is turn] for turn in Turn}
-    december = _("{month} 月的账").format(
+    december = _("Ledgers for {month_name}").format(
         month=board.month.end.month, month_name=month_name(board.month.end.month)
     )
     return YearEndList(
-        columns=[december, _("银行对账"), *(_(ANNUAL_TITLES[item.name]) for item in annual.items)],
+        columns=[
+            december,
+            _("The bank"),
+            *(translate_message(ANNUAL_TITLES[item.name]) for item in annual.items),
+        ],
         groups=[(group_title(context, turn), members) for turn, members in by_turn.items() if members],
         villages=len(rows),
         finished=len(by_turn[Turn.NOBODY]),
@@ -76,7 +80,7 @@ def _row(context: AppContext, line: LedgerLine, source: VillageMonth, annual: An
 
 def _mark(entry: Entry | None) -> Mark:
     if entry is None:
-        return Mark(_("不用交"))
+        return Mark(_("Not required"))
     return Mark(entry.state.word, entry.state.look, entry.state.icon, entry.url)
 
 
@@ -86,7 +90,11 @@ def _table_steps(entries: Sequence[Entry]) -> Iterator[Step]:
     count = len(missing)
     for entry in sorted(entries, key=lambda entry: entry.state.rank):
         if entry in missing:
-            yield Step(entry.turn, ngettext("还差 {count} 张表", count).format(count=count), entry.button)
+            yield Step(
+                entry.turn,
+                ngettext("{count} table is missing", "{count} tables are missing", count).format(count=count),
+                entry.button,
+            )
         elif entry.turn is not Turn.NOBODY:
             yield Step(entry.turn, entry.task or entry.note, entry.button)
 
@@ -97,11 +105,19 @@ def _bank(context: AppContext, source: VillageMonth, ledger: Entry | None) -> tu
     mark = bank_mark(source, check)
     # A ledger that does not separate cash from bank cannot be compared with any statement.
     if check.state is BankState.UNDIVIDED:
-        return replace(mark, word=_("账没分账户")), Step(Turn.NOBODY)
+        return replace(mark, word=_("No account column")), Step(Turn.NOBODY)
     if ledger is None or mark.is_tick:
         return mark, Step(Turn.NOBODY)
     if check.state is BankState.PARTIAL or (check.state is BankState.ABSENT and not source.own_statements):
-        text = _("没有收支，也要对账单") if ledger.state is State.NIL else _("还差 12 月的对账单")
-        mark = replace(mark, word=_("缺对账单"), look=State.DUE.look, icon=State.DUE.icon)
-        return mark, Step(Turn.CLERK, text, files_button(_("交对账单"), source))
-    return mark, Step(Turn.CLERK, _("账和银行还没有对平"), Button(_("看调节表"), mark.url))
+        text = (
+            _("A bank statement is needed even without transactions")
+            if ledger.state is State.NIL
+            else _("December's bank statement is missing")
+        )
+        mark = replace(mark, word=_("No bank statement"), look=State.DUE.look, icon=State.DUE.icon)
+        return mark, Step(Turn.CLERK, text, files_button(_("Upload statement"), source))
+    return mark, Step(
+        Turn.CLERK,
+        _("The ledger does not agree with the bank yet"),
+        Button(_("View reconciliation"), mark.url),
+    )

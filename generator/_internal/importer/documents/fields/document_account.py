@@ -61,7 +61,7 @@ def _update_disposition(
         if name:
             return replace(line, disposition=TAKEN, fields=(*line.fields, name), why="")
         if line.number in left_out:
-            return replace(line, disposition=LEFT_OUT, why=_("您选了不收"))
+            return replace(line, disposition=LEFT_OUT, why=_("you chose to leave it out"))
     elif line.disposition == TAKEN and not all(
         _is_in_field(item, name, text, field_texts) for name, text in line.values
     ):
@@ -71,7 +71,7 @@ def _update_disposition(
         ):
             # Its words are published, whatever became of its counts.
             return replace(line, fields=(name,))
-        return replace(line, disposition=LEFT_OUT, why=_("和填的不一样，以您填的为准"))
+        return replace(line, disposition=LEFT_OUT, why=_("differs from the form; what you typed is used"))
     return line
 
 

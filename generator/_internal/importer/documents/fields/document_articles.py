@@ -11,7 +11,7 @@ from generator._internal.formats.cells.article_numbers import (
 )
 from generator._internal.importer.account.source_lines import UNDERSTOOD
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.records.document_yaml import field_name
 from generator._internal.records.prose.articles import Article, RulesBody, article_rows, find_articles
 from generator._internal.records.prose.rules_dates import latest_amendment
@@ -21,13 +21,19 @@ from generator._internal.records.prose.rules_text import dating_texts
 _QUESTIONABLE = (
     (
         re.compile("(?<![不得止])(?:罚款|没收)"),
-        N_("第 {number} 条写了罚款或没收，这是行政机关才有的权力。请核对"),
+        N_(
+            "Article {number} sets a fine or confiscation, "
+            "which only an administrative authority may do. Please check"
+        ),
     ),
     (
         re.compile(
             "(?:外嫁|出嫁|离婚|丧偶|上门女婿|入赘)[^。；]{0,40}(?:不再享|不享|不得享|不参[加与]|取消|收回)"
         ),
-        N_("第 {number} 条按婚姻状况限制权益，可能侵犯村民的合法权利。请核对"),
+        N_(
+            "Article {number} limits rights by marital status "
+            "and may infringe villagers' lawful rights. Please check"
+        ),
     ),
 )
 
@@ -43,7 +49,12 @@ def take_articles(reading: DocumentReading) -> None:
     _drop_superseded_dates(reading, body)
     preamble, articles, broken_at = body
     if broken_at is not None:
-        reading.notes.append(_("程序没能按编号分出各条，网页照原文逐段显示，不写共几条"))
+        reading.notes.append(
+            _(
+                "The program could not divide the text into numbered articles, "
+                "so the page shows the paragraphs as written, without a count"
+            )
+        )
     if articles and (first := min(articles[0].headings | articles[0].texts)) in preamble:
         # The paragraph of the first article is taken whole, so the words before that article need a row.
         articles.insert(0, Article(0, UNNUMBERED, {}, {first: preamble[first]}))
@@ -53,7 +64,9 @@ def take_articles(reading: DocumentReading) -> None:
         number = cells[schema.name_of("number") or ""]
         title, text = article.titled
         reading.notes += [
-            _(note).format(number=number) for words, note in _QUESTIONABLE if words.search(text)
+            translate_message(note).format(number=number)
+            for words, note in _QUESTIONABLE
+            if words.search(text)
         ]
         for index, words in (article.headings | article.texts).items():
             if index in article.texts or schema.name_of("chapter"):
@@ -61,7 +74,10 @@ def take_articles(reading: DocumentReading) -> None:
                 follows_title = title and index == min(article.texts)
                 reading.note(index, list_name, text.partition("\n")[0] if follows_title else words)
             elif CHAPTER.fullmatch(words) or BARE.fullmatch(words):
-                reading.dispositions[index] = (UNDERSTOOD, _("章节的标题，县里升级以后才能保留"))
+                reading.dispositions[index] = (
+                    UNDERSTOOD,
+                    _("A chapter heading, which can be kept only after the county upgrades cunwu"),
+                )
 
 
 def _drop_superseded_dates(reading: DocumentReading, body: RulesBody) -> None:

@@ -123,7 +123,10 @@ def doubt_unread_candidates(reading: DocumentReading) -> None:
     for index, line in list(reading.unassigned_lines()):
         votes = {"".join(counts).replace(",", "") for counts in _VOTES_WON.findall(line.text)}
         if votes - recorded_votes and not line.cells:
-            why = _("写了得票，但认不准是不是这一次的、是谁的；请写成「委员：张三，得票 560 票，当选」")
+            why = _(
+                "it gives votes, but it is unclear whose they are or whether they are of this election; "
+                "write it as “委员：张三，得票 560 票，当选”"
+            )
             reading.dispositions[index] = (OPEN, why)
 
 

@@ -37,5 +37,5 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
     if main not in (None, ISSUED, *stated) and len({day for _index, day in candidates}) == 1:
         index, day = candidates[0]
         if main and day and reading.quote(index, main, day.isoformat()):
-            message = _("原文没有写明「{field}」，先填了文中的 {day}。请核对")
+            message = _("The original does not state “{field}”; its date {day} was filled in. Please check")
             reading.notes.append(message.format(field=main, day=day.isoformat()))

@@ -25,14 +25,18 @@ def take_masthead(reading: DocumentReading) -> None:
             reading.note(index, name, line.text)
             reading.consumed_by[index] = [name]
         if not head.is_sure:
-            reading.notes.append(_("看不准哪几行是「{field}」，先填了开头的。请核对").format(field=name))
+            reading.notes.append(
+                _(
+                    'It is unclear which lines are "{field}", so the opening lines were used. Please check'
+                ).format(field=name)
+            )
     elif name and head.title and head.title[0][0] == next(reading.paragraphs())[0]:
-        reading.dispositions |= {index: (UNDERSTOOD, _("标题")) for index, _line in head.title}
+        reading.dispositions |= {index: (UNDERSTOOD, _("Title")) for index, _line in head.title}
     if _has_field(reading, _NUMBER):
         for index, line in head.number:
             reading.put(index, _NUMBER, line.text)
     named = [(index, normalise_label(line.text).removesuffix("文件")) for index, line in head.letterhead]
-    reading.dispositions |= {index: (UNDERSTOOD, _("红头")) for index, _words in named}
+    reading.dispositions |= {index: (UNDERSTOOD, _("letterhead")) for index, _words in named}
     named += [(head.title[0][0], head.text.partition("关于")[0])] if "关于" in head.text else []
     if not _has_field(reading, ISSUER):
         return
@@ -52,7 +56,9 @@ def take_sign_off(reading: DocumentReading) -> tuple[int, date] | None:
     names = []
     for index, signers in sorted(found.signers.items()):
         is_public = signers or (found.day and index == found.day_index)
-        reading.dispositions[index] = (UNDERSTOOD, _("落款")) if is_public else (LEFT_OUT, _("签名不公开"))
+        reading.dispositions[index] = (
+            (UNDERSTOOD, _("signature")) if is_public else (LEFT_OUT, _("signatures are not published"))
+        )
         if _has_field(reading, ISSUER):
             for name in signers:
                 names.append(name)

@@ -61,7 +61,7 @@ def take_labels(reading: DocumentReading, forms: set[int], signed: date | None) 
         return
     for index, pairs in lines:
         if index in forms and not any(text for _label, text in pairs):
-            reading.dispositions[index] = (UNDERSTOOD, _("没有填的格子"))
+            reading.dispositions[index] = (UNDERSTOOD, _("empty field"))
             continue
         used = [_take(reading, index, label, text, names, signed) for label, text in pairs]
         if used and all(used) and index in reading.values_by_block:

@@ -40,15 +40,15 @@ def take_tally(reading: DocumentReading, table: DocumentTable, first: int) -> bo
     for block, rows in lists:
         heading = block.table.heading
         for index in range(heading.row, heading.row + heading.depth):
-            reading.dispositions.setdefault(first + index, (UNDERSTOOD, _("表头")))
+            reading.dispositions.setdefault(first + index, (UNDERSTOOD, _("heading")))
         signatures = {row.line for row in rows if is_signers(row_text(table.rows[row.line - 1]))}
         for line in signatures:
-            reading.dispositions[first + line - 1] = (LEFT_OUT, _("签名不公开"))
+            reading.dispositions[first + line - 1] = (LEFT_OUT, _("signatures are not published"))
         # The notes remain for the readers of running text.
         entries = [row for row in rows if isinstance(row, Row) and row.line not in signatures]
         _take_rows(reading, entries, schema, first)
         if lost := _lost_columns(entries, schema):
-            doubt = _("「{columns}」这几列没有可以填的格子").format(columns=_("、").join(lost))
+            doubt = _("The form has no field for the columns “{columns}”").format(columns=_(", ").join(lost))
             reading.dispositions[first + heading.row] = (OPEN, doubt)
     return bool(lists)
 

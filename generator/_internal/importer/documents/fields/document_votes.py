@@ -140,7 +140,7 @@ def _round_and_body(
 def _question(list_name: str, why: str, names: Sequence[str], mentions: Mentions) -> str:
     hits = sorted((hit for name in names for hit in mentions[name]), key=lambda hit: (hit.place, hit.start))
     words = "、".join(hit.words for hit in hits[:_MAX_QUOTED]) + "…" * (len(hits) > _MAX_QUOTED)
-    return _("{cells}没有填：{why}。原文写的是：{words}。请填上这一次的数").format(
+    return _("{cells} left empty: {why}. The text says: {words}. Fill in the counts for this vote").format(
         cells="".join(f"「{list_name}.1.{name}」" for name in names), why=why, words=words
     )
 
@@ -178,7 +178,11 @@ def _unread_counts(
                 hit = CountMention(index, match.start(), match[0], "")
                 if name not in settled and not _is_cited(reading, hit, None):
                     unread.setdefault(name, []).append(hit)
-    return [_question(list_name, _("拿不准原文的数"), list(unread), unread)] if unread else []
+    return (
+        [_question(list_name, _("the figure in the text is uncertain"), list(unread), unread)]
+        if unread
+        else []
+    )
 
 
 def _counts(schema: TableSchema, texts: Mapping[int, str]) -> Mentions:
@@ -239,8 +243,11 @@ def take_seats(reading: DocumentReading) -> None:
     elected = _elected_counts(candidates[1], rows_of(reading.fields, candidates[0]))
     inferred = [post for _round, post in posts if post not in stated and post in elected]
     if inferred:
-        message = _("没有写明应选几人的职务，先按当选的人数填了：{posts}。请核对")
-        reading.notes.append(message.format(posts=_("、").join(inferred)))
+        message = _(
+            "For posts without a stated number of seats, the number elected was filled in: "
+            "{posts}. Please check"
+        )
+        reading.notes.append(message.format(posts=_(", ").join(inferred)))
     for number, (round_, post) in enumerate(posts):
         counts = stated.get(post, {elected.get(post, "")})
         row = {"round": round_, "post": post, "seats": next(iter(counts)) if len(counts) == 1 else ""}
@@ -286,9 +293,9 @@ def doubtful_counts(
         hits = [hit for name in names for hit in mentions[name]]
         is_vote = bool(names) and names[0] in tally
         if any(_is_cited(reading, hit, day if is_vote else None) for hit in hits):
-            why = _("有的数像是另一次会议或选举的")
+            why = _("some counts seem to be those of another meeting or election")
         elif any(len({hit.count for hit in mentions[name]}) > 1 for name in names):
-            why = several_votes() if is_vote else _("同一项写了几个不同的数")
+            why = several_votes() if is_vote else _("several different counts are given for the same thing")
         else:
             why = _vote_doubt(reading, schema, mentions, hits) if is_vote else ""
         if why:
@@ -298,7 +305,10 @@ def doubtful_counts(
 
 def several_votes() -> str:
     """Return the message that a record can hold the vote on only one motion."""
-    return _("原文不止一次表决，而一份记录只存一项议题的表决，几项都要的请分成几份")
+    return _(
+        "the document has more than one vote, but a record can hold only one motion; "
+        "to keep them all, create a separate document for each"
+    )
 
 
 def _is_cited(reading: DocumentReading, hit: CountMention, day: date | None) -> bool:
@@ -325,9 +335,13 @@ def _vote_doubt(
     if any(int(hit.count) == cast for hit in mentions.get(schema.name_of("present") or "", ())):
         present = cast
     if present is not None and (cast > present or (cast < present and None not in (yes, no, abstained))):
-        return _("票数加起来和实到的 {present} 人对不上").format(present=present)
+        return _("the votes do not add up to the {present} present").format(present=present)
     is_contrary = bool(outcomes) and yes is not None and present and outcomes[0] != (yes * 2 > present)
-    return _("票数和原文写的结果对不上") if is_contrary or (is_unanimous and (no or abstained)) else ""
+    return (
+        _("the votes do not agree with the outcome that the text states")
+        if is_contrary or (is_unanimous and (no or abstained))
+        else ""
+    )
 
 
 def _stated_outcomes(reading: DocumentReading, hits: Sequence[CountMention]) -> tuple[int, list[bool], bool]:

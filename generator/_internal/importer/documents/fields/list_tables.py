@@ -51,16 +51,18 @@ def take_list_table(reading: DocumentReading, table: DocumentTable, first: int) 
     headings = table.rows[start]
     filled = {number for number, _cells in records}
     unmapped = _unmapped_columns(table, headings, groups, filled)
-    doubt = _("「{columns}」这几列没有可以填的格子").format(columns=_("、").join(unmapped.values()))
-    reading.dispositions[first + start] = (OPEN, doubt) if unmapped else (UNDERSTOOD, _("表头"))
+    doubt = _("The form has no field for the columns “{columns}”").format(
+        columns=_(", ").join(unmapped.values())
+    )
+    reading.dispositions[first + start] = (OPEN, doubt) if unmapped else (UNDERSTOOD, _("heading"))
     for number, row in enumerate(table.rows[start + 1 :], start + 1):
         if row == headings:
-            reading.dispositions[first + number] = (UNDERSTOOD, _("表头"))
+            reading.dispositions[first + number] = (UNDERSTOOD, _("heading"))
         elif number not in filled and is_total(next(filter(None, row), "")):
             above = [table.rows[before] for before in filled if before < number]
             reading.dispositions[first + number] = _total_disposition(row, above)
         elif is_signers(row_text(row)):
-            reading.dispositions[first + number] = (LEFT_OUT, _("签名不公开"))
+            reading.dispositions[first + number] = (LEFT_OUT, _("signatures are not published"))
 
 
 def _add_round_and_post(
@@ -96,11 +98,11 @@ def _total_disposition(total: Sequence[str], rows: Sequence[Sequence[str]]) -> t
         amounts = [read_amount("".join(row[index : index + 1])) for row in rows]
         computed = sum((amount.number for amount in amounts if amount), Decimal(0))
         if stated and stated.number != computed:
-            doubt = _("「{label}」写的是 {stated}，按各行算是 {computed}")
+            doubt = _("“{label}” says {stated}, but the rows give {computed}")
             return OPEN, doubt.format(
                 label=next(filter(None, total)), stated=stated.number, computed=computed
             )
-    return UNDERSTOOD, _("合计，已核对")
+    return UNDERSTOOD, _("total, checked")
 
 
 def find_list_heading(item: DisclosureItem, table: DocumentTable) -> tuple[str, int, list[ColumnGroup]]:

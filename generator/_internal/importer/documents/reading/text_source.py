@@ -15,7 +15,7 @@ from generator._internal.formats.office.text_blocks import (
 from generator._internal.formats.office.word_body import BODY, read_word_body
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.text_piece import Limits
-from generator._internal.messages import WordedError, _, join_texts
+from generator._internal.messages import N_, WordedError, _, join_texts
 from generator._internal.records.prose.markdown_lines import markdown_lines
 from generator._internal.records.prose.wrapped_lines import join_wrapped
 from generator._internal.workbooks.open_file import open_workbook
@@ -39,13 +39,18 @@ def read_source(name: str, content: bytes, sheet: str = "") -> tuple[Block, ...]
         return _word_blocks(name, content)
     if content.startswith(_OLD_WORD):
         raise SourceError(
-            _("「{name}」是旧格式的 Word。请打开它，另存为 .docx 再放，或把文字复制了粘贴。").format(
-                name=name
-            )
+            _(
+                "“{name}” is in the old Word format. "
+                "Open it and save it as .docx, or copy its text and paste that."
+            ).format(name=name)
         )
     text = decode_or_none(content)
     if text is None or content.startswith(b"%PDF"):
-        raise SourceError(_("「{name}」里读不出文字。请把文字复制了粘贴，或一格一格填。").format(name=name))
+        raise SourceError(
+            _(
+                "No text can be read in “{name}”. Copy the text and paste it, or fill in field by field."
+            ).format(name=name)
+        )
     if suffix == ".md":
         lines = join_wrapped(markdown_lines(text.splitlines()), is_markdown=True)
         return tuple(line for _number, line in lines)
@@ -69,11 +74,11 @@ def _text_blocks(text: str) -> Iterator[Block]:
 def _sheet_blocks(name: str, content: bytes, sheet: str) -> Iterator[Block]:
     workbook, findings = open_workbook(content, name)
     if not workbook.grids:
-        reasons = join_texts("；", (finding.finding.message for finding in findings))
-        raise SourceError(_("「{name}」打不开：{said}").format(name=name, said=reasons))
+        reasons = join_texts(N_("; "), (finding.finding.message for finding in findings))
+        raise SourceError(_("“{name}” cannot be opened: {said}").format(name=name, said=reasons))
     for grid in workbook.grids:
         if grid.is_hidden and not sheet:
-            yield Omission(_("隐藏的工作表"))
+            yield Omission(_("hidden sheet"))
         elif sheet in ("", grid.name):
             yield from grid_blocks(grid)
 
@@ -105,7 +110,7 @@ def grid_blocks(grid: Grid) -> Iterator[Block]:
     if kept:
         yield DocumentTable(tuple(tuple(texts[row]) for row in kept), grid.name, exact=exact)
     if unseen:
-        yield Omission(_("隐藏或划掉的格子"))
+        yield Omission(_("hidden or struck-out cells"))
 
 
 def _is_unseen(grid: Grid, row: int, column: int) -> bool:
@@ -124,7 +129,9 @@ def _word_blocks(name: str, content: bytes) -> tuple[Block, ...]:
     try:
         package = ZipMembers(content, Limits())
         if BODY not in package:
-            raise SourceError(_("「{name}」不是 Word 文件。").format(name=name))
+            raise SourceError(_("“{name}” is not a Word file.").format(name=name))
         return read_word_body(package)
     except UnpackError:
-        raise SourceError(_("「{name}」坏了，或加了密码。请另存一份再放。").format(name=name)) from None
+        raise SourceError(
+            _("“{name}” is damaged or has a password. Save a new copy and upload it.").format(name=name)
+        ) from None

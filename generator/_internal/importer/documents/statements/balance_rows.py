@@ -51,8 +51,10 @@ def take_balance(reading: DocumentReading, rows: Sequence[StatementRow], closing
             _check(reading, row, totals[1:])
         elif len(totals) == len(_SECTIONS):
             if any(row.amounts.values()):
-                doubt(reading, row.place, _("「{label}」不是这张报表的项目").format(label=row.label))
-            understand(reading, row.place, _("没有数的行"))
+                doubt(
+                    reading, row.place, _("“{label}” is not a line of this statement").format(label=row.label)
+                )
+            understand(reading, row.place, _("row without figures"))
         elif _SECTIONS[len(totals)][2].fullmatch(row.label):
             list_name, total, _end = _SECTIONS[len(totals)]
             entries = _entries(reading, section)
@@ -72,7 +74,7 @@ def _entries(reading: DocumentReading, rows: Sequence[StatementRow]) -> list[Sta
     entries: list[StatementRow] = []
     for row in rows:
         if not any(row.amounts.values()) and not _is_zero_net_value(row, entries):
-            understand(reading, row.place, _("没有数的行"))
+            understand(reading, row.place, _("row without figures"))
         elif _SUBTOTAL.search(row.label):
             runs = [entries[start:] for start in range(len(entries) + 1)]
             partly_matching = [
@@ -89,7 +91,7 @@ def _entries(reading: DocumentReading, rows: Sequence[StatementRow]) -> list[Sta
         elif _NET.search(row.label) and (gross := _gross(row, entries)):
             _check(reading, row, gross)
             for earlier in gross:
-                understand(reading, earlier.place, _("已算进「{label}」").format(label=row.label))
+                understand(reading, earlier.place, _("counted in “{label}”").format(label=row.label))
             entries[-len(gross) :] = [row]
         elif row.prefix == "减":
             entries.append(replace(row, amounts={column: -amount for column, amount in row.amounts.items()}))
@@ -131,7 +133,7 @@ def _check(reading: DocumentReading, total: StatementRow, rows: Sequence[Stateme
     for column in _COLUMNS:
         if total.amount(column) != _sum(rows, column):
             doubt_sum(reading, total, total.amount(column), _sum(rows, column))
-    understand(reading, total.place, _("合计，已核对"))
+    understand(reading, total.place, _("total, checked"))
 
 
 def _add(reading: DocumentReading, list_name: str, row: StatementRow, words: dict[str, str]) -> None:

@@ -66,8 +66,8 @@ def take_income(
     for row in rows:
         if row.place not in reading.consumed_by and not any(row.amount(column) for column in verified):
             if any(row.amounts.values()):
-                reading.dispositions.setdefault(row.place, (LEFT_OUT, _("只有以前的数")))
-            understand(reading, row.place, _("没有数的行"))
+                reading.dispositions.setdefault(row.place, (LEFT_OUT, _("has earlier figures only")))
+            understand(reading, row.place, _("row without figures"))
 
 
 def _lines(reading: DocumentReading, rows: Sequence[StatementRow]) -> dict[str, StatementRow]:
@@ -81,7 +81,7 @@ def _lines(reading: DocumentReading, rows: Sequence[StatementRow]) -> dict[str, 
         if is_known and not is_breakdown and name not in lines:
             lines[name] = row
         elif not is_breakdown and (row.amount(PERIOD) or row.amount(YEAR)):
-            doubt(reading, row.place, _("「{label}」不是这张报表的项目").format(label=row.label))
+            doubt(reading, row.place, _("“{label}” is not a line of this statement").format(label=row.label))
     return lines
 
 
@@ -107,7 +107,7 @@ def _verified_amounts(
             doubt_sum(reading, row, amounts[result], computed)
     if "净收益" not in amounts:
         last = max(row.place for row in lines.values()) if lines else 0
-        doubt(reading, last, _("下面没有「净收益」，没法核对"))
+        doubt(reading, last, _("No “净收益” follows, so nothing can be checked"))
     return amounts
 
 

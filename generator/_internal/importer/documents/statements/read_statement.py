@@ -113,9 +113,17 @@ def take_statement(
     period = _take_titles(reading, above)
     columns = {column for side in sides for column in side.kinds.values()}
     if len(units) > 1 and not all(side.has_units for side in sides):
-        doubt(reading, heading_rows[0], _("写了几种单位：{units}").format(units=_("、").join(sorted(units))))
+        doubt(
+            reading,
+            heading_rows[0],
+            _("Several units are named: {units}").format(units=_(", ").join(sorted(units))),
+        )
     elif period and item.name == kind and (period.end.month, period.end.day) != (12, 31):
-        doubt(reading, heading_rows[0], _("这是{period}的报表，不是全年的").format(period=period.title))
+        doubt(
+            reading,
+            heading_rows[0],
+            _("This statement is for {period}, not for the whole year").format(period=period.title),
+        )
     elif kind == INCOME:
         take_income(reading, rows, columns, is_annual=_is_annual(period, above.values()))
     else:
@@ -160,13 +168,22 @@ def _take_balance_sheet(
 ) -> None:
     """Fill in a balance sheet; 期初 (start of period) stands in for a missing 年初 (start of year)."""
     if CLOSING not in columns or not {OPENING, BEGINNING} & columns:
-        doubt(reading, heading_row, _("要有年初和期末两列"))
+        doubt(
+            reading, heading_row, _("Columns for the start of the year and the end of the period are needed")
+        )
         return
     is_yearly = reading.item.name == BALANCE
     if OPENING not in columns:
         rows = [replace(row, amounts={**row.amounts, OPENING: row.amount(BEGINNING)}) for row in rows]
         if not is_yearly:
-            doubt(reading, heading_row, _("「期初」先按年初数填了；不是年初的，请改成年初的数"))
+            doubt(
+                reading,
+                heading_row,
+                _(
+                    "“期初” (opening) was assumed to mean the start of the year; "
+                    "if it does not, enter the figures for the start of the year"
+                ),
+            )
     take_balance(reading, rows, "年末" if is_yearly else "期末")
 
 
@@ -175,9 +192,13 @@ def _mark_heading(reading: DocumentReading, heading_rows: Sequence[int], columns
     for index in heading_rows:
         if EARLIER in columns:
             reading.dispositions.setdefault(
-                index, (LEFT_OUT, _("上年（上期）那一列不收，它的合计也没有核对"))
+                index,
+                (
+                    LEFT_OUT,
+                    _("the column of the earlier year or period is left out, and its sums are not checked"),
+                ),
             )
-        understand(reading, index, _("表头"))
+        understand(reading, index, _("heading"))
 
 
 def _find_heading(cells: Mapping[int, Sequence[str]]) -> tuple[list[int], list[StatementSide]]:
@@ -216,7 +237,7 @@ def _take_titles(reading: DocumentReading, above: Mapping[int, Sequence[str]]) -
         reading.fields["截止日"] = period.end.isoformat()
     for index, cells in above.items():
         if not re.search(r"[。\d]", _FORM_DIGITS.sub("", normalise_label("|".join(cells)))):
-            understand(reading, index, _("标题"))
+            understand(reading, index, _("Title"))
     return period
 
 
@@ -229,6 +250,6 @@ def _take_notes(reading: DocumentReading, of_rows: set[int]) -> None:
         if index in of_rows:
             continue
         if is_signers(re.sub(r"(?:填报|报出|制表|编制|打印)?日期[:：][\d\s年月日./-]*", "", line.text)):
-            reading.dispositions[index] = (LEFT_OUT, _("签名不公开"))
+            reading.dispositions[index] = (LEFT_OUT, _("signatures are not published"))
         elif name and len(filled) == 1:
             reading.append(index, name, filled[0])

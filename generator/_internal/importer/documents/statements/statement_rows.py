@@ -91,7 +91,7 @@ def understand(reading: DocumentReading, index: int, what: str) -> None:
 
 def doubt_sum(reading: DocumentReading, row: StatementRow, stated: Decimal, computed: Decimal) -> None:
     """Mark a line OPEN because its total differs from the computed sum."""
-    why = _("「{label}」写的是 {stated}，按各行算是 {computed}")
+    why = _("“{label}” says {stated}, but the rows give {computed}")
     doubt(reading, row.place, why.format(label=row.label, stated=stated, computed=computed))
 
 
@@ -118,17 +118,17 @@ def statement_rows(
         if again := sides_of(cells):
             sides = again
             found += [[] for _side in sides]
-            understand(reading, index, _("表头"))
+            understand(reading, index, _("heading"))
             continue
         if is_signers(row_text(cells)) or _is_note(cells):
             continue
         known = {column for side in sides for column in side.kinds}
         if any(text for column, text in enumerate(cells) if column not in known):
-            doubt(reading, index, _("有的格子上面没有认得的表头"))
+            doubt(reading, index, _("Some cells are not under a known heading"))
         for side, listed in zip(sides, found[-len(sides) :], strict=True):
             listed.extend(filter(None, [_row(reading, index, cells, side, factor)]))
         if not any(listed and listed[-1].place == index for listed in found):
-            understand(reading, index, _("没有数的行"))
+            understand(reading, index, _("row without figures"))
     return [row for listed in found for row in listed]
 
 
@@ -153,7 +153,7 @@ def _row(
             continue
         amount = read_amount(texts[kind])
         if amount is None or not label:
-            doubt(reading, index, _("有一格读不出是哪一项、多少钱"))
+            doubt(reading, index, _("One cell has no readable label or amount"))
             continue
         yuan = amount.number * (1 if amount.has_unit else side.factors[column] or factor)
         amounts[kind] = yuan.quantize(_FEN, ROUND_HALF_UP) + 0

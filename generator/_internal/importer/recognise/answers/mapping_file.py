@@ -42,7 +42,7 @@ def load_confirmed(
     found = {}
     for name in section.names():
         if name not in items and name != STATEMENT:
-            section.fail(_("没有公开项目「{item}」").format(item=name), name)
+            section.fail(_("There is no disclosure item “{item}”").format(item=name), name)
         names = {column.name for version in items.get(name, ()) for column in version.schema.fields}
         found[name] = _read(section.section(name), names or set(COLUMN_NAMES))
     section.close()
@@ -55,15 +55,15 @@ def _read(section: Section, field_names: set[str]) -> ColumnMapping:
     targets = {heading: columns.text(heading, "") for heading in columns.names()}
     for heading, name in targets.items():
         if name and name not in (*field_names, *HEADER[4:]):
-            columns.fail(_("没有「{key}」这一列").format(key=name), heading)
+            columns.fail(_("There is no column “{key}”").format(key=name), heading)
     replacements: dict[tuple[str, str], str] = {}
     for name, spellings in values.entries():
         if name not in field_names:
-            values.fail(_("没有「{key}」这一列").format(key=name), name)
+            values.fail(_("There is no column “{key}”").format(key=name), name)
         replacements |= {(name, spelling): spellings.text(spelling) for spelling in spellings.names()}
     for name in constants.names():
         if name not in field_names:
-            constants.fail(_("没有「{key}」这一列").format(key=name), name)
+            constants.fail(_("There is no column “{key}”").format(key=name), name)
     return ColumnMapping(targets, replacements, {name: constants.text(name) for name in constants.names()})
 
 
@@ -84,7 +84,10 @@ def merged(earlier: ColumnMapping, later: ColumnMapping) -> ColumnMapping:
 def confirmed_text(confirmed: Mapping[str, ColumnMapping]) -> str:
     """Return the text of a mapping file; equal mappings give the same bytes."""
     lines = [
-        _("# 导入表格时确认过的对应：表头是哪一列、写法怎样改、缺的列填什么。由 cunwu import 写，可以手改。")
+        _(
+            "# Choices confirmed when importing tables: which column a heading is, how spellings change, "
+            "what missing columns hold. Written by cunwu import, may be edited by hand."
+        )
     ]
     for name in sorted(confirmed):
         lines.append(f"{name}:")

@@ -125,7 +125,12 @@ def _flatten(items: Mapping[str, Topics]) -> list[tuple[str, str, str, str]]:
 
 def _to_yaml(answers: Mapping[tuple[str, str, str], str]) -> str:
     """Return the text of a file of answers; equal answers give the same bytes."""
-    lines = [_("# 导入表格时答过的问题。里面可能有姓名，不要放进公开的仓库。由 cunwu import 写，可以手改。")]
+    lines = [
+        _(
+            "# Answers given while importing sheets. They can hold names: "
+            "keep them out of the public repository. Written by cunwu import; may be edited by hand."
+        )
+    ]
     last = ("", "")
     for (item, topic, wording), answer in sorted(answers.items()):
         quoted = [json.dumps(text, ensure_ascii=False) for text in (topic, wording, answer)]

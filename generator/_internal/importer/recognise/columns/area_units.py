@@ -84,7 +84,7 @@ def _units_of_rows(draft: BlockDraft) -> dict[int, tuple[int, str]]:
         units = {row: match[1] for row, text in texts.items() if (match := _UNIT_CELL.fullmatch(text))}
         found |= {row: (label.column, _canonical_unit(unit)) for row, unit in units.items()}
         if units and len(units) == len(texts) and label in draft.unplaced:
-            draft.leave(label, _("各行面积的单位"))
+            draft.leave(label, _("The unit of each row's area"))
     return found
 
 
@@ -114,7 +114,7 @@ def _read_column(
         text = f"{figure:f}{unit}" if not column.unit else None
         text = text or written(figure * _MU_PER_UNIT[unit] / _MU_PER_UNIT[expected], column)
         if text is None or len(units) > 1:
-            message_args = {"unit": _("、").join(units), "column": column.name, "expected": expected}
+            message_args = {"unit": _(", ").join(units), "column": column.name, "expected": expected}
             draft.say("sheet-unit", label, column.name, **message_args)
             return True
         other_units.add(unit)
@@ -126,7 +126,7 @@ def _read_column(
             "sheet-area-converted",
             label,
             column.name,
-            unit=_("、").join(sorted(other_units)),
+            unit=_(", ").join(sorted(other_units)),
             expected=expected,
         )
     return bool(other_units)

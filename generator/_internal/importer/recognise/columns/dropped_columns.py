@@ -73,9 +73,9 @@ def check_dropped_columns(draft: BlockDraft) -> None:
         is_hushed = folded(label.text) in map(folded, vocabulary.schema.unshown)
         is_unpublished = is_hushed or vocabulary.is_unshown(label.upper, label.lower)
         if report_states(draft, label):
-            draft.leave(label, _("状态，网页上没有这一列"))
+            draft.leave(label, _("a status, for which the site has no column"))
         elif vocabulary.sides and _is_breakdown(draft, label):
-            draft.leave(label, _("逐行核对过，是收入或支出的分项"))
+            draft.leave(label, _("checked in every row: it is a part of the income or expense"))
         elif not is_unpublished and not _is_count(draft, label) and may_be_missing(draft, label):
             draft.ask_for_field(label)
         elif content := _significant_content(draft, label):
@@ -83,13 +83,16 @@ def check_dropped_columns(draft: BlockDraft) -> None:
         elif is_unpublished:
             is_subject = "科目" in label.text and bool(draft.vocabulary.sides)
             draft.leave(
-                label, _("科目，只用来定类别") if is_subject else _("经手、审批、票据等，网页上没有这一列")
+                label,
+                _("an account, used only to choose the category")
+                if is_subject
+                else _("Handled by, approved by, receipts and the like: the pages have no such column"),
             )
         elif _holds_personal_numbers(draft, label):
-            draft.leave(label, _("个人信息，没有读入"))
-            draft.report("sheet-personal-column", None, label.column, kind=_("长号码"))
+            draft.leave(label, _("personal information, not read"))
+            draft.report("sheet-personal-column", None, label.column, kind=_("long numbers"))
         else:
-            draft.leave(label, _("网页上没有这一列"))
+            draft.leave(label, _("the page has no such column"))
             draft.say_left(label)
             report_remarks(draft, label)
 
@@ -152,26 +155,26 @@ def _is_one_account(draft: BlockDraft, texts: set[str]) -> bool:
 def _significant_content(draft: BlockDraft, label: HeadingLabel) -> str:
     """Return what a column holds that may change the meaning of the table's figures, or ""."""
     if draft.is_of_payments and (_has_other_months(draft, label) or _has_other_days(draft, label)):
-        return _("不在本期的月份")
+        return _("months outside this period")
     if draft.is_of_payments and _has_other_categories(draft, label):
-        return _("和标题不一样的类别")
+        return _("a different category from the title")
     if draft.is_of_payments and _has_unexplained_months(draft, label):
-        return _("月数，看不出金额是一个月的还是几个月的")
+        return _("a number of months, and it is unclear whether the amounts are for one month or all")
     if draft.is_of_payments and _changes_quantity(draft, label):
-        return _("算金额时加减过的数量")
+        return _("quantities that were added or subtracted to calculate the amounts")
     if draft.vocabulary.sides and not OF_OTHERS.search(label.text) and not _is_of_bank(draft):
         accounts = {account_named(text) for text in draft.cells.texts(label).values()}
         if accounts == {"现金", "银行"} and draft.in_role("account") is None:
-            return _("现金和银行两个账户")
+            return _("two accounts, cash and bank")
     if (draft.is_of_payments or draft.vocabulary.sides) and _is_unexplained_money(draft, label):
-        return _("金额，和别的列算不到一起")
+        return _("amounts that do not add up with the other columns")
     is_register = not draft.is_of_payments and not draft.vocabulary.sides
     if is_register and _is_unreconciled_money(draft, label):
-        return _("金额，和别的列算不到一起")
+        return _("amounts that do not add up with the other columns")
     if is_register and says_settled(draft, label):
-        return _("哪几行已经结清、处置或终止")
+        return _("which rows are settled, disposed of or ended")
     if is_register and _OF_OWNER.search(label.text) and len(set(draft.cells.texts(label).values())) > 1:
-        return _("各行归谁所有")
+        return _("who owns each row")
     return ""
 
 
@@ -359,7 +362,7 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
     if money and (foreign := next(others, "")):
         draft.ask("sheet-unit", label, unit=foreign, column=money[0].field.name, expected="元")
     elif money and units and all(money_factor(unit) for unit in units):
-        draft.leave(label, _("各行金额的单位"))
+        draft.leave(label, _("the unit of each row's amounts"))
         _append_units(draft, texts, [column.index for column in money if column.factor is None])
     elif units and all(measure_in(f"1{unit}") in MEASURES for unit in units):
         # Only the figure beside the unit is counted in it.

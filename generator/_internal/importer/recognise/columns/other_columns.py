@@ -44,7 +44,7 @@ def village_column(draft: BlockDraft) -> int | None:
                     draft.release(label)
                 return label.column
             if label != group:
-                draft.leave(label, _("各行都是本村"))
+                draft.leave(label, _("every row names this village"))
         elif has_others and table_village is not None and (are_villages or draft.is_of_payments):
             _report_other_villages(draft, label)
     return None
@@ -74,9 +74,9 @@ def _possible_village_labels(draft: BlockDraft, addresses: Sequence[HeadingLabel
 
 def _report_other_villages(draft: BlockDraft, label: HeadingLabel) -> None:
     if label in draft.unplaced:
-        draft.ask("sheet-column-matters", label, holds=_("别的村的村名"))
+        draft.ask("sheet-column-matters", label, holds=_("names of other villages"))
     elif not draft.vocabulary.is_confirmed(label.upper, label.lower):
-        draft.say("sheet-column-matters", label, holds=_("别的村的村名"))
+        draft.say("sheet-column-matters", label, holds=_("names of other villages"))
 
 
 def compare_sums_in_words(draft: BlockDraft) -> None:

@@ -29,7 +29,7 @@ def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: V
         and any(not grid.rows[row][label.column].is_blank for row in table.rows)
     )
     names = {column_name(column) for _party, column in found}
-    why = _("对方、经办人、审批人不进公开的表")
+    why = _("the payee, handler and approver are not included in the public table")
     plan.skipped = [replace(s, why=why) if s.row is None and s.column in names else s for s in plan.skipped]
     plan.findings = [
         one

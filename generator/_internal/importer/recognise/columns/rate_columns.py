@@ -60,7 +60,9 @@ def place_rates(draft: BlockDraft) -> None:
         elif any(
             not _unresolved_denominators(draft, other, column) for other in draft.labels_of(column.name)
         ):
-            draft.leave(label, _("是单价或标准，「{column}」另有一列").format(column=column.name))
+            draft.leave(
+                label, _("A price or a rate; “{column}” has a column of its own").format(column=column.name)
+            )
         else:
             _ask_if_rate(draft, label, column, denominators)
 
@@ -77,7 +79,7 @@ def settle_worded_rates(draft: BlockDraft) -> None:
     if is_proved or units == {_unit_of_quantity(draft)}:
         draft.plan.cells |= {(row, rate.column): text_cell(text) for row, (text, per) in parts.items() if per}
     elif amount and parts and (units or not figures(rate)):
-        draft.leave(rate, _("网页上没有这一列"))
+        draft.leave(rate, _("the page has no such column"))
         draft.say_left(rate)
 
 
@@ -131,7 +133,7 @@ def doubt_amounts(draft: BlockDraft) -> None:
     _check_idle_land(draft)
     for label, column in _money_columns(draft):
         if "元" not in label.text and (measure := _IN_KIND.search(label.text)):
-            _ask_meaning(draft, label, column, _("是按{unit}算的，不是元").format(unit=measure[1]))
+            _ask_meaning(draft, label, column, _("is counted in {unit}, not in yuan").format(unit=measure[1]))
         if not column.name.startswith("年租") or draft.vocabulary.is_confirmed(label.upper, label.lower):
             continue
         if unit := _rate_in_rows(draft, label):
@@ -139,9 +141,19 @@ def doubt_amounts(draft: BlockDraft) -> None:
         elif re.search("[年月]", label.text) or _denominators(label):
             continue
         elif word := _non_annual_words(draft):
-            _ask_meaning(draft, label, column, _("没有写明是一年的，表里又写着「{word}」").format(word=word))
+            _ask_meaning(
+                draft,
+                label,
+                column,
+                _("does not say that it is for one year, and the sheet says “{word}”").format(word=word),
+            )
         elif _may_cover_whole_term(draft, label):
-            _ask_meaning(draft, label, column, _("没有写明是一年的，还是整个合同期的（那是「合同总额」）"))
+            _ask_meaning(
+                draft,
+                label,
+                column,
+                _("does not say whether it is for one year or for the whole term (which is “合同总额”)"),
+            )
         elif draft.in_role("standard") is None and label.text != column.name:
             draft.say("sheet-heading-likely", label, column.name, column=column.name)
 
@@ -168,7 +180,9 @@ def _check_cumulative_rent(draft: BlockDraft) -> None:
             sum(part_figures.get(row, 0) for part_figures in figures) > rent for row, rent in rents.items()
         )
         if exceeds or any("累计" in label.text for label in draft.labels):
-            _ask_meaning(draft, *parts[0], _("没有写明是今年的，还是历年累计的"))
+            _ask_meaning(
+                draft, *parts[0], _("does not say whether it is for this year or is a cumulative total")
+            )
 
 
 def _check_repaid_in_remarks(draft: BlockDraft) -> None:
@@ -181,7 +195,12 @@ def _check_repaid_in_remarks(draft: BlockDraft) -> None:
     if repaid and not draft.vocabulary.is_confirmed(closing.upper, closing.lower):
         column = draft.vocabulary.schema.field_named(str(draft.vocabulary.schema.name_of("closing")))
         _ask_meaning(
-            draft, closing, column, _("看不出是否已经减去表里写着「{word}」的数").format(word=repaid[0])
+            draft,
+            closing,
+            column,
+            _("does not show whether what the sheet calls “{word}” has been taken off").format(
+                word=repaid[0]
+            ),
         )
 
 
@@ -191,7 +210,12 @@ def _check_idle_land(draft: BlockDraft) -> None:
         return
     for label in draft.labels_of("闲置"):
         if "未发包" in label.text and not draft.vocabulary.is_confirmed(label.upper, label.lower):
-            _ask_meaning(draft, label, draft.vocabulary.schema.field_named("闲置"), _("也可能是集体自己在用"))
+            _ask_meaning(
+                draft,
+                label,
+                draft.vocabulary.schema.field_named("闲置"),
+                _("may also be land that the collective uses itself"),
+            )
 
 
 def _money_columns(draft: BlockDraft) -> list[tuple[HeadingLabel, Field]]:
@@ -268,7 +292,9 @@ def _ask_meaning(draft: BlockDraft, label: HeadingLabel, column: Field, doubt: s
 
 
 def _ask_if_rate(draft: BlockDraft, label: HeadingLabel, column: Field, denominators: set[str]) -> None:
-    _ask_meaning(draft, label, column, _("是每{unit}的数").format(unit=_("、").join(sorted(denominators))))
+    _ask_meaning(
+        draft, label, column, _("is a figure per {unit}").format(unit=_(", ").join(sorted(denominators)))
+    )
 
 
 def _check_product_units(draft: BlockDraft) -> None:
@@ -358,6 +384,6 @@ def _check_remainder(draft: BlockDraft) -> None:
             continue
         is_answered = draft.vocabulary.is_confirmed(closing.upper, closing.lower)
         if not is_answered and any(draft.cells.figures(less[0]).values()):
-            doubt = _("看不出是否已经减去「{less}」（没有减的是「{opening}」）")
+            doubt = _("may be the sum before or after “{less}” is taken off (the sum before is “{opening}”)")
             doubt = doubt.format(less=draft.heading(less[0]), opening=schema.name_of("opening"))
             _ask_meaning(draft, closing, schema.field_named(rule.is_), doubt)

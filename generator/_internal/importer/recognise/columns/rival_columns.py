@@ -84,7 +84,7 @@ def _without_components(draft: BlockDraft, matches: Sequence[HeadingLabel]) -> l
         return list(matches)
     for label in (*matches, *draft.unplaced):
         if stems[label] in parts:
-            draft.leave(label, _("只是其中一项的数，金额是几项的合计"))
+            draft.leave(label, _("The figure of one part only, while the amount is the sum of several"))
     return [label for label in matches if stems[label] not in parts]
 
 
@@ -101,12 +101,16 @@ def _without_unchosen(
     kept = chosen or filled or [matches[0]]
     for label in matches:
         if label not in kept:
-            draft.leave(label, _replaced_reason(kept[0], column) if chosen else _("有表头，没有内容"))
+            draft.leave(
+                label, _replaced_reason(kept[0], column) if chosen else _("has a heading but no content")
+            )
     return kept
 
 
 def _replaced_reason(winner: HeadingLabel, column: Field) -> str:
-    return _("「{column}」取的是 {letters} 列").format(column=column.name, letters=column_name(winner.column))
+    return _("“{column}” is taken from column {letters}").format(
+        column=column.name, letters=column_name(winner.column)
+    )
 
 
 def _keep(draft: BlockDraft, column: Field, winner: HeadingLabel, rivals: Sequence[HeadingLabel]) -> None:
@@ -119,7 +123,7 @@ def _keep(draft: BlockDraft, column: Field, winner: HeadingLabel, rivals: Sequen
 
 def _ask(draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel]) -> None:
     """Ask once, at the second column: to take it or to leave it out are both answers."""
-    headings = _("、").join(f"{column_name(label.column)} {draft.heading(label)}" for label in matches)
+    headings = _(", ").join(f"{column_name(label.column)} {draft.heading(label)}" for label in matches)
     _keep(draft, column, matches[0], matches[2:])
     draft.ask("sheet-heading-twice", matches[1], column=column.name, headings=headings)
 
@@ -222,7 +226,9 @@ def _cannot_be_total(
 
 
 def _ignore_terms(draft: BlockDraft, result: HeadingLabel, terms: Sequence[HeadingLabel]) -> None:
-    why = _("逐行核对过，已算在 {letters} 列里").format(letters=column_name(result.column))
+    why = _("checked in every row: it is counted in column {letters}").format(
+        letters=column_name(result.column)
+    )
     for label in terms:
         if label in draft.unplaced:
             draft.leave(label, why)
@@ -275,7 +281,7 @@ def _drop_misleading_rate(draft: BlockDraft) -> None:
         return
     due = next((label for label in others if is_product(cells.figures(label), factors)), None)
     if due is not None:
-        why = _("按这个标准算出的是 {letters} 列，不是实际发的数")
+        why = _("this rate gives column {letters}, not what was paid")
         draft.leave(standard, why.format(letters=column_name(due.column)))
 
 

@@ -144,7 +144,7 @@ class _Gaps:
         schema = self.item.schema
         group = schema.name_of("group") if schema.name_of("person") else None
         if group and self._is_empty(group) and (word := group_in_titles(self.around.texts)):
-            self.fill(self.reading.records, group, word, _("标题"))
+            self.fill(self.reading.records, group, word, _("Title"))
 
     def still_missing(self) -> list[str]:
         """Return the columns that are still empty, and that the clerk must supply."""
@@ -202,7 +202,7 @@ class _Gaps:
             record.cells[name] = assumed if record.is_opening and opening_matches and any(named) else fallback
         for word in sorted(set(named) - {""}):
             matching = [record for record, stated in rows if stated == word]
-            self.fill(matching, name, word, _("各行写的"))
+            self.fill(matching, name, word, _("what the rows say"))
 
     def fill_saved_defaults(self) -> None:
         """Fill the columns that the clerk answered for earlier sheets, unless this one's titles say more."""
@@ -227,7 +227,7 @@ class _Gaps:
             word = from_titles if from_titles and answers.answer(topic, from_titles) != default else default
             if isinstance(word, str):
                 empty = [record for record in self.reading.records if not record.cells[name]]
-                self.fill(empty, name, word, _("标题") if word == from_titles else _("上次的回答"))
+                self.fill(empty, name, word, _("Title") if word == from_titles else _("your earlier answer"))
 
     def fill_series(self) -> None:
         """Fill in the entity and the account, from the balance brought forward or from the titles."""
@@ -259,7 +259,7 @@ class _Gaps:
         for name in empty:
             word = self._titled(self.missing[name])
             if word:
-                self.fill(records, name, word, _("标题"))
+                self.fill(records, name, word, _("Title"))
 
     def fill_constant(self, column: Field) -> None:
         """Fill a missing column with one value, taken from the titles or from the earlier tables."""
@@ -269,9 +269,9 @@ class _Gaps:
         before = {row.get(name, "") for row in self.around.earlier}
         if word := self._titled(column) or kind_by_side(column, self.around.texts):
             if not leaves_side_open(word, self.around.texts):
-                self.fill(self.reading.records, name, word, _("标题"))
+                self.fill(self.reading.records, name, word, _("Title"))
         elif len(before) == 1 and (word := before.pop()) and not side_of_debt(word):
-            self.fill(self.reading.records, name, word, _("上期的表"))
+            self.fill(self.reading.records, name, word, _("last period's table"))
         elif not before:
             for record in self.reading.records:
                 record.cells[name] = column.default
@@ -288,7 +288,7 @@ class _Gaps:
     def _fill_from_balance(self, name: str, word: str) -> None:
         """Fill a column from the previous period's account; report that unless the value is the default."""
         if word != self.missing[name].default:
-            self.fill(self.reading.records, name, word, _("上期的余额"))
+            self.fill(self.reading.records, name, word, _("the previous period's balance"))
             return
         for record in self.reading.records:
             record.cells[name] = word

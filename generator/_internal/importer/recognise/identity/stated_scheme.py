@@ -15,7 +15,7 @@ from generator._internal.importer.recognise.identity.scheme_names import name_in
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import is_slug
 from generator._internal.model.resource import Resource
@@ -27,7 +27,7 @@ from generator._internal.tables.row_data.row_records import Record
 
 UNKNOWN_SCHEME = "sheet-scheme-unknown"
 _CHINESE = lazy_regex(r"[\u4e00-\u9fff]")
-_IN_TITLE = N_("名单的名字，写在网页的标题上")
+_IN_TITLE = N_("the list's name, shown in the page's title")
 
 
 def by_scheme(
@@ -102,7 +102,7 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
     is_lost = len(slugs) > 1 or not all(_slug(one, item) for one in names)
     is_unfit = is_unfit or (slug != placed and item.open_schemes is None)
     if is_unfit or (is_lost and not item.scheme_named(placed)):
-        quoted = replace(sheet.reporter, hides_all=is_personal).shown(_("、").join(sorted(names)) or name)
+        quoted = replace(sheet.reporter, hides_all=is_personal).shown(_(", ").join(sorted(names)) or name)
         finding = _unknown_scheme_finding(quoted, stated, item, sheet)
         findings = (*_without_column_reminder(draft, stated).findings, finding)
         return replace(draft, slug="" if is_unfit else slug, findings=findings)
@@ -138,7 +138,7 @@ def _unknown_scheme_finding(
 ) -> CellFinding:
     """Return the finding for an unusable scheme, placed at the first text that states one."""
     cell = (stated[0].row, stated[0].column) if stated else (None, None)
-    known = _("、").join(item.schemes.values())
+    known = _(", ").join(item.schemes.values())
     return sheet.reporter.finding(
         UNKNOWN_SCHEME, *cell, name=name, item=item.title, known=known, schema=item.source
     )
@@ -217,7 +217,7 @@ def _stored_spelling(slug: str, item: DisclosureItem, stored: Iterable[str]) -> 
 
 def _understood(draft: ParsedTable, stated: Sequence[SheetText]) -> ParsedTable:
     skipped = (
-        replace(one, why=_(_IN_TITLE), is_understood=True, kind=SkippedKind.SCHEME)
+        replace(one, why=translate_message(_IN_TITLE), is_understood=True, kind=SkippedKind.SCHEME)
         if one.column in _columns(stated)
         else one
         for one in draft.skipped
@@ -227,7 +227,7 @@ def _understood(draft: ParsedTable, stated: Sequence[SheetText]) -> ParsedTable:
 
 def with_scheme_columns(spans: Iterable[CellSpan], drafts: Sequence[ParsedTable]) -> Iterator[CellSpan]:
     """Yield the dispositions of a sheet's cells; those that gave a draft its scheme are understood."""
-    why = _(_IN_TITLE)
+    why = translate_message(_IN_TITLE)
     columns = {
         (one.sheet, one.column) for draft in drafts for one in draft.skipped if one.kind is SkippedKind.SCHEME
     }

@@ -31,7 +31,7 @@ def join_category_columns(draft: BlockDraft) -> None:
         first, *others = labels
         draft.plan.cells |= {(row, first.column): cell for row, cell in cells.items()}
         draft.cells.join(first, others)
-        why = _("和 {letters} 列合起来，收作「{column}」")
+        why = _("joined with column {letters} and taken as “{column}”")
         for label in others:
             draft.leave(label, why.format(letters=column_name(first.column), column=side.name))
 

@@ -69,7 +69,11 @@ def ask_about_months(reading: ItemReading) -> list[CellFinding]:
     questions: dict[_DatedEntry, CellFinding] = {}
     for entry, row in found:
         if entry.record.row not in reading.answered and entry not in questions:
-            source = _("这一行写的月份") if row == entry.record.row else _("第 {line} 行的合计或结余")
+            source = (
+                _("the month in this row")
+                if row == entry.record.row
+                else _("the total or balance in row {line}")
+            )
             message_args = {"month": int(entry.month[5:]), "source": source.format(line=row + 1)}
             questions[entry] = reading.ask("sheet-month-differs", entry.record, day, **message_args)
     return list(questions.values())

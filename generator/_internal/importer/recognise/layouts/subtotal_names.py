@@ -56,7 +56,7 @@ class _SubtotalLabels:
                 ends.append((total, indexes[-1], name))
         for total, last, name in ends:
             if self._continues_past_total(total, last, name):
-                self._ask(total, _("说这一段完了，下面各行却没有自己的小标题"))
+                self._ask(total, _("ends a section, and the rows below it have no heading of their own"))
 
     def _indexes_of(self, total: Subtotal) -> list[int]:
         """Return the positions of a total's records, with the opening that stands just above them."""
@@ -109,7 +109,7 @@ class _SubtotalLabels:
             and not self._has_explicit_value(first, name)
             and not self._agree(name, before[first], value)
         ):
-            self._ask(total, _("和上面的标题写的不一样"))
+            self._ask(total, _("differs from the heading above"))
             return
         for index in indexes:
             record = self._records[index]
@@ -157,7 +157,7 @@ class _SubtotalLabels:
         grid = self._reading.grid
         first = self._records[indexes[0]].row
         if says_unpaid(self._item.schema, words):
-            self._ask(total, _("说的像是没有实际收付的钱"))
+            self._ask(total, _("seems to refer to money that was not paid"))
         elif len(indexes) < len(self._records) and total.row not in self._reading.answered:
             texts = (normalise_label(whole_row_text(grid, row)) for row in (first - 1, first))
             if not any(rest in text for text in texts):

@@ -134,10 +134,10 @@ def _by_debit_and_credit_accounts(draft: BlockDraft) -> int | None:
         cells[row, debit.column] = text_cell(_LINE_WORDS["income" if into else "expense"])
         cells[row, credit.column] = text_cell(into or out_of)
         if not into and not out_of:
-            _skip_row(draft, row, _("借贷两方都不是现金或银行存款"))
+            _skip_row(draft, row, _("neither the debit nor the credit is cash or bank"))
     draft.take(amount, draft.vocabulary.sides["income"])
     draft.take(credit, schema.field_named(name))
-    draft.leave(debit, _("用来分收入和支出"))
+    draft.leave(debit, _("used to tell income from expense"))
     return debit.column
 
 
@@ -213,9 +213,9 @@ def _refuse(draft: BlockDraft, row: int) -> int:
     """Report the list once, and read none of it: every other finding would be of a doubled entry."""
     draft.report("sheet-vouchers", row)
     for label in list(draft.unplaced):
-        draft.leave(label, _("凭证表，没有读入"))
+        draft.leave(label, _("a list of vouchers, not read"))
     for line in draft.table.rows:
-        _skip_row(draft, line, _("凭证表，没有读入"))
+        _skip_row(draft, line, _("a list of vouchers, not read"))
     return BY_SIGN
 
 
@@ -248,7 +248,11 @@ def _keep_money(
                     above = cell
         for row in rows:
             if row not in accounts:
-                _skip_row(draft, row, _("凭证的另一方，不是现金或银行存款；借贷核对相等"))
+                _skip_row(
+                    draft,
+                    row,
+                    _("the voucher's other side, which is neither cash nor bank; debits and credits agree"),
+                )
 
 
 def _check_and_skip_totals(draft: BlockDraft, lines: VoucherLines, rows: Sequence[int]) -> None:
@@ -272,7 +276,11 @@ def _check_and_skip_totals(draft: BlockDraft, lines: VoucherLines, rows: Sequenc
                         "column": draft.heading(label),
                     }
                     draft.report("sheet-total", row, label.column, **message_args)
-        _skip_row(draft, row, _("{word}：借贷两方的合计，不是收入和支出").format(word=word))
+        _skip_row(
+            draft,
+            row,
+            _("{word}: the total of debits and credits, not of income and expense").format(word=word),
+        )
 
 
 def _map_debit_to_income(draft: BlockDraft, lines: VoucherLines) -> int | None:
@@ -285,7 +293,7 @@ def _map_debit_to_income(draft: BlockDraft, lines: VoucherLines) -> int | None:
                 draft.take(label, sides[side], column.name)
         return None
     draft.take(amount, sides["income"])
-    draft.leave(lines.marks, _("用来分收入和支出"))
+    draft.leave(lines.marks, _("used to tell income from expense"))
     for side, figures in (("income", lines.debits), ("expense", lines.credits)):
         draft.plan.cells |= {(row, lines.marks.column): text_cell(_LINE_WORDS[side]) for row in figures}
     return lines.marks.column

@@ -65,7 +65,7 @@ def settle_debt_sides(reading: ItemReading) -> Iterator[CellFinding]:
             *_sides_from_village_name(reading, record, village),
         )
         if source := next((text for text, is_claim in sides if is_claim != _IS_CLAIM[word]), ""):
-            means = _("别人欠村里的") if _IS_CLAIM[word] else _("村里欠别人的")
+            means = _("money owed to the village") if _IS_CLAIM[word] else _("money the village owes")
             yield reading.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
 
 
@@ -83,7 +83,7 @@ def ask_about_tenants(reading: ItemReading) -> Iterator[CellFinding]:
 
 def side_of_debt(kind: str) -> str:
     """Return whether a kind is a claim or a debt of the village, in a word; "" for any other kind."""
-    return "" if kind not in _IS_CLAIM else _("债权") if _IS_CLAIM[kind] else _("债务")
+    return "" if kind not in _IS_CLAIM else _("Claims") if _IS_CLAIM[kind] else _("Debts")
 
 
 def kind_by_side(column: Field, titles: Sequence[str]) -> str:
@@ -110,26 +110,29 @@ def _sides_from_village_name(
     for heading, is_claim in ((_CREDITOR, True), (_OWING, False)):
         for label, text in reading.texts(record, heading).items():
             if village and text.startswith((village, "本村")):
-                yield _("这一行的「{word}」").format(word=label.text), is_claim
+                yield _("“{word}” in this row").format(word=label.text), is_claim
 
 
 def _side_evidence(reading: ItemReading, record: Record, section: str) -> Iterator[tuple[str, bool]]:
     """Yield each part of the sheet that says who owes, and whether it makes the row a claim."""
     for text in reading.texts(record, _DIRECTION_HEADING).values():
         if text in _DIRECTIONS:
-            yield _("这一行的「{word}」").format(word=text), _DIRECTIONS[text]
+            yield _("“{word}” in this row").format(word=text), _DIRECTIONS[text]
     if lent := _LENT.search(" ".join(reading.texts(record, _ANY_HEADING).values())):
-        yield _("这一行的「{word}」").format(word=lent[0]), True
+        yield _("“{word}” in this row").format(word=lent[0]), True
     debtors = {
         bool(_DEBTOR.search(label.text)) for label, text in reading.texts(record, _PARTY).items() if text
     }
     if debtors == {True}:
-        yield _("表头"), True
+        yield _("heading"), True
     named = _sides_named(reading.titles)
     if section in _IS_CLAIM:
-        yield _("上面的小标题"), _IS_CLAIM[section]
+        yield _("the section label above"), _IS_CLAIM[section]
     elif len(named) == 1:
-        yield _("标题"), _DIRECTIONS[named[0]]
+        yield _("Title"), _DIRECTIONS[named[0]]
     elif record.block and _KIND in record.added.values():
         # One answer for the whole sheet cannot say what appears on either side of it.
-        yield from ((_("左右两栏若一边是债权、一边是债务，这一栏"), is_claim) for is_claim in (True, False))
+        yield from (
+            (_("if one half of the sheet is receivables and the other debts, this half"), is_claim)
+            for is_claim in (True, False)
+        )

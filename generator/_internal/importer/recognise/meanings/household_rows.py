@@ -64,20 +64,22 @@ def ask_about_households(reading: ItemReading) -> list[CellFinding]:
         if _GROUP.fullmatch(name):
             groups.append(record)
         elif _COLLECTIVE.search(name):
-            reasons[_position(record)] = _("这一行写的是集体，不是农户")
+            reasons[_position(record)] = _("This row names the collective, not a household")
         elif _is_no_person(name, lacks_number=is_numbered and not _has_number(reading, record)):
-            reasons[_position(record)] = _("这一行写的不像是人名")
+            reasons[_position(record)] = _("This row does not seem to name a person")
         elif _is_several_households(reading, record, person):
-            reasons[record.row, record.block] = _("这一行写的像是好几户")
+            reasons[record.row, record.block] = _("This row seems to stand for several households")
     if members:
         reasons = {
-            _position(members[0]): _("这一行是户主的家人（这样的共 {count} 行）").format(count=len(members))
+            _position(members[0]): _(
+                "This row is a member of a householder's family (rows like it: {count})"
+            ).format(count=len(members))
         }
     if groups and not any(record.row in reading.answered for record in groups):
         reasons = {key: reason for key, reason in reasons.items() if key not in set(map(_position, groups))}
-        reasons[_position(groups[0])] = _("这一行写的是组，不是户主（这样的共 {count} 行）").format(
-            count=len(groups)
-        )
+        reasons[_position(groups[0])] = _(
+            "This row names a group, not a head of household (rows like it: {count})"
+        ).format(count=len(groups))
     return [
         reading.ask("sheet-not-household", record, person, doubt=reasons[_position(record)])
         for record in reading.records
@@ -142,7 +144,7 @@ def _rows_with_repeated_name(
         if same is None:
             earlier.append(record)
         else:
-            yield _position(record), _("这一行和第 {line} 行是同一个姓名").format(line=same.row + 1)
+            yield _position(record), _("This row has the same name as row {line}").format(line=same.row + 1)
 
 
 def _rows_with_repeated_number(
@@ -158,7 +160,10 @@ def _rows_with_repeated_number(
                 (number, *_list_of(reading, record), record.cells.get(group, "")), record
             )
             if earlier is not record:
-                yield _position(record), _("这一行和第 {line} 行是同一个户号").format(line=earlier.row + 1)
+                yield (
+                    _position(record),
+                    _("This row has the same household number as row {line}").format(line=earlier.row + 1),
+                )
 
 
 def _list_of(reading: ItemReading, record: Record) -> tuple[str, ...]:

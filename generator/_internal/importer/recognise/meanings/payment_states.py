@@ -179,7 +179,7 @@ def _unusual(texts: Mapping[int, str]) -> list[str]:
 def _quoted(draft: BlockDraft, state: str) -> str:
     """Return a state as a finding may quote it: a longer text may say who fetched the money, or why not."""
     if not state:
-        return _("（空）")
+        return _("(empty)")
     is_plain = len(state) <= _LONGEST_STATE and (
         FAILED.match(state) or UNPAID.match(state) or "代" not in state
     )

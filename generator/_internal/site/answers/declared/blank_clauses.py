@@ -35,7 +35,7 @@ def beside_figure(wording: str, figure: str, heading: str) -> str:
             # "A, B and C" without C is "A and B".
             joints[-1] = joint
     text = "".join(joint + clause for joint, clause in zip(joints, clauses, strict=True))
-    return _("{text}。").format(text=text) if text else ""
+    return _("{text}.").format(text=text) if text else ""
 
 
 def with_blanks_named(wording: str, rows: Rows, main_figure: str) -> str:
@@ -52,7 +52,7 @@ def with_blanks_named(wording: str, rows: Rows, main_figure: str) -> str:
     for place, clause in enumerate(clauses):
         names = [name for _words, name, _form in pieces_of(clause) if name]
         if len(names) == 1 and names[0] in numbers and set(rows.cells(names[0])) == {None}:
-            clauses[place] = _("「{column}」没有写").format(column=translate_term(names[0]))
+            clauses[place] = _("“{column}” is blank").format(column=translate_term(names[0]))
             blanks += 1
             is_main = is_main or main_figure == f"{{{names[0]}}}"
         elif numbers.intersection(names):

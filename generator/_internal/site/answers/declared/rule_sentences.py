@@ -48,7 +48,7 @@ class RuleSentences:
             return None
         # Do not claim that no row matches while a row with a blank cell might.
         if is_first and sentence.none and rows.unsure and not rows.rows:
-            doubt = _("表中信息不全，无法确定。")
+            doubt = _("the tables do not answer this.")
             self.brief = reduce(join_sentences, self._blank_cells(rows, choice), doubt)
             return self._with_span(self.brief, choice)
 
@@ -93,7 +93,7 @@ class RuleSentences:
             wording = translate_term("" if rows.unsure else sentence.none)
         tables = self._figures.rows.year(self._resource) if choice.is_over_year else self._figures.tables
         if wording and not rows.rows and not is_complete(self._village, tables):
-            wording = _("表中信息不全，无法确定。") if is_first else ""
+            wording = _("the tables do not answer this.") if is_first else ""
         return as_far_as_paid(self._figures, wording, rows, choice)
 
     def _of_all_rows(
@@ -122,7 +122,11 @@ class RuleSentences:
             if is_first:
                 self._figures.remarks.append(blank_remark(name, count))
             elif blank_remark(name, count) not in self._figures.remarks:
-                blank = ngettext("{text}（另有 {count} 行没有写「{column}」）。", count)
+                blank = ngettext(
+                    "{text} ({count} row has no “{column}”).",
+                    "{text} ({count} rows have no “{column}”).",
+                    count,
+                )
                 text = blank.format(text=text.rstrip("。."), count=count, column=translate_term(name))
         return text
 
@@ -150,15 +154,15 @@ class RuleSentences:
         lead = rows.schema.name_of("lead")
         for name, count in rows.unsure:
             pairs = zip(table.cells(lead or name), table.cells(name), strict=True)
-            labels = [_("「{label}」").format(label=label) for label, cell in pairs if label and cell is None]
+            labels = [_("“{label}”").format(label=label) for label, cell in pairs if label and cell is None]
             if self._resource.item.things is not None and len(labels) == count <= _MOST_TOLD:
-                yield _("{rows}没有写「{column}」。").format(
-                    rows=_("、").join(labels), column=translate_term(name)
+                yield _("“{column}” is blank for {rows}.").format(
+                    rows=_(", ").join(labels), column=translate_term(name)
                 )
             else:
-                yield ngettext("有 {count} 行没有写「{column}」。", count).format(
-                    count=count, column=translate_term(name)
-                )
+                yield ngettext(
+                    "“{column}” is blank in {count} row.", "“{column}” is blank in {count} rows.", count
+                ).format(count=count, column=translate_term(name))
 
     def _of_each_row(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
         """Return a sentence for each row; if not all can be told, only how many they are."""
@@ -176,9 +180,11 @@ class RuleSentences:
             table = (
                 self._figures.key if is_named else translate_term(choice.part or self._resource.item.title)
             )
-            return ngettext("「{table}」有 {count} 条，请逐条看原表。", len(rows.rows)).format(
-                table=table, count=len(rows.rows)
-            )
+            return ngettext(
+                "“{table}” has {count} row; see the table for details.",
+                "“{table}” has {count} rows; see the table for details.",
+                len(rows.rows),
+            ).format(table=table, count=len(rows.rows))
         return reduce(join_sentences, texts)
 
     def _of_each_value(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
@@ -200,12 +206,12 @@ class RuleSentences:
                 for own in groups.values()
             ]
         if len(columns) > 1 or not names or not all(map(all, names)):
-            return _("「{column}」各行写的不一样，请看原表。").format(column=column)
-        blank = _("{note}。").format(note=_("「{column}」没有写").format(column=column))
+            return _("The rows have different values for “{column}”; see the table.").format(column=column)
+        blank = _("{note}.").format(note=_("“{column}” is blank").format(column=column))
         texts = (
             dated(
                 self._figures.filled(wording, own, choice) or blank,
-                _("、").join(dict.fromkeys(filter(None, own_names))),
+                _(", ").join(dict.fromkeys(filter(None, own_names))),
             )
             for own_names, own in zip(names, groups.values(), strict=True)
         )
@@ -228,7 +234,9 @@ class RuleSentences:
         paths = {one.path for one in counted}
         for one in all_tables:
             if is_part(one) and not one.is_held_back and one.path not in paths:
-                yield _("{title}的数不能相加，未计入。").format(title=one.title)
+                yield _("The figures in {title} cannot be added up and are not counted.").format(
+                    title=one.title
+                )
 
 
 def _aggregates_rows(wording: str) -> bool:

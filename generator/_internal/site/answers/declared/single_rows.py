@@ -37,8 +37,8 @@ def of_one_row(text: str, row: Rows, known: date | None) -> str:
         for role in ("date", "yes", "present")
     )
     if ayes is not None and present is not None and 2 * ayes <= present:
-        text = _("{text}（同意的没有过半）。").format(text=text.rstrip("。."))
-    return _("{span}，{text}").format(span=day(when), text=text) if when and when != known else text
+        text = _("{text} (no majority in favour).").format(text=text.rstrip("。."))
+    return _("{span}: {text}").format(span=day(when), text=text) if when and when != known else text
 
 
 def told_apart(rows: Rows, column: str, things: ThingRule) -> str | None:
@@ -50,7 +50,7 @@ def told_apart(rows: Rows, column: str, things: ThingRule) -> str | None:
         name = table.texts[column][index]
         if name and counts[name] > 1:
             cited = f"{translate_term(things.cited or things.key)} {table.texts[things.key][index]}"
-            name = _("{text}（{qualifiers}）").format(text=name, qualifiers=cited)
+            name = _("{text} ({qualifiers})").format(text=name, qualifiers=cited)
         names.append(name or None)
     filled = [name for name in names if name]
     figure = listed(rows, rows.schema.field_named(column), filled, len(names) - len(filled))
@@ -70,6 +70,6 @@ def with_their_rows(rows: Rows, column: str) -> str | None:
         rate, names = (figure_of(own, name, "list") for name in (column, lead))
         if names is None:
             return None
-        text = rate.text if rate else _("没有写")
-        told.append(_("{text}（{qualifiers}）").format(text=text, qualifiers=names.text))
+        text = rate.text if rate else _("Not given")
+        told.append(_("{text} ({qualifiers})").format(text=text, qualifiers=names.text))
     return join_words(told)

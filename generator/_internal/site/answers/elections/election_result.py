@@ -18,7 +18,7 @@ from generator._internal.checks.elections.quorum import (
 )
 from generator._internal.checks.elections.recalls import Recall
 from generator._internal.config.catalogue.statutes import Article, Statutes
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import _, ngettext, pgettext, translate_message, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.elections.voters import (
@@ -73,9 +73,11 @@ def _by_election(resource: Resource) -> Iterator[str]:
     """Yield why there is a by-election, and until when its winner serves."""
     header = head_of(resource)
     if header.get("kind") == BY_ELECTION and header.get("reason"):
-        yield _("补选的原因：{reason}。").format(reason=header["reason"])
+        yield _("Reason for the by-election: {reason}.").format(reason=header["reason"])
     if header.get("kind") == BY_ELECTION and header.get("term_end"):
-        yield _("补选的人任职到本届届满，{end}为止。").format(end=day(header["term_end"]))
+        yield _("The person elected in the by-election serves until the current term ends on {end}.").format(
+            end=day(header["term_end"])
+        )
 
 
 class _Race(NamedTuple):
@@ -94,7 +96,9 @@ def _races(
         rows = [row for row in results if (row["round"], row["post"]) == (count["round"], post)]
         rows.sort(key=lambda row: -row["votes"])
         winners = [
-            ngettext("{name}（{votes} 票）", row["votes"]).format(name=row["candidate"], votes=row["votes"])
+            ngettext("{name} ({votes} vote)", "{name} ({votes} votes)", row["votes"]).format(
+                name=row["candidate"], votes=row["votes"]
+            )
             for row in rows
             if row["outcome"] == elected
         ]
@@ -103,12 +107,12 @@ def _races(
             for row in rows
         ]
         number = seats.get((count["round"], post))
-        title = _("{post}（应选 {seats} 人）").format(post=post, seats=number) if number else post
+        title = _("{post} ({seats} to elect)").format(post=post, seats=number) if number else post
         result = (
-            _("{title}：没有人当选").format(title=title) if all(row["outcome"] for row in rows) else title
+            _("{title}: nobody elected").format(title=title) if all(row["outcome"] for row in rows) else title
         )
         if winners:
-            result = _("{title}当选：{names}").format(title=title, names="、".join(winners))
+            result = _("{title}: {names} elected").format(title=title, names="、".join(winners))
         missing = max(0, (number or 0) - len(winners))
         races.append(_Race(result, bar_chart(title, entries, decimals=0), post, missing))
     return tuple(races)
@@ -117,44 +121,48 @@ def _races(
 def _turnout(resource: Resource, statutes: Statutes, count: Row, *, is_first: bool) -> str:
     """Return who could vote, how many did, and whether that is enough where the law says how many."""
     word = head_of(resource).get("mode") or EVERYBODY
-    how, usual = map(_, VOTERS.get(word, VOTERS[EVERYBODY]))
-    who = _(voters_name(resource))
+    how, usual = map(translate_message, VOTERS.get(word, VOTERS[EVERYBODY]))
+    who = translate_message(voters_name(resource))
     if who != usual:
-        how = _("投票情况")
+        how = pgettext("heading", "Turnout")
     if None in (count["registered"], count["voted"]):
-        registered = _("{who} {count} 人").format(who=who, count=count["registered"])
-        return _stated(count, {"registered": registered, "voted": _("参加投票 {count} 人")})
-    text = _("{how}：{who} {registered} 人，参加投票 {voted} 人").format(how=how, who=who, **count)
+        registered = _("There were {count} {who}").format(who=who, count=count["registered"])
+        return _stated(count, {"registered": registered, "voted": _("{count} voted")})
+    text = _("{how}: of {registered} {who}, {voted} voted").format(how=how, who=who, **count)
     if count["registered"]:
-        text += _("，占 {percent}%").format(percent=percent(count["voted"], count["registered"]))
+        text += _(", a turnout of {percent}%").format(percent=percent(count["voted"], count["registered"]))
     mode = mode_of(resource.village.kind, word)
     if is_first and mode is not None:
         for article in statutes.in_force(mode.turnout, count["date"]):
             text += _share_verdict(article, count["voted"], count["registered"])
     if count.get("proxies"):
-        text += _("。其中委托投票 {proxies} 人").format(proxies=count["proxies"])
-    return join_sentences(_("{text}。").format(text=text), _stated(count, {}))
+        text += _(". Of these, {proxies} voted by proxy").format(proxies=count["proxies"])
+    return join_sentences(_("{text}.").format(text=text), _stated(count, {}))
 
 
 def _stated(count: Row, voters: Mapping[str, str]) -> str:
     """Return a sentence of those counts of ``voters`` and ballots that a round states, or ""."""
     ballots = {
-        "returned": ngettext("收回选票 {count} 张", count["returned"] or 0),
-        "valid": ngettext("有效票 {count} 张", count["valid"] or 0),
-        "invalid": ngettext("废票 {count} 张", count["invalid"] or 0),
+        "returned": ngettext("{count} ballot returned", "{count} ballots returned", count["returned"] or 0),
+        "valid": ngettext("{count} valid ballot", "{count} valid ballots", count["valid"] or 0),
+        "invalid": ngettext("{count} spoilt ballot", "{count} spoilt ballots", count["invalid"] or 0),
     }
     said = [
         text.format(count=count[role])
         for role, text in {**voters, **ballots}.items()
         if count[role] is not None
     ]
-    return _("{text}。").format(text=_("，").join(said)) if said else ""
+    return _("{text}.").format(text=pgettext("clauses", ", ").join(said)) if said else ""
 
 
 def _seats_in_all(resource: Resource, results: Sequence[Row], elected: str) -> Iterator[str]:
     if seats := head_of(resource).get("seats"):
         winners = sum(row["outcome"] == elected for row in results)
-        yield ngettext("一共应选 {seats} 人，当选 {winners} 人。", seats).format(seats=seats, winners=winners)
+        yield ngettext(
+            "The election was for {seats} seat, with {winners} elected.",
+            "The election was for {seats} seats in total, with {winners} elected.",
+            seats,
+        ).format(seats=seats, winners=winners)
 
 
 def percent(number: int, total: int) -> str:
@@ -164,9 +172,9 @@ def percent(number: int, total: int) -> str:
 
 
 def _share_verdict(article: Article, number: int, total: int) -> str:
-    text = _("；法律要求{share}，已经达到")
+    text = _("; the law requires {share}, and this requirement was met")
     if not reaches(article, number, total):
-        text = _("；法律要求{share}，记录未显示达到")
+        text = _("; the law requires {share}, and the record does not show that this was met")
     return text.format(share=share_words(article))
 
 
@@ -178,9 +186,14 @@ def _votes_needed(resource: Resource, statutes: Statutes, count: Row, *, is_firs
     keys, total = (mode.elected, count["voted"]) if is_first else (mode.again, count["returned"])
     if total is None:
         return
-    text = _("当选至少要 {least} 票（参加投票 {whole} 人，要{share}）。")
+    text = _(
+        "A candidate needed at least {least} votes to be elected ({share} of the {whole} people who voted)."
+    )
     if not is_first:
-        text = _("当选至少要 {least} 票（收回选票 {whole} 张，要{share}）。")
+        text = _(
+            "A candidate needed at least {least} votes "
+            "to be elected ({share} of the {whole} ballots returned)."
+        )
     for article in statutes.in_force(keys, count["date"]):
         yield text.format(least=votes_required(article, total), whole=total, share=share_words(article))
 
@@ -195,21 +208,24 @@ def votes_required(article: Article, total: int) -> int:
 def _next_step(races: Sequence[_Race], later: Row | None) -> Iterator[str]:
     missing = [(race.post, race.missing) for race in races if race.missing]
     if not missing:
-        yield _("应选的都选出来了。")
+        yield _("All seats have been filled.")
         return
-    posts = "、".join(_("{post} {missing} 人").format(post=post, missing=number) for post, number in missing)
+    posts = "、".join(
+        pgettext("vacant seats", "{post}: {missing}").format(post=post, missing=number)
+        for post, number in missing
+    )
     if later is not None:
-        text = _("还缺{posts}，下一步：{when}{round}。")
+        text = _("Still to be filled: {posts}. Next: {round} on {when}.")
         yield text.format(posts=posts, when=day(later["day"]) if later["day"] else "", round=later["round"])
     else:
-        yield _("还缺{posts}，下一步：另行选举或者补选。").format(posts=posts)
+        yield _("Still to be filled: {posts}. Next: a further election or a by-election.").format(posts=posts)
 
 
 def petition_of(resource: Resource, statutes: Statutes, row: Row) -> str:
     """Return how many asked for a recall, and whether they were enough."""
     check = resource.item.check(Recall)
     keys = check.articles_on(resource.village.kind, row["by"])["signed"] if check else ()
-    text = _("{when}{by}：{signers} 人，有权联名的 {eligible} 人").format(
+    text = _("{by}, {when}: signed by {signers} of the {eligible} people entitled to sign").format(
         when=day(row["asked"]), by=translate_term(row["by"]), signers=row["signers"], eligible=row["eligible"]
     )
     for article in statutes.in_force(keys, row["asked"]):
@@ -224,16 +240,24 @@ def _recalls(resource: Resource, statutes: Statutes) -> Iterator[ElectionRound]:
     for row, _line in by_role(resource.parts[check.part]):
         articles = check.articles_on(resource.village.kind, row["by"], head_of(resource).get("mode"))
         petition = petition_of(resource, statutes, row)
-        vote = _("{when}投票：登记选民 {registered} 人，参加投票 {voted} 人").format(
+        vote = _("Vote on {when}: of {registered} registered voters, {voted} voted").format(
             when=day(row["date"]), registered=row["registered"], voted=row["voted"]
         )
         for article in statutes.in_force(articles["turnout"], row["date"]):
             vote += _share_verdict(article, row["voted"], row["registered"])
-        votes = _("同意罢免 {yes} 票，反对 {no} 票，弃权 {abstained} 票，废票 {invalid} 张").format(**row)
+        votes = _(
+            "The ballots were {yes} for the recall, {no} against, {abstained} blank and {invalid} spoilt"
+        ).format(**row)
         for article in statutes.in_force(articles["passed"], row["date"]):
-            votes += _("；通过至少要 {least} 票").format(least=votes_required(article, row["voted"]))
+            votes += _("; at least {least} votes were needed to pass").format(
+                least=votes_required(article, row["voted"])
+            )
         has_passed = row["outcome"] == check.passed
-        after = _("职务终止，空出的位置可以补选") if has_passed else _("本人继续任职")
-        result = _("罢免{post}{candidate}：{outcome}").format(**row)
-        notes = tuple(_("{text}。").format(text=text) for text in (petition, vote, votes, after))
-        yield ElectionRound(_("罢免投票"), (result,), notes, ())
+        after = (
+            _("The person's term has ended, and the vacant seat may be filled in a by-election")
+            if has_passed
+            else _("The person remains in office")
+        )
+        result = _("Recall of {candidate} ({post}): {outcome}").format(**row)
+        notes = tuple(_("{text}.").format(text=text) for text in (petition, vote, votes, after))
+        yield ElectionRound(_("Recall vote"), (result,), notes, ())

@@ -13,17 +13,23 @@ from generator._internal.checks.elections.quorum import (
     RESIDENTS_REPRESENTATIVES,
     VILLAGERS_REPRESENTATIVES,
 )
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.answer_rule import AnswerRule
 from generator._internal.model.item import TableSchema
 from generator._internal.model.resource import Resource
 
 # By the value of 选举方式: the opening phrase of a round, and the name for its voters.
 VOTERS = {
-    EVERYBODY: (N_("由全体选民投票"), N_("登记选民")),
-    HOUSEHOLDS: (N_("由每户派代表投票"), N_("户代表")),
-    RESIDENTS_REPRESENTATIVES: (N_("由居民代表投票"), N_("居民代表")),
-    VILLAGERS_REPRESENTATIVES: (N_("由村民代表会议投票"), N_("代表会议组成人员")),
+    EVERYBODY: (N_("Vote by the whole electorate"), N_("registered voters")),
+    HOUSEHOLDS: (N_("Vote by one representative from each household"), N_("household representatives")),
+    RESIDENTS_REPRESENTATIVES: (
+        N_("Vote by the residents' representatives"),
+        N_("residents' representatives"),
+    ),
+    VILLAGERS_REPRESENTATIVES: (
+        N_("Vote by the villagers' representatives' meeting"),
+        N_("members of the representatives' meeting"),
+    ),
 }
 
 
@@ -34,7 +40,7 @@ def voters_name(resource: Resource) -> str:
     is_by_election = BY_ELECTION in (head.get("kind") or head.get("lead") or "")
     if not mode and (is_by_election or may_elect_other_body(resource)):
         # Such votes are often held among deputies or members, and the record does not say who voted.
-        return N_("应到")
+        return N_("Expected to attend")
     _how, name = VOTERS.get(mode or EVERYBODY, VOTERS[EVERYBODY])
     return name
 
@@ -57,7 +63,9 @@ def with_voters_named(resource: Resource, rule: AnswerRule) -> AnswerRule:
     if not voters_heading(resource, schema):
         return rule
     placeholders = {role: f"{{{schema.name_of(role)}}}" for role in ("registered", "voted")}
-    wording = _("首次投票{voters} {registered}，参加投票 {voted}。")
+    wording = _("in the first ballot, the {voters} numbered {registered}, and {voted} voted.")
     first, *further = rule.sentences
-    first = first._replace(say=wording.format(voters=_(voters_name(resource)), **placeholders))
+    first = first._replace(
+        say=wording.format(voters=translate_message(voters_name(resource)), **placeholders)
+    )
     return replace(rule, sentences=(first, *further))

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.continuity import Continuity, left_behind
 from generator._internal.checks.elections.quorum import SHORT_VOTES
-from generator._internal.messages import N_, _, translate_again, translate_term
+from generator._internal.messages import N_, _, translate_again, translate_message, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, only_held_back, publishable
 from generator._internal.site.answers.remarks.left_out_accounts import not_carried_remarks
@@ -22,17 +22,20 @@ from generator._internal.site.answers.time_spans import files_by_period, files_o
 from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village_data import VillageData
 
-_TOTAL = N_("表里有一行像是合计，可能算重了。")
-_OPENING = N_("有一笔期初余额，以前的表里没有。")
+_TOTAL = N_("One row looks like a total, so some amounts may have been counted twice.")
+_OPENING = N_("An opening balance does not appear in the earlier tables.")
 # The warnings that have a remark of their own, and whether rows may be missing.
 _WARNINGS = {
     "total-suspected": (_TOTAL, False),
     "total-unlabelled": (_TOTAL, False),
-    "repeated": (N_("表里有重复的行，可能算重了。"), False),
+    "repeated": (N_("The table has duplicate rows, so some amounts may have been counted twice."), False),
     "balance-unknown": (_OPENING, False),
     "opening-undeclared": (_OPENING, False),
-    "category-opening": (N_("有一行写作结转，却可能算进了收支。"), False),
-    "sequence-gap": (N_("表里的编号不连续，可能少了几行。"), True),
+    "category-opening": (
+        N_("A row marked as carried forward may have been counted as income or spending."),
+        False,
+    ),
+    "sequence-gap": (N_("There is a gap in the row numbers, so rows may be missing."), True),
 }
 # For so long an entity or a file that has gone is missed.
 _MEMORY = timedelta(days=366)
@@ -63,13 +66,13 @@ def remarks_on(
         periods.setdefault(text, set()).add(period)
     remarks = list(first)
     remarks += [
-        _("{row}：{request}").format(row=_named(own), request=text) if is_year else text
+        _("{row}: {request}").format(row=_named(own), request=text) if is_year else text
         for text, own in periods.items()
     ]
     # A document says whose it is in its span, as does one of several files.
     tables = [one for one in resources if one.item.period_kind and not one.item.is_document]
     if entities_of([file for one in tables for file in files_of(village_data, one)]) == {GROUP_ENTITY}:
-        remarks.append(_("这里只有小组的记录，没有村一级的。"))
+        remarks.append(_("These records cover only the villagers' groups, not the village itself."))
     if uncounted := uncounted_remark(village_data, resources):
         return [join_sentences(uncounted, *remarks[:1]), *remarks[1:]]
     return remarks
@@ -123,13 +126,19 @@ def _of_table(village_data: VillageData, resource: Resource) -> list[_Caveat]:
         lacks = [_Caveat(period, text, True) for text in not_carried_remarks(village_data, files)]
         caveats += lacks or _lacking(village_data, files)
     if len(files) > 1 and resource.item.is_ledger and restate_each_other(publishable(files)):
-        caveats.append(_Caveat(period, _("这一期的几张表里有相同的行，加在一起可能算重了。"), False))
+        caveats.append(
+            _Caveat(
+                period,
+                _("Some rows appear in more than one of this period's tables and may be counted twice."),
+                False,
+            )
+        )
     for finding in resource.findings:
         if finding.code in _WARNINGS:
             text, may_hide_rows = _WARNINGS[finding.code]
-            caveats.append(_Caveat(period, _(text), may_hide_rows))
+            caveats.append(_Caveat(period, translate_message(text), may_hide_rows))
         elif finding.code in SHORT_VOTES:
-            caveats.append(_Caveat(period, _("{text}。").format(text=finding.translated()[0]), False))
+            caveats.append(_Caveat(period, _("{text}.").format(text=finding.translated()[0]), False))
     # An answer has room for one remark, and a figure that is known to be off comes before a doubt.
     disagreements = " ".join(islice(_disagreements(resource), _MOST_ACCOUNTS))
     return [_Caveat(period, disagreements, False), *caveats] if disagreements else caveats
@@ -141,9 +150,15 @@ def _disagreements(resource: Resource) -> Iterator[str]:
         return
     for finding in left_behind(resource):
         wording = (
-            _("{series}和前面的账接不上，照前面的算，结余应多 {difference} {unit}。")
+            _(
+                "{series}This does not match the earlier periods, "
+                "according to which the balance should be {difference} {unit} higher."
+            )
             if finding.facts["is_short"]
-            else _("{series}和前面的账接不上，照前面的算，结余应少 {difference} {unit}。")
+            else _(
+                "{series}This does not match the earlier periods, "
+                "according to which the balance should be {difference} {unit} lower."
+            )
         )
         unit = resource.item.schema.field_named(finding.place.column or "").unit
         series = translate_again(finding.facts["series"])
@@ -155,9 +170,9 @@ def conflict_remarks(resource: Resource) -> Iterator[str]:
     """Yield a remark if a table's total or balance differs from that of another item's table."""
     wrong_sums = (one for one in resource.findings if one.code in ("cross-total", "closing-differs"))
     if wrong_sum := next(wrong_sums, None):
-        yield _("两张表对不上：{problem}。").format(problem=wrong_sum.translated()[0])
+        yield _("Two tables disagree: {problem}.").format(problem=wrong_sum.translated()[0])
     elif wider := next((one for one in resource.findings if one.code == "closing-includes"), None):
-        yield wider.translated()[0] + _("。")
+        yield wider.translated()[0] + _(". ")
 
 
 def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[_Caveat]:
@@ -175,8 +190,10 @@ def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[_Cave
             had = {one.owner for one in own if one.owner} if is_carried else entities_of(own)
             last_seen |= dict.fromkeys(sorted(had - present), earlier)
             if len(own) > len(files) and not is_carried and not all(one.owner for one in own):
-                wording = _("{period}有 {count} 张表，这一期只有 {fewer} 张，可能不全。")
+                wording = _(
+                    "{period} had {count} tables and this period has only {fewer}, so it may be incomplete."
+                )
                 fewer = [wording.format(period=earlier.title, count=len(own), fewer=len(files))]
-    wording = _("这一期的表里没有{entity}的，{period}的表里有。")
+    wording = _("This period's table has no rows for “{entity}”, although the table for {period} does.")
     gone = [wording.format(entity=translate_term(one), period=at.title) for one, at in last_seen.items()]
     return [_Caveat(period, text, True) for text in gone or fewer]

@@ -30,9 +30,9 @@ def standing_of(village_data: VillageData, rule: InForce, table: Table, index: i
             return Standing(translate_term(state))
     first, last = (table.values[name][index] if name else None for name in (rule.first, rule.last))
     if first is not None and not village_data.has_come(first):
-        return Standing(_("{day}才开始").format(day=day(first)), begins=first)
+        return Standing(_("not starting until {day}").format(day=day(first)), begins=first)
     if last is not None and village_data.is_past(last):
-        return Standing(_("{column}已过").format(column=_last_day(rule)), has_run_out=True)
+        return Standing(_("{column} passed").format(column=_last_day(rule)), has_run_out=True)
     return None
 
 
@@ -59,30 +59,36 @@ def standing_remarks(
     is_single = is_own and len(counted) == 1
     if count := sum(one.has_run_out for _row, one in found):
         wording = (
-            _("{column}已经过了，表中未写后续。")
+            _("The {column} has passed; the table does not say what happened next.")
             if is_single
-            else ngettext("有 {count} 行的{column}已经过了，表中未写后续。", count)
+            else ngettext(
+                "The {column} has passed in {count} row; the table does not say what happened next.",
+                "The {column} has passed in {count} rows; the table does not say what happened next.",
+                count,
+            )
         )
         yield wording.format(count=count, column=_last_day(rule))
     others = [(row, one) for row, one in found if not one.has_run_out]
     if others and not is_single:
-        yield ngettext("有 {count} 行还没有开始或已经结束，也算在里面。", len(others)).format(
-            count=len(others)
-        )
+        yield ngettext(
+            "This includes {count} entry that has not yet started or has already ended.",
+            "This includes {count} entries that have not yet started or have already ended.",
+            len(others),
+        ).format(count=len(others))
     elif others and (begins := others[0][1].begins):
         yield not_yet_remark(begins)
     elif others and others[0][1].words not in said:
-        yield _("表里写着「{words}」。").format(words=others[0][1].words)
+        yield _("The table says “{words}”.").format(words=others[0][1].words)
 
 
 def not_yet_remark(first: date) -> str:
     """Return the remark on what begins on a day that has not come."""
-    return _("这里说的是{day}起的安排，尚未开始。").format(day=day(first))
+    return _("This applies from {day}.").format(day=day(first))
 
 
 def _last_day(rule: InForce) -> str:
     """Return what the last day is called; a heading such as 任期止 is no word of a sentence."""
-    return translate_term(rule.last) if rule.last.endswith("日") else _("期限")
+    return translate_term(rule.last) if rule.last.endswith("日") else _("end date")
 
 
 def _spoken_of(sentence: Sentence, rows: Rows) -> Rows:

@@ -45,7 +45,7 @@ def not_carried_remarks(village_data: VillageData, files: Sequence[Resource]) ->
     ):
         remarks = _account_remarks(village_data, first)
     if not remarks and any(finding.code == "balance-missing" for one in files for finding in one.findings):
-        return [_("以前的表里还有余额，这一期没有接着写，未计入。")]
+        return [_("A balance in an earlier table was not carried forward and is not included.")]
     return remarks
 
 
@@ -84,10 +84,12 @@ def _dropped(village_data: VillageData, item_name: str) -> dict[Period, list[_En
 def _entry_remarks(entries: Sequence[_Entry]) -> Iterator[str]:
     for period, group in groupby(entries, key=lambda entry: entry[0].period):
         names = [_entry_name(resource, index) for resource, index, _closing in group]
-        listed = _("、").join(names[:_MOST_NAMED])
-        yield _("{period}的表里还有{entries}，这一期没有接着写，未计入。").format(
+        listed = _(", ").join(names[:_MOST_NAMED])
+        yield _(
+            "The table for {period} also listed {entries}. This was not carried forward and is not included."
+        ).format(
             period=period.title,
-            entries=_("{names}等").format(names=listed) if names[_MOST_NAMED:] else listed,
+            entries=_("{names} and others").format(names=listed) if names[_MOST_NAMED:] else listed,
         )
 
 
@@ -105,13 +107,19 @@ def _account_remarks(village_data: VillageData, ledger: Resource) -> list[str]:
     seen = village_data.once(_last_seen, ledger.item.name).get(ledger.period, {})
     gone = {name: left for name, (period, left) in seen.items() if period != ledger.period and left != 0}
     if None in gone.values():
-        return [_("这一期没有{entity}的账，未计入。").format(entity=_("、").join(map(_named, gone)))]
+        return [
+            _("There are no accounts for {entity} in this period, so it is not included.").format(
+                entity=_(", ").join(map(_named, gone))
+            )
+        ]
     if not (accounts := left_out_accounts(village_data, ledger)):
         return []
     periods = {period for _name, period in accounts}
-    remark = _("这一期没有{entity}的账，未计入（{period}还有 {amount}）。").format(
-        entity=_("、").join(dict.fromkeys(_named(name) for name, _period in accounts)),
-        period=periods.pop().title if len(periods) == 1 else _("原来"),
+    remark = _(
+        "There are no accounts for {entity} in this period, so it is not included ({period}: {amount})."
+    ).format(
+        entity=_(", ").join(dict.fromkeys(_named(name) for name, _period in accounts)),
+        period=periods.pop().title if len(periods) == 1 else _("Before"),
         amount=number(sum(accounts.values()), YUAN).text,
     )
     return [remark]

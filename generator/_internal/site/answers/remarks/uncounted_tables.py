@@ -25,8 +25,10 @@ def uncounted_remark(
     skipped = skipped_remark(village_data, counted)
     if not held:
         return skipped
-    titles = _("、").join(dict.fromkeys(one.title for one in held))
-    return join_sentences(_("{title}待更正，未计入。").format(title=titles), skipped)
+    titles = _(", ").join(dict.fromkeys(one.title for one in held))
+    return join_sentences(
+        _("{title} is awaiting correction and is not included.").format(title=titles), skipped
+    )
 
 
 def skipped_remark(village_data: VillageData, counted: Sequence[Resource]) -> str:
@@ -37,12 +39,12 @@ def skipped_remark(village_data: VillageData, counted: Sequence[Resource]) -> st
     sources = _with_sources(village_data, counted)
     periods = {one.period for one in sources if any(_shares_days(table, one) for table in skipped)}
     if periods:
-        titles = _("、").join(period.title for period in sorted(periods))
-        return _("{period}还有别的表，未计入。").format(period=titles)
+        titles = _(", ").join(period.title for period in sorted(periods))
+        return _("Another table for {period} is not counted.").format(period=titles)
     # A table of an unknown period is mentioned once, beside the newest figures.
     undated = {table.item for table in skipped if table.period is None}
     if any(one.item.name in undated and _is_newest(village_data, one) for one in counted):
-        return _("另有期间不明的表，未计入。")
+        return _("A table whose period is unknown is not counted.")
     return ""
 
 

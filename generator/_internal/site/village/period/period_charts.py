@@ -53,7 +53,7 @@ def _own_balances(resource: Resource, unit: str) -> Iterator[BarChart]:
     by = (resource.item.check(RunningBalance) or RunningBalance()).by
     if len(by) == 1 and resource.item.schema.field_named(by[0]).privacy == "alias":
         left = sorted((str(flow.series[0]), flow.closing) for flow in known_flows(resource))
-        title = _("按{column}看结余（{unit}）").format(column=translate_term(by[0]), unit=unit)
+        title = _("Balance by {column} ({unit})").format(column=translate_term(by[0]), unit=unit)
         if chart := bar_chart(title, left, decimals=2 if any(value % 1 for _holder, value in left) else 0):
             yield chart
 
@@ -62,7 +62,7 @@ def _group_charts(sums: Mapping[str, Decimal]) -> Iterator[BarChart]:
     """Yield what each group was paid as one chart."""
     # One bar compares nothing, masked groups are one, and rows without a group belong to any of them.
     if len(sums) > 1 and None not in sums:
-        chart = bar_chart(_("各组合计（元）"), list(sums.items()))
+        chart = bar_chart(_("Totals by group (yuan)"), list(sums.items()))
         if chart is not None:
             yield chart
 
@@ -71,15 +71,15 @@ def _entity_charts(sums: MoneySums, entity_totals: EntityTotals) -> Iterator[Bar
     (summary,) = sums.summaries
     entity = entity_totals.entity
     titles = [
-        _("{entity}{side}分类（{unit}）").format(
+        _("{entity} {side} by category ({unit})").format(
             entity=translate_term(entity), side=translate_term(side), unit=translate_term(summary.unit)
         )
         for side in (summary.income, summary.expense)
     ]
     if entity and summary.unit == "元" and not sums.is_neutral:
         titles = [
-            _("{entity}的钱从哪里来").format(entity=translate_term(entity)),
-            _("{entity}的钱花在哪里").format(entity=translate_term(entity)),
+            _("Where {entity} gets its money").format(entity=translate_term(entity)),
+            _("What {entity} spends its money on").format(entity=translate_term(entity)),
         ]
     sides = (
         (titles[0], by_category([summary.income_by], entity), "in"),
@@ -120,7 +120,7 @@ def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
                     (f"{row} {translate_term(plan)}", planned),
                     (f"{row} {translate_term(actual)}", outcome),
                 ]
-    title = _("{plan}和{actual}（元）").format(plan=translate_term(plan), actual=translate_term(actual))
+    title = _("{plan} and {actual} (yuan)").format(plan=translate_term(plan), actual=translate_term(actual))
     chart = bar_chart(title, entries, tone="pairs")
     if chart is not None:
         yield chart

@@ -185,7 +185,7 @@ def _replies(village_data: VillageData, resource: Resource, keys: Sequence[str])
     for reply in village_data.replies[resource.path]:
         if reply.row and (row := rows.get(reply.row.lstrip("0"))) is not None:
             url = link(f"{village_data.resource_url(reply.resource)}#{reply.anchor}")
-            text = _("公开答复：{reply}").format(reply=reply.note)
+            text = _("Public reply: {reply}").format(reply=reply.note)
             yield row, f' <a class="note reply" href="{escape(url)}">{escape(text)}</a>'
 
 
@@ -230,7 +230,7 @@ def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[
     )
     for row in openings:
         owner = " ".join(escape_html(translate_term(column[row])) for column in differing if column[row])
-        cells[row] = _("{name}（{unit}）").format(name=cells[row], unit=owner) if owner else cells[row]
+        cells[row] = _("{name} ({unit})").format(name=cells[row], unit=owner) if owner else cells[row]
     return {label_column: cells}
 
 
@@ -261,7 +261,7 @@ def _statement_rows(
     )
     lines = [
         Markup('<table class="sheet"><thead><tr><th scope="col">{}</th>{}</tr></thead>').format(
-            _("元"), heads
+            _("yuan"), heads
         )
     ]
     for kind in dict.fromkeys(kind for kind, _label in sums):

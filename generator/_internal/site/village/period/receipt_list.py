@@ -53,7 +53,10 @@ def receipts_html(
     ``counted`` replaces that line, for lists that also hold photographs.
     """
     receipt_list = list(receipts)
-    title = escape(counted or ngettext("票据 {count} 张", len(receipt_list)).format(count=len(receipt_list)))
+    title = escape(
+        counted
+        or ngettext("{count} receipt", "{count} receipts", len(receipt_list)).format(count=len(receipt_list))
+    )
     entries = "".join(
         _entry(village_data, receipt, relative_link_function(url, village_data.prefix))
         for receipt in receipt_list
@@ -98,12 +101,16 @@ def _entry(village_data: VillageData, receipt: Receipt, link: Callable[[str], st
     stored = village_data.receipts.get(receipt.sha256, Stored(receipt.sha256))
     caption = escape(receipt.caption)
     if not stored.is_sound:
-        reason = _("与登记的指纹不符，未展示") if stored.is_changed else _("票据图像暂缺")
-        return f'<p class="sub">{caption}{escape(_("："))}{escape(reason)}</p>'
+        reason = (
+            _("Not shown, because it does not match the registered fingerprint")
+            if stored.is_changed
+            else _("The receipt image is currently unavailable")
+        )
+        return f'<p class="sub">{caption}{escape(_(": "))}{escape(reason)}</p>'
     target = link(receipt_path(village_data, stored))
     if stored.kind == "pdf":
-        size = _("PDF，{size} kB").format(size=max(1, round(stored.size / 1000)))
-        named = escape(_("{caption}（{size}）").format(caption=receipt.caption, size=size))
+        size = _("PDF, {size} kB").format(size=max(1, round(stored.size / 1000)))
+        named = escape(_("{caption} ({size})").format(caption=receipt.caption, size=size))
         return f'<p><a href="{target}">{named}</a></p>'
     return (
         f'<figure><a href="{target}"><img src="{target}" alt="{caption}" loading="lazy" decoding="async" '

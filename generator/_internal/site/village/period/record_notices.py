@@ -42,12 +42,19 @@ def held_back_notice(village_data: VillageData, resource: Resource) -> HeldBackN
 
 def _held_line(finding: Finding) -> tuple[str, str, str]:
     if finding.code.startswith("seal-"):
-        return "", _("名单和公示时留的底对不上，核对清楚以前不显示。"), ""
+        return (
+            "",
+            _(
+                "The list does not match the record made when it was posted, "
+                "and will not be shown until this is resolved."
+            ),
+            "",
+        )
     where = []
     if finding.place.line is not None:
-        where.append(_("第 {line} 行").format(line=finding.place.line))
+        where.append(_("row {line}").format(line=finding.place.line))
     if finding.place.column:
-        where.append(_("「{column}」").format(column=translate_term(finding.place.column)))
+        where.append(_("“{column}”").format(column=translate_term(finding.place.column)))
     return " ".join(where), *finding.translated()
 
 
@@ -56,15 +63,15 @@ def followed_link(village_data: VillageData, resource: Resource) -> ListLink | N
     causes = village_data.followed.get(resource.path)
     if not causes or resource.is_held_back or left_behind(resource):
         return None
-    periods = _("、").join(cause.period.title for cause in causes)
+    periods = _(", ").join(cause.period.title for cause in causes)
     url = (
         corrections_url(village_data) if causes[1:] else f"{village_data.resource_url(causes[0])}#corrections"
     )
     is_ledger = causes[0].item.name == resource.item.name
     text = (
-        _("{period}的账更正过，这里的结余跟着变了")
+        _("This balance was recalculated after {period} was corrected")
         if is_ledger
-        else _("{period}的账更正过，这里的数跟着改了")
+        else _("These figures were recalculated after {period} was corrected")
     )
     return ListLink(text.format(period=periods), "", None, url)
 
@@ -72,5 +79,7 @@ def followed_link(village_data: VillageData, resource: Resource) -> ListLink | N
 def predecessor_links(village_data: VillageData, resource: Resource) -> Iterator[ListLink]:
     """Yield a line for each withdrawn record whose place this record took, leading to the difference."""
     for correction in predecessors(village_data, resource.path):
-        text = _("内容相近的「{title}」公开后撤下了，看有什么不同").format(title=correction.subject.title)
+        text = _("A similar record, “{title}”, was published and then withdrawn. See the differences").format(
+            title=correction.subject.title
+        )
         yield ListLink(text, "", None, f"{corrections_url(village_data)}#{withdrawal_anchor(correction)}")

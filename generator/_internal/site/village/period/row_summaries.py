@@ -66,7 +66,7 @@ def summary_cells(
             columns[field.name] = list(map(month_day, values))
         elif field.name == title or field.name in rule.named("state"):
             columns.setdefault(field.name, format_column(field, values))
-    columns[title] = [cell or escape_html(_("没有写")) for cell in columns[title]]
+    columns[title] = [cell or escape_html(_("Not given")) for cell in columns[title]]
     marked = title
     unfinished = set()
     for name in rule.named("state"):

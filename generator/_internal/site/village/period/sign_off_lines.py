@@ -14,13 +14,15 @@ from generator._internal.site.parts.roles import role_text
 
 def sign_off_lines(obligation: Obligation | None) -> tuple[str, ...]:
     if obligation is None or not obligation.lines:
-        return (_("没有登记审核和张贴。"),)
+        return (_("No review or posting has been registered."),)
     line = obligation.lines[0]
     phrases = _sign_off_lines(
         line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to, line.location
     )
     again = (
-        _("更正后 {posting}").format(posting=posting_text(later.posted_from, later.posted_to, later.location))
+        _("After the correction: {posting}").format(
+            posting=posting_text(later.posted_from, later.posted_to, later.location)
+        )
         for later in postings_of(obligation.lines[1:])
     )
     return (*phrases, *again)
@@ -37,13 +39,15 @@ def _sign_off_lines(
 ) -> tuple[str, ...]:
     phrases = []
     if prepared_by not in (UNSTATED, UNREGISTERED):
-        phrases.append(_("{role}编制").format(role=role_text(prepared_by)))
+        phrases.append(_("Prepared by {role}").format(role=role_text(prepared_by)))
     if reviewed_by == UNSTATED:
-        phrases.append(_("补录的旧表，原表没有写谁审核"))
+        phrases.append(_("An older table that was entered later; the original names no reviewer"))
     elif reviewed_by == UNREGISTERED:
-        phrases.append(_("没有登记审核"))
+        phrases.append(_("No review has been registered"))
     else:
-        phrases.append(_("{role} {day}审核").format(role=role_text(reviewed_by), day=day(reviewed_on)))
+        phrases.append(
+            _("Reviewed by {role} on {day}").format(role=role_text(reviewed_by), day=day(reviewed_on))
+        )
     if posted_from is not None:
         phrases.append(posting_text(posted_from, posted_to, location))
     return tuple(phrases)
@@ -52,10 +56,10 @@ def _sign_off_lines(
 def posting_text(posted_from: date | None, posted_to: date | None, location: str) -> str:
     """Return when and where something is posted."""
     if location == ONLINE and posted_to is not None:
-        return _("{start}至{end}网上公示").format(start=day(posted_from), end=day(posted_to))
+        return _("On display online from {start} to {end}").format(start=day(posted_from), end=day(posted_to))
     if location == ONLINE:
-        return _("{day}起网上公示").format(day=day(posted_from))
-    posted = _("{start}张贴").format(start=day(posted_from))
+        return _("On display online from {day}").format(day=day(posted_from))
+    posted = _("Posted from {start}").format(start=day(posted_from))
     if posted_to is not None:
-        posted = _("{start}至{end}张贴").format(start=day(posted_from), end=day(posted_to))
-    return posted + (_("（{place}）").format(place=location) if location else "")
+        posted = _("Posted {start} to {end}").format(start=day(posted_from), end=day(posted_to))
+    return posted + (_(" ({place})").format(place=location) if location else "")

@@ -44,7 +44,8 @@ def _vote_lines(resource: Resource) -> set[int]:
 def notes_of(resource: Resource) -> tuple[str, ...]:
     """Return the public warnings of ``resource``, each with its row, without blame or hints."""
     masked = _(
-        "为保护个人信息，这一份有的字已遮住（写作「某某」或「不公开」），下载的文件也一样；数目没有动。"
+        "To protect personal data, some words are masked (as “某某” or “不公开”) both here and "
+        "in the downloads. No figures were changed."
     )
     notes = tuple(_note_of(resource, one) for one in public_warnings(resource) if _is_certain(resource, one))
     return (masked, *notes) if resource.is_masked else notes
@@ -81,32 +82,34 @@ def unchecked_of(resource: Resource, summary: LedgerSummary | None) -> str:
         said.append("" if resource.item.is_ledger else why)
     elif summary is not None and table.schema.name_of("balance") and is_in_money(summary):
         if summary.is_closing_written:
-            said.append(_("期末结余是表上写明的。"))
+            said.append(_("The closing balance is as stated in the ledger."))
         elif not may_omit_closing(summary):
-            said.append(_("这里的结余是按收支算出的。"))
+            said.append(_("The balances here are calculated from the entries. "))
     return join_sentences(*said, *dict.fromkeys(word_notes(resource).values()))
 
 
 def word_notes(resource: Resource) -> dict[int, str]:
     """Return by row the sentence that tells why an own word is neither income nor expense."""
     return {
-        row: _("「{word}」算作{standard}，不算收支。").format(word=word, standard=translate_term(standard))
+        row: _("“{word}” counts as {standard}, which is neither income nor expense. ").format(
+            word=word, standard=translate_term(standard)
+        )
         for row, (word, standard) in words_set_apart(resource).items()
     }
 
 
 def _note_of(resource: Resource, finding: Finding) -> str:
     """Return one warning with its row."""
-    return _("{where}{message}。").format(where=_where(resource, finding), message=finding.translated()[0])
+    return _("{where}{message}.").format(where=_where(resource, finding), message=finding.translated()[0])
 
 
 def _where(resource: Resource, finding: Finding) -> str:
     column = translate_term(finding.place.column or "")
     row = "" if resource.item.is_document or resource.item.is_private else _row(resource, finding.place.line)
     if row and column:
-        return _("{row}的「{column}」：").format(row=row, column=column)
+        return _("{row}, “{column}”: ").format(row=row, column=column)
     if row or column:
-        return _("{what}：").format(what=row or _("「{column}」").format(column=column))
+        return _("{what}: ").format(what=row or _("“{column}”").format(column=column))
     return ""
 
 

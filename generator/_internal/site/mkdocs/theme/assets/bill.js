@@ -5,8 +5,8 @@
   var bill = document.querySelector(".entries"), table = bill.querySelector("table"), body = table.tBodies[0];
   var finer = bill.querySelector(".finer"), filed = Array.from(body.rows), ALL = "tr", only = ALL;
   var count = finer.nextElementSibling, choices = make("p", "", finer);
-  var bySize = toggle(_("从大到小")), asTable = toggle(_("看整张表"));
-  var kindLink = make("a", _("看这一类各月、各年的数"), document.createDocumentFragment(), "btn kind-link");
+  var bySize = toggle(_("Largest first")), asTable = toggle(_("Whole table"));
+  var kindLink = make("a", _("See this category by month and year"), document.createDocumentFragment(), "btn kind-link");
 // Translates a message into the page's language.
 
   function _(message, facts) {
@@ -63,7 +63,7 @@
       if (isOn(button) && only !== ALL) names.push((button.querySelector(".t b") || button.firstChild).textContent);
       if (button.matches(".row")) button.hidden = !isOn(button) && (only !== ALL || Boolean(book));
     });
-    count.textContent = names.length ? _("只看{names}：{count} 条", { names: names.join(_("，")), count: shown }) : "";
+    count.textContent = names.length ? _("Only {names}: {count} shown", { names: names.join(pgettext("clauses", ", ")), count: shown }) : "";
     offerKind();
     table.dispatchEvent(new Event("sifted"));
   }

@@ -76,7 +76,7 @@
     var left = window.cunwuToday ? (Date.parse(element.dataset.due) - Date.parse(cunwuToday())) / 864e5 : NaN;
     // In a list of what is on display the days would push the lines below down.
     if (isNaN(left) || element.closest(".list .chip.ok")) return;
-    element.append(left > 0 ? _("（还有 {days} 天）", { days: left }) : left < 0 ? _("（已过 {days} 天）", { days: -left }) : _("（今天）"));
+    element.append(left > 0 ? _(" ({days}d left)", { days: left }) : left < 0 ? _(" ({days}d ago)", { days: -left }) : _(" (today)"));
   }
 
   // 听 and 发到群里, also on a card that is drawn later. Their scripts come with the first tap; the build adds the digests.
@@ -108,7 +108,7 @@
       window[act](button);
     }, function () {
       button.removeAttribute("aria-busy");
-      alert(_("网络不通，请过一会儿再按一次。"));
+      alert(_("No connection. Please try again in a moment."));
     });
   });
 
@@ -135,7 +135,7 @@
       shown = Math.min(until, rows.length);
       rows.forEach(function (row, index) { row.hidden = index >= shown; });
       button.hidden = shown === rows.length;
-      button.textContent = _("已显示 {shown} 条，共 {count} 条，再看 {more} 条", { shown: shown, count: rows.length, more: Math.min(PART, rows.length - shown) });
+      button.textContent = _("{shown} of {count} shown; show {more} more", { shown: shown, count: rows.length, more: Math.min(PART, rows.length - shown) });
     }
     function toTarget() {
       var wanted = location.hash.length > 1 && document.getElementById(decodeURIComponent(location.hash.slice(1)));
@@ -166,16 +166,16 @@
       each(".ask [data-ref], .ask [data-copied]", function (part) { part.textContent = part.textContent.replace(known, wanted); });
       each(".ask a.btn", function (link) { link.href = link.href.replace(known, wanted); });
       var said = panel.querySelector("[data-said]");
-      if (said && row) said.textContent = _("「第 {row} 号」", { row: row.replace(/^0+(?=\d+$)/, "") });
+      if (said && row) said.textContent = _("“Number {row}”", { row: row.replace(/^0+(?=\d+$)/, "") });
       known = wanted;
     }
     each("[data-ask-here]", function (link) { link.href = "#ask"; });
     copy.type = "button";
     copy.className = "btn";
-    copy.textContent = _("复制");
+    copy.textContent = _("Copy");
     copy.addEventListener("click", function () {
       getSelection().selectAllChildren(copied);
-      if (navigator.clipboard) navigator.clipboard.writeText(copied.textContent).then(function () { copy.textContent = _("已复制"); }, function () {});
+      if (navigator.clipboard) navigator.clipboard.writeText(copied.textContent).then(function () { copy.textContent = _("Copied"); }, function () {});
     });
     copied.after(document.createElement("br"), copy);
     if (!input) return;
@@ -191,7 +191,7 @@
       if (!row) return;
       each("tr.asked", function (other) { other.classList.remove("asked"); });
       row.classList.add("asked");
-      button.textContent = row.querySelector("td.in, td.out") ? _("问这一笔") : _("问这一条");
+      button.textContent = row.querySelector("td.in, td.out") ? _("Ask about this entry") : _("Ask about this row");
       (row.querySelector(".lead") || row.cells[0]).append(button);
     }
     document.addEventListener("click", function (event) {

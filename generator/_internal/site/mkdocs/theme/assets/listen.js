@@ -70,9 +70,9 @@
 
   function advise(button) {
     stop();
-    var inner = panel.open(_("这里不能朗读"), button);
-    panel.make("p", panel.isInApp ? _("请按右上角的「…」，选「在浏览器打开」，再按一次。") : _("这个浏览器没有出声。请复制网址，用别的浏览器打开；或者在手机的设置里找「文字转语音」，装上语音。"), inner);
-    panel.copying(_("复制网址"), location.href, panel.make("p", "", inner, "cw-panel__buttons"), _("已复制，可以粘贴到浏览器里。"));
+    var inner = panel.open(_("This browser cannot read aloud"), button);
+    panel.make("p", panel.isInApp ? _("Tap … at the top right, open the page in the browser, and try again.") : _("This browser did not play any sound. Copy the address and open it in another browser, or install a voice under text-to-speech in the phone's settings."), inner);
+    panel.copying(_("Copy the address"), location.href, panel.make("p", "", inner, "cw-panel__buttons"), _("Copied. You can paste it into a browser."));
   }
 
   // A voice of the phone itself comes first: it needs no network.
@@ -109,7 +109,7 @@
       utterance.onerror = failed;
       voice.speak(utterance);
     }
-    label.textContent = _("停止");
+    label.textContent = _("Stop");
     button.setAttribute("data-speaking", "");
     own.timer = setTimeout(failed, PATIENCE); // inside apps on Android nothing happens, not even an error
     next();

@@ -18,7 +18,7 @@
   function open(title, opener) {
     var panel = make("div", "", document.body, "cw-panel"), inner = make("div", "", panel), top = make("div", "", inner, "cw-panel__top");
     make("h2", title, top).id = "cw-panel-title";
-    var button = make("button", _("关闭"), top);
+    var button = make("button", _("Close"), top);
     function close() {
       panel.remove();
       opener.focus();
@@ -47,7 +47,7 @@
     var shown = make("p", text, buttons.parentNode, "cw-panel__text");
     function selected() {
       getSelection().selectAllChildren(shown);
-      said.textContent = document.execCommand("copy") ? done : _("这个浏览器不让复制，请长按下面的字，选「复制」。");
+      said.textContent = document.execCommand("copy") ? done : _("This browser does not allow copying. Press and hold the text below, then choose Copy.");
     }
     said.setAttribute("role", "status");
     button.addEventListener("click", function () {

@@ -155,7 +155,7 @@
 
   function list(title, all, most, row) {
     if (!all || !all.length || !most) return null;
-    var rest = all.length - most, note = rest > 0 ? _("还有 {count} 项", { count: rest }) : "";
+    var rest = all.length - most, note = rest > 0 ? _("{count} more", { count: rest }) : "";
     var room = ROOM - widthOf(note, LEAST) - 16;
     var heading = paragraph(title, fitted(title, 32, true, room), true, SOFT, 2, room);
     return stack([block(Math.max(heading.height, note ? 44 : 0), function (y) {
@@ -193,7 +193,7 @@
         stack((points.sentences || []).map(function (text) { return statements(text, plan[0]); })),
         list(points.linesTitle, points.lines, plan[1], line),
         remarks(points),
-        list(_("从{day}起，记住这几天", { day: points.today }), points.days, plan[2], day)
+        list(_("Dates to remember, from {day}", { day: points.today }), points.days, plan[2], day)
       ].filter(function (part) { return part && part.height; });
       left = room - stack(parts).height - GAP * (parts.length + 1);
       var wanted = prose ? Math.min(7 * 50, paragraph(prose, 36, false, INK, 99).height) + GAP : 0;
@@ -226,12 +226,12 @@
     fill("#f5f2e9", 0, top, WIDTH, FOOT);
     if (rows && free > 480) code(rows, Math.min(free - 40, 600), top - free / 2, WIDTH / 2);
     else if (rows) code(rows, side = FOOT - 10, top + FOOT / 2, WIDTH - 20 - side / 2);
-    var room = ROOM - side, call = _("长按二维码，看全部内容");
+    var room = ROOM - side, call = _("Scan for the whole page");
     var words = stack([
       rows && paragraph(call, fitted(call, 36, true, room), true, INK, 1, room),
       paragraph(points.source, LEAST, false, SOFT, 2, room),
-      paragraph(_("{day}制图", { day: points.today }), LEAST, false, SOFT, 1, room),
-      points.isDemo && paragraph(_("演示数据，均为虚构"), LEAST, true, DUE, 1, room)
+      paragraph(_("Created on {day}", { day: points.today }), LEAST, false, SOFT, 1, room),
+      points.isDemo && paragraph(_("Demo data, all fictitious"), LEAST, true, DUE, 1, room)
     ]);
     words.paint(top + (FOOT - words.height) / 2);
   }

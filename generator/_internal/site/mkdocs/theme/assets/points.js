@@ -35,7 +35,7 @@
     var box = card.querySelector(".fat") && all("[data-largest]", article)[0] || card, lines = all("[data-line]", card.dataset.lines ? article.querySelector(card.dataset.lines) : box);
     if (box !== card) lines = lines.slice(0, HEARD_LINES);
     if (isList || isShared && box.dataset.answer === "private") lines = [];
-    var largest = box.dataset.largest === "neutral" ? _("最大的几笔出账") : _("最大的几笔支出");
+    var largest = box.dataset.largest === "neutral" ? pgettext("unclassified", "The largest payments") : _("The largest payments");
     return {
       title: !lines.length ? "" : box === card ? wordsIn(card, "h3") : largest,
       lines: lines.map(function (line) {
@@ -111,7 +111,7 @@
     var date = cunwuToday().split("-").map(Number), month = new Date(cunwuToday() + "T12:00:00").toLocaleString(language, { month: "long" });
     var points = {
       address: code ? code.dataset.code : location.href.split(/[?#]/)[0],
-      today: _("{year}年{month}月{day}日", { year: date[0], month: date[1], day: date[2], month_name: month }),
+      today: _("{day} {month_name} {year}", { year: date[0], month: date[1], day: date[2], month_name: month }),
       isDemo: Boolean(document.querySelector(".cw-demo")),
       sentences: description(title), remarks: warnings(), lines: [],
       text: isList || article.querySelector("[data-text][data-names]") ? "" : unquoted("[data-text]").join("\n")
@@ -135,7 +135,7 @@
       }
       // A month's picture leads with what is left; its tiles and lines say all that the sentence does.
       if (balanceOf(card)) {
-        points.heading = card.querySelector("[data-earlier]") ? _("当时账上有") : _("账上还有");
+        points.heading = card.querySelector("[data-earlier]") ? _("Balance at the time") : _("In the accounts");
         points.figure = card.querySelector("[data-balance]").dataset.balance;
         points.below = [balanceOf(card)];
         points.sentences = [];
@@ -165,14 +165,14 @@
   function amountName(row, cell) {
     var heading = cell.dataset.label.replace(/ ?[（(].*/, ""), isIn = cell.matches(".in");
     if (cell.matches(".left")) return heading;
-    if (row.matches(".apart")) return isIn ? _("转入") : _("转出");
+    if (row.matches(".apart")) return isIn ? pgettext("transfer", "Money in") : pgettext("transfer", "Money out");
     return wordsIn(article, isIn ? '[data-only^=".came"]' : '[data-only^=".went"]') || heading;
   }
 
   // Remarks and receipts stay on the page, for they may name anybody.
   function rowPoints(row) {
     var points = pointsOf(null), marks = all(".lead [data-mark]", row).map(function (mark) { return mark.dataset.mark; });
-    var label = row.hasAttribute("data-names") ? _("这一笔的摘要请在网页上看") : wordsIn(row, ".lead summary");
+    var label = row.hasAttribute("data-names") ? _("See the page for what this entry was for") : wordsIn(row, ".lead summary");
     var sums = all(row.matches(".came, .went") ? ".came > .in, .went > .out" : ".left", row).filter(words).map(function (cell) {
       return { label: amountName(row, cell), figure: row.closest("#bill").dataset.unit.replace("#", words(cell)) };
     });
@@ -181,7 +181,7 @@
     var told = [label, day].concat(sums.map(lineText));
     return Object.assign(points, {
       // Under the page's title the entry's amount would read as the total of the month.
-      title: _("{place} 单笔账目", { place: placeName() }),
+      title: _("{place}: one ledger entry", { place: placeName() }),
       address: points.address + "#" + row.id, sentences: points.figure ? [] : told, told: told,
       remarks: points.remarks.concat(marks), source: wordsIn(article, ".src")
     });
@@ -204,18 +204,18 @@
   function text(points) {
     var rest = points.lines.length - MOST_LINES;
     return [].concat(
-      _("【{title}】", points), points.told || points.sentences, points.text,
-      points.linesTitle, points.lines.slice(0, MOST_LINES).map(lineText), rest > 0 && _("还有 {count} 项", { count: rest }),
+      _("[{title}]", points), points.told || points.sentences, points.text,
+      points.linesTitle, points.lines.slice(0, MOST_LINES).map(lineText), rest > 0 && _("{count} more", { count: rest }),
       points.remarks, daysIn(article).filter(isNameless).map(function (day) { return day.when + " " + day.text; }),
-      points.source, points.isDemo && _("演示数据，均为虚构"), _("全部内容在这里看：{address}", points)
+      points.source, points.isDemo && _("Demo data, all fictitious"), _("See the full page: {address}", points)
     ).filter(Boolean).join("\n");
   }
 
   function heardOf(card) {
     var own = linesOf(card, false), rest = own.lines.length - HEARD_LINES;
     return [].concat(
-      all("[data-sentence], .further li", card).map(words), balanceOf(card), own.title, own.lines.slice(0, HEARD_LINES).map(function (line) { return line.label + _("，") + line.figure; }),
-      rest > 0 && _("还有 {count} 项", { count: rest }), all(".note", card).map(words)
+      all("[data-sentence], .further li", card).map(words), balanceOf(card), own.title, own.lines.slice(0, HEARD_LINES).map(function (line) { return line.label + pgettext("clauses", ", ") + line.figure; }),
+      rest > 0 && _("{count} more", { count: rest }), all(".note", card).map(words)
     );
   }
 
@@ -226,13 +226,13 @@
       return part.offsetParent && !part.closest("table, nav, form, details, .ask, .held[role=note]") && !part.querySelector("p, li");
     }).map(function (part) { return part.innerText; });
     var read = parts.filter(function (part) { return (letters += part.length) - part.length < HEARD_LETTERS; });
-    return read.concat(read.length < parts.length && _("后面还有，请在页面上看。"));
+    return read.concat(read.length < parts.length && _("There is more on the page."));
   }
 
   function heard(button) {
     if (button.closest("[data-answer]")) return heardOf(cardOf(button)).filter(Boolean);
     var cards = all("[data-answer]", article), texts = isList ? [] : unquoted("[data-text], .chapter, .article > :not(table), .article tr");
-    var days = daysIn(article).map(function (day) { return day.when + _("，") + day.text; });
+    var days = daysIn(article).map(function (day) { return day.when + pgettext("clauses", ", ") + day.text; });
     var answers = cards.length ? heardOf(cards[0]).concat(cards.slice(1, HEARD_ANSWERS).map(function (card) {
       return all("[data-sentence], .note", card).map(words).join(" ");
     })) : [];

@@ -99,7 +99,7 @@
 
   function shortDay(day) {
     var name = day.toLocaleString(document.documentElement.lang, { month: "long" });
-    return _("{month}月{day}日", { month: day.getMonth() + 1, day: day.getDate(), month_name: name });
+    return _("{day} {month_name}", { month: day.getMonth() + 1, day: day.getDate(), month_name: name });
   }
 
   // Kept on this device alone: what the village's pages held when the reader last said so.
@@ -126,16 +126,16 @@
         try { localStorage.setItem(key, JSON.stringify(kept)); } catch (refused) { return; }
       }
       if (!fresh.length && !other.length) return keep();
-      make("h2", _("上次来看（{day}）之后", { day: seen.day }), box);
-      make("p", [fresh.length && _("新公开 {count} 项", { count: fresh.length }), other.length && _("改动 {count} 项", { count: other.length })].filter(Boolean).join(_("，")), box);
+      make("h2", _("Since your last visit ({day})", { day: seen.day }), box);
+      make("p", [fresh.length && _("{count} newly published", { count: fresh.length }), other.length && _("{count} changed", { count: other.length })].filter(Boolean).join(pgettext("clauses", ", ")), box);
       var list = make("ul", "", box, "list");
       fresh.concat(other).forEach(function (page, n) {
         var link = make("a", "", make("li", "", list));
         link.href = page[0];
         make("span", page[1], link);
-        make("span", n < fresh.length ? _("新") : page[3] ? _("有改动") : _("待更正"), link, n < fresh.length ? "chip ok" : "chip due");
+        make("span", n < fresh.length ? _("New") : page[3] ? pgettext("since the last visit", "Changed") : _("Awaiting correction"), link, n < fresh.length ? "chip ok" : "chip due");
       });
-      make("button", _("看过了"), make("p", "", box), "btn").addEventListener("click", function () {
+      make("button", _("Mark as seen"), make("p", "", box), "btn").addEventListener("click", function () {
         keep();
         box.hidden = true;
       });
@@ -201,7 +201,7 @@
   if (article.querySelector("[data-kept]")) offline(article);
   // Inside another app an iPhone keeps no page.
   if (/MicroMessenger|; wv\)|\(iP(?!.*Safari)/.test(navigator.userAgent) && isSecureContext && !navigator.serviceWorker) {
-    make("p", _("要想没有网络也能看：请按右上角的「…」，选「在浏览器打开」。"), article);
+    make("p", _("To read offline, tap … at the top right and open the page in the browser."), article);
   }
   if (script.dataset.worker && "serviceWorker" in navigator && isSecureContext) {
     window.addEventListener("load", function () {

@@ -13,17 +13,17 @@
   }
 
   function show(points, opener) {
-    var inner = panel.open(_("长按图片，发到群里"), opener), picture = make("img", "", inner), text = cunwuPoints.text(points);
+    var inner = panel.open(_("Press and hold the picture to send it"), opener), picture = make("img", "", inner), text = cunwuPoints.text(points);
     var buttons = make("p", "", inner, "cw-panel__buttons"), name = points.title + ".png";
     picture.src = cunwuPicture(points);
-    picture.alt = _("这一页要点的图片，文字在下面");
-    panel.copying(_("复制文字"), text, buttons, _("已复制，可以粘贴到微信里。"));
+    picture.alt = _("A picture of this page's main points; the text is below");
+    panel.copying(_("Copy the text"), text, buttons, _("Copied; you can paste it into WeChat."));
     if (!panel.isInApp) { // apps download nothing
-      var save = make("a", _("保存图片"), buttons);
+      var save = make("a", _("Save the picture"), buttons);
       save.href = picture.src;
       save.download = name;
     }
-    if (navigator.share) make("button", _("转发"), buttons).addEventListener("click", function () {
+    if (navigator.share) make("button", _("Share"), buttons).addEventListener("click", function () {
       var files = { files: [fileOf(picture.src, name)] };
       navigator.share(navigator.canShare && navigator.canShare(files) ? files : { text: text }).catch(function () {}); // thought better of it
     });

@@ -1,0 +1,51 @@
+"""Templates may have their messages in English or in Chinese, and a value is never taken for a message."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from generator._internal.builder.county_appearance import read_county_appearance
+from generator._internal.config.translations import load_language
+from generator._internal.messages import use_language
+from generator._internal.messages.embedded_messages import with_chinese_messages
+from generator._internal.site.renderer import TEMPLATES, Renderer
+
+
+@pytest.mark.parametrize(
+    ("expression", "chinese", "english"),
+    [
+        ('_("Home")', "首页", "Home"),
+        ('_("首页")', "首页", "Home"),
+        ("_(cell)", "Home", "Home"),
+        ('_("Our own words")', "Our own words", "Our own words"),
+        ('pgettext("a question", "Close")', "办结", "Close"),
+        ('npgettext("in a ledger", "%(count)s entry", "%(count)s entries", 2, count=2)', "2 笔", "2 entries"),
+        ('ngettext("%(count)s 笔", "%(count)s 笔", 1, count=1)', "1 笔", "1 entry"),
+    ],
+)
+def test_a_custom_template_follows_the_language_of_its_page(
+    tmp_path: Path, expression: str, chinese: str, english: str
+):
+    (tmp_path / "own.html.j2").write_text("{# messages: English -#}\n{{ " + expression + " }}", "utf-8")
+    renderer = Renderer(tmp_path)
+
+    assert renderer.content("own.html.j2", "", cell="Home") == chinese
+    with use_language(load_language(tmp_path, "en")):
+        assert renderer.content("own.html.j2", "", cell="Home") == english
+
+
+def test_english_text_in_a_template_without_the_declaration_stays_as_written(tmp_path: Path):
+    (tmp_path / "own.html.j2").write_text('{{ _("Home") }}', "utf-8")
+
+    assert Renderer(tmp_path).content("own.html.j2", "") == "Home"
+
+
+def test_a_copy_of_a_template_with_chinese_messages_is_not_an_override(tmp_path: Path):
+    (tmp_path / "mkdocs.yml").write_text("site_name: Demo\ntheme: {name: material}\n", "utf-8")
+    copy = tmp_path / "site_config/theme/_parts.html.j2"
+    copy.parent.mkdir(parents=True)
+    copy.write_text(with_chinese_messages((TEMPLATES / copy.name).read_text("utf-8")), "utf-8")
+
+    assert read_county_appearance(tmp_path).templates == ()
