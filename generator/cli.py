@@ -8,10 +8,8 @@ import gc
 import io
 import os
 import sys
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 from importlib import import_module
-from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
@@ -29,9 +27,10 @@ try:
     import click
 
     from generator._internal.commands.click_messages import translate_click, translated_command
+    from generator._internal.commands.command_language import command_language
     from generator._internal.commands.terminal import say, warn
     from generator._internal.messages import N_, _, for_user, in_user_language, translate_message
-    from generator._internal.messages.languages import ASKED, SOURCE_CODES
+    from generator._internal.messages.languages import ASKED  # noqa: F401 (a released name)
     from generator._internal.model.finding import SetupError
     from generator._internal.system.disk_errors import disk_problem, problem_text
 except Exception:
@@ -366,7 +365,7 @@ def _run_verb() -> None:
     _write_on_any_console()
     with ExitStack() as stack:
         try:
-            stack.enter_context(_printing_in(_take_language(sys.argv)))
+            stack.enter_context(command_language(sys.argv))
             translate_click()
             translated_command(verbs)()
         except SetupError as error:
@@ -398,32 +397,6 @@ def _numbered(error: UnicodeError) -> tuple[str, int]:
     import json
 
     return json.dumps(error.object[error.start : error.end])[1:-1], error.end
-
-
-def _take_language(words: list[str]) -> str:
-    """Remove --lang from ``words`` and return its value: click needs the language before it parses."""
-    for index, word in enumerate(takewhile("--".__ne__, words)):
-        name, _equals, code = word.partition("=")
-        if name == "--lang" and (code or words[index + 1 :]):
-            del words[index]
-            return code or words.pop(index)
-    return os.environ.get(ASKED, "")
-
-
-@contextmanager
-def _printing_in(code: str) -> Iterator[None]:
-    """Within the block, print in the language ``code``; so do the hooks that git runs."""
-    former = os.environ.get(ASKED, "")
-    with ExitStack() as stack:
-        if code != former:
-            os.environ[ASKED] = code
-            stack.callback(os.environ.update, {ASKED: former})
-        if code not in SOURCE_CODES:
-            from generator._internal.commands.common_options import county_here
-            from generator._internal.config.translations import printing_in
-
-            stack.enter_context(printing_in(county_here().resolve(), code))
-        yield
 
 
 if __name__ == "__main__":

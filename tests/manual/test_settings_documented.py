@@ -27,6 +27,7 @@ from tests.support.sample import ROOT
 # Told by one process of ours to another; nobody sets them.
 _INWARD = {
     "CUNWU_CARRIED",
+    "CUNWU_NESTED",
     "CUNWU_PUBLISHING",
     "CUNWU_RECEIVED",
     "CUNWU_PASSPHRASE",

@@ -6,6 +6,7 @@ from copy import copy
 
 import click
 
+from generator._internal.commands.command_language import ENGLISH_HINT
 from generator._internal.messages import N_, for_user, translate_message
 
 # Click's message → ours. Placeholders that click fills with an English word are left out.
@@ -74,7 +75,7 @@ def translated_command(command: click.Command) -> click.Command:
     shown = copy(command)
     shown.params = list(map(copy, command.params))
     vars(shown)["_help_option"] = None  # click keeps it, in the language of an earlier run
-    shown.epilog = "For English, add --lang en or set CUNWU_LANG=en."
+    shown.epilog = ENGLISH_HINT
     shown.options_metavar = N_("[OPTIONS]")
     if isinstance(shown, click.Group):
         shown.subcommand_metavar = N_("COMMAND [ARGS]...")

@@ -13,19 +13,12 @@ import click
 
 from generator._internal.commands.terminal import QUIET, draw_progress, warn, write
 from generator._internal.config.settings import Settings
+from generator._internal.config.staff_language import county_around
 from generator._internal.messages import N_, _, for_user, in_user_language
 from generator._internal.model.publication_log import CHINA
 from generator._internal.system.atomic_write import replacing, write_all
 
 _MANY_PICTURES = 50
-
-
-def county_around(folder: Path) -> Path | None:
-    """Return the nearest county at or above ``folder``."""
-    for path in (folder, *folder.parents):
-        if os.path.isfile(path / "site_config" / "county.yaml"):  # noqa: PTH113 (no error in a closed folder)
-            return path
-    return None
 
 
 def county_here() -> Path:

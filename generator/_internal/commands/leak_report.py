@@ -17,9 +17,10 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import china_date, county_around, show_pictures_read
+from generator._internal.commands.common_options import china_date, show_pictures_read
 from generator._internal.commands.terminal import detail, say, warn
 from generator._internal.config.settings import load_settings
+from generator._internal.config.staff_language import county_around
 from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.messages import _, in_user_language, join_texts, ngettext, translate_message
 from generator._internal.messages.counts import finding_counts

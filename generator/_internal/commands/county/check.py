@@ -16,7 +16,6 @@ import click
 
 from generator._internal.commands.common_options import (
     as_of_option,
-    county_around,
     effective_date,
     output_option,
     root_option,
@@ -28,6 +27,7 @@ from generator._internal.commands.common_options import (
 )
 from generator._internal.commands.terminal import detail, draw_progress, warn
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.staff_language import county_around
 from generator._internal.git.repository_health import require_readable_head
 from generator._internal.messages import N_, _, for_user, join_texts, ngettext, translate_term
 from generator._internal.messages.counts import finding_counts

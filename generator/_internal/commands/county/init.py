@@ -89,7 +89,10 @@ _CHINESE = re.compile(r"[\u4e00-\u9fff]")
 )
 @click.option("--sample", is_flag=True, help=N_("Create a demo county with fictitious data"))
 @click.option(
-    "--english", "has_english", is_flag=True, help=N_("Add an English edition of the site under /en/")
+    "--english",
+    "has_english",
+    is_flag=True,
+    help=N_("Make English the county's working language, and add an English edition under /en/"),
 )
 @villages_option
 @click.option(
@@ -147,7 +150,7 @@ def init(
     installed = engine_version()
     wheel = wheel_to_carry(requirement or git_requirement(), installed)
     pinned = wheel.requirement if wheel else requirement_for(requirement, installed)
-    # A county with a Chinese name may want English pages too, but its staff read the files in Chinese.
+    # A county with a Chinese name keeps its files in Chinese, whichever language its commands print.
     is_kept_in_english = has_english and answers is not None and not _CHINESE.search(answers.name)
     engine = EngineVersion(installed, pinned, hosts or HOSTS, ENGLISH if is_kept_in_english else SOURCE)
     private_folder = (private or folder.with_name(f"{folder.name}-private")).absolute()
@@ -162,7 +165,7 @@ def init(
     if site_url:
         files[SETTINGS] = with_values(files[SETTINGS], {"site_url": site_url})
     if has_english:
-        files[SETTINGS] = with_values(files[SETTINGS], {"languages": [SOURCE, ENGLISH]})
+        files[SETTINGS] = with_values(files[SETTINGS], {"languages": [SOURCE, ENGLISH], "language": ENGLISH})
     if wheel:
         files[wheel.path] = wheel.content
     if administrator:

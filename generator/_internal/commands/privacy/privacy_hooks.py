@@ -6,8 +6,8 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import county_around
 from generator._internal.commands.terminal import say
+from generator._internal.config.staff_language import county_around
 from generator._internal.git.hooks.install_diff_driver import driver_commands, install_driver
 from generator._internal.git.hooks.install_hooks import InstalledHook, install_hooks
 from generator._internal.messages import N_, _

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import china_date, county_around
+from generator._internal.commands.common_options import china_date
 from generator._internal.commands.terminal import say, warn
+from generator._internal.config.staff_language import county_around
 from generator._internal.messages import N_, _
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.redact.mask_files import masked_file

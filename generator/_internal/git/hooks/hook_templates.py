@@ -61,7 +61,8 @@ def _script(name: str, template: str = "", **values: object) -> tuple[str, str]:
     )
 
 
-def _said(message: str) -> str:
+def _said(message: str, **facts: object) -> str:
     """Return a shell word for ``message`` in its reader's language: a hook also speaks where cunwu cannot."""
-    english = load_language(_TEMPLATES, "en").say(message)
-    return f'"$(either {shlex.quote(message)} {shlex.quote(english)})"'
+    chinese = message.format(**facts)
+    english = load_language(_TEMPLATES, "en").say(message).format(**facts)
+    return f'"$(either {shlex.quote(chinese)} {shlex.quote(english)})"'

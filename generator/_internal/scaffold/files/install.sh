@@ -10,6 +10,9 @@
 #   CUNWU_BUCKET   要发布到存储桶：再装上 ci/bucket.txt 里的软件包
 set -eu
 
+[ -n "${CUNWU_LANG:-}" ] || [ ! -f site_config/county.yaml ] ||
+    CUNWU_LANG=$(sed -nE "s/^language *: *[\"']?(en|zh-Hans|zh-Hant)([^a-zA-Z-].*)?\$/\1/p" site_config/county.yaml)
+export CUNWU_NESTED=1
 either() { if [ "${CUNWU_LANG:-}" = en ]; then printf '%s' "$2"; else printf '%s' "$1"; fi; } # 同一句话的中文和英文
 
 pip=${1:-pip}

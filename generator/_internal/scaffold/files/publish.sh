@@ -16,6 +16,9 @@
 #   CUNWU_FORMAT   检查结果的写法，默认 text；github 会显示在对应的行上
 set -u
 
+[ -n "${CUNWU_LANG:-}" ] || [ ! -f site_config/county.yaml ] ||
+    CUNWU_LANG=$(sed -nE "s/^language *: *[\"']?(en|zh-Hans|zh-Hant)([^a-zA-Z-].*)?\$/\1/p" site_config/county.yaml)
+export CUNWU_NESTED=1
 either() { if [ "${CUNWU_LANG:-}" = en ]; then printf '%s' "$2"; else printf '%s' "$1"; fi; } # 同一句话的中文和英文
 
 usage="$(either "用法：sh ci/publish.sh 目标文件夹" "Usage: sh ci/publish.sh TARGET")"

@@ -6,6 +6,9 @@
 # 退出码：1 要有人处理，2 读不到网站，3 网站还是以前的。
 set -u
 
+[ -n "${CUNWU_LANG:-}" ] || [ ! -f site_config/county.yaml ] ||
+    CUNWU_LANG=$(sed -nE "s/^language *: *[\"']?(en|zh-Hans|zh-Hant)([^a-zA-Z-].*)?\$/\1/p" site_config/county.yaml)
+export CUNWU_NESTED=1
 either() { if [ "${CUNWU_LANG:-}" = en ]; then printf '%s' "$2"; else printf '%s' "$1"; fi; } # 同一句话的中文和英文
 
 usage="$(either "用法：sh ci/served.sh 网址" "Usage: sh ci/served.sh URL")"

@@ -21,6 +21,7 @@ from mkdocs.utils import clean_directory
 
 from generator._internal.config.own_site.mkdocs_file import FILE
 from generator._internal.config.own_site.own_files import WELL_KNOWN
+from generator._internal.config.staff_language import staff_language
 from generator._internal.config.translations import printing_in
 from generator._internal.messages import _, for_user
 from generator._internal.messages.languages import ASKED
@@ -159,10 +160,10 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
 
 @contextmanager
 def _reporting(root: Path) -> Iterator[None]:
-    """Within the block, print in the language of CUNWU_LANG, and turn our errors into MkDocs' errors."""
+    """Within the block, print in the user's or county's language, and turn our errors into MkDocs' errors."""
     with ExitStack() as stack:
         try:
-            stack.enter_context(printing_in(root, os.environ.get(ASKED, "")))
+            stack.enter_context(printing_in(root, os.environ.get(ASKED) or staff_language(root)))
             yield
         except HaltError as error:
             raise PluginError(for_user(str(error))) from None
