@@ -103,9 +103,15 @@ def test_other_notations_are_validated_and_kept_as_text(tmp_path: Path, keys: st
 @pytest.mark.parametrize(
     ("text", "key"),
     [
-        ("fields: [{name: a}]\nmissingValues: ['0']", "missingValues"),
+        ("fields: [{name: a}]\nuniqueKeys: [[a]]", "uniqueKeys"),
         ("fields: [{name: a}]\nforeignKeys: [{fields: a}]", "foreignKeys"),
         ("fields: [{name: a, type: number, groupChar: .}]", "fields.0.groupChar"),
+        ("fields: [{name: a, type: number, unit: 万元, bareNumber: false}]", "fields.0.bareNumber"),
+        ("fields: [{name: a, type: number, role: amount, decimalChar: ','}]", "fields.0.role"),
+        (
+            "fields: [{name: a, type: object, constraints: {jsonSchema: {}}}]",
+            "fields.0.constraints.jsonSchema",
+        ),
     ],
 )
 def test_a_standard_key_that_cannot_be_honoured_is_an_error(tmp_path: Path, text: str, key: str):

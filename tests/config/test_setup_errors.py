@@ -52,7 +52,7 @@ def error_in(root: Path) -> SetupError:
         (SETTINGS, "demo:", "site_url: 'https://cunwu.example/ 村务'\ndemo:", "site_url"),
         (SETTINGS, "demo:", "private_hosts: ['git@git.example:lists']\ndemo:", "private_hosts"),
         # schemas
-        (FINANCE, "name: finance", "name: finances", "name"),
+        (FINANCE, "name: finance", "name: [finance]", "name"),
         (FINANCE, "title: 财务收支\n", "title: [甲]\n", "title"),
         (FINANCE, "primaryKey: [序号]", "primaryKey: [号]", "primaryKey"),
         (FINANCE, "primaryKey:", "primarykey:", "primarykey"),
@@ -87,7 +87,7 @@ def error_in(root: Path) -> SetupError:
         (
             FINANCE,
             "role: income, ",
-            "role: income, constraints: {enum: ['1']}, ",
+            "role: income, constraints: {enum: []}, ",
             "fields.7.constraints.enum",
         ),
         (FINANCE, 'step: "0.01", example: "18000.00"', 'step: "0", example: "18000.00"', "fields.7.step"),

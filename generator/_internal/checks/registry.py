@@ -63,9 +63,11 @@ from generator._internal.checks.options import OptionError
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _
-from generator._internal.model.finding import Finding
+from generator._internal.model.finding import Finding, SetupError
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Package, Resource
+from generator._internal.model.setup_errors import collecting_errors, noting
+from generator._internal.records.frictionless_adapter import unenforceable_constraints
 
 _Arguments = ParamSpec("_Arguments")
 # A list of check functions; the brackets give the types of their arguments.
@@ -261,18 +263,35 @@ def require_valid_checks(catalogue: Catalogue) -> None:
     # although its schema object stays the same.
     if [(id(one.schema), one) for one in items] == [(id(one.schema), one) for one in _last_valid]:
         return
-    for across in (False, True):
+    with collecting_errors() as errors:
         for item in items:
-            for name in item.check_names:
-                if name not in CHECK_BY_NAME:
-                    with setup_errors(item, name):
-                        raise OptionError(
-                            _("There is no such rule; allowed: {names}").format(
-                                names=_(", ").join(CHECK_BY_NAME)
-                            )
-                        )
-                if CHECK_BY_NAME[name].looks_across is across:
-                    CHECK_BY_NAME[name].validate(item, catalogue.versions)
-    for item in items:
-        require_derivable(item)
+            errors.extend(_constraint_errors(item))
+            errors.extend(_check_errors(item, catalogue, across=False))
+    with collecting_errors() as errors:
+        for item in items:
+            errors.extend(_check_errors(item, catalogue, across=True))
+            with noting(errors):
+                require_derivable(item)
     _last_valid[:] = items
+
+
+def _check_errors(item: DisclosureItem, catalogue: Catalogue, *, across: bool) -> list[SetupError]:
+    errors: list[SetupError] = []
+    for name in item.check_names:
+        with noting(errors):
+            if name not in CHECK_BY_NAME:
+                problem = _("There is no such rule; allowed: {names}")
+                with setup_errors(item, name):
+                    raise OptionError(problem.format(names=_(", ").join(CHECK_BY_NAME)))
+            if CHECK_BY_NAME[name].looks_across is across:
+                CHECK_BY_NAME[name].validate(item, catalogue.versions)
+    return errors
+
+
+def _constraint_errors(item: DisclosureItem) -> list[SetupError]:
+    problem = _("This constraint cannot be enforced. Write its value in the column's own type and format")
+    return [
+        SetupError(problem, file=item.source, key=f"fields.{field.name}.constraints.{name}")
+        for field in item.all_fields
+        for name in unenforceable_constraints(field)
+    ]

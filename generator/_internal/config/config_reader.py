@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Set
+from contextlib import AbstractContextManager
 from datetime import date
 from decimal import Decimal, InvalidOperation
 from functools import lru_cache
@@ -14,6 +15,7 @@ from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlText
 from generator._internal.messages import N_, WORDING, _, join_texts, pgettext, translate_message
 from generator._internal.model.finding import SetupError
+from generator._internal.model.setup_errors import noting
 from generator._internal.model.size_limits import oversized_finding
 
 _INTEGER_DIGITS = 6
@@ -75,7 +77,11 @@ def section_of(file_name: str, text: str) -> Section:
 
 
 class Section:
-    """One mapping in a configuration file; ``close`` rejects every key that was not read."""
+    """One mapping in a configuration file; ``close`` rejects every key that was not read.
+
+    Mistakes are raised, unless ``errors`` is set to a list. An invalid optional value is then added to the
+    list and read as its default. Nested sections share the list.
+    """
 
     def __init__(self, file: str, document: YamlText, path: tuple[str | int, ...]) -> None:
         self.file = file
@@ -88,6 +94,7 @@ class Section:
                 value = {}
         self._value: Any = {} if value == "" else value
         self._read_keys: set[str] = set()
+        self.errors: list[SetupError] | None = None
 
     def __contains__(self, key: str) -> bool:
         return isinstance(self._value, dict) and key in self._value
@@ -103,6 +110,26 @@ class Section:
             problem += _('; for several lines, begin each with "- ": a plain hyphen and a space')
         raise SetupError(problem, file=self.file, line=self._document.line_of(*path), key=key_path)
 
+    def recovering(self) -> AbstractContextManager[None]:
+        """Return a context after which reading continues despite a mistake, if errors are collected."""
+        return noting(self.errors)
+
+    def report(self, problem: str, key: str) -> None:
+        """Like ``fail``, but return if errors are collected."""
+        with self.recovering():
+            self.fail(problem, key)
+
+    @property
+    def known_keys(self) -> Set[str]:
+        """Return the keys that have been asked for, whether or not the file has them."""
+        return self._read_keys
+
+    def _fall_back(self, problem: str, key: str, default: str | None) -> str:
+        if default is None:
+            self.fail(problem, key)
+        self.report(problem, key)
+        return default
+
     def _take(self, key: str) -> Any:
         self._read_keys.add(key)
         return self._value.get(key)
@@ -117,7 +144,7 @@ class Section:
                 self.fail(pgettext("by law", "Required"), key)
             self.fail(_("“{key}” is missing").format(key=key), key)
         if not isinstance(value, str):
-            self.fail(_("Should be a single value"), key)
+            return self._fall_back(_("Should be a single value"), key, default)
         return value
 
     def texts(self, key: str) -> tuple[str, ...]:
@@ -126,14 +153,15 @@ class Section:
         if value is None or value == "":
             return ()
         if not isinstance(value, list) or not all(isinstance(entry, str) for entry in value):
-            self.fail(_("Should be a list of values, written [a, b]"), key)
+            self.report(_("Should be a list of values, written [a, b]"), key)
+            return ()
         return tuple(value)
 
     def flag(self, key: str, *, default: bool = False) -> bool:
         """Return the boolean at ``key``."""
         value = self.text(key, "true" if default else "false")
         if value not in ("true", "false"):
-            self.fail(_("Only true or false is allowed"), key)
+            self.report(_("Only true or false is allowed"), key)
         return value == "true"
 
     def integer(self, key: str, default: int | None = None) -> int:
@@ -155,7 +183,8 @@ class Section:
         except InvalidOperation:
             number = Decimal("NaN")
         if not number.is_finite():
-            self.fail(_("Should be a number"), key)
+            self.report(_("Should be a number"), key)
+            return None
         return number
 
     def day(self, key: str) -> date | None:
@@ -168,27 +197,31 @@ class Section:
         except ValueError:
             day = None
         if day is None or len(value) != 10:
-            self.fail(_("Write dates like 2026-01-31"), key)
+            self.report(_("Write dates like 2026-01-31"), key)
+            return None
         return day
 
     def choice(self, key: str, allowed: tuple[str, ...], default: str | None = None) -> str:
         """Return the text at ``key``, which must be one of ``allowed``."""
         value = self.text(key, default)
         if value not in allowed:
-            self.fail(_("Only these are allowed: {allowed}").format(allowed=_(", ").join(allowed)), key)
+            problem = _("Only these are allowed: {allowed}").format(allowed=_(", ").join(allowed))
+            return self._fall_back(problem, key, default)
         return value
 
     def choices(self, key: str, allowed: tuple[str, ...]) -> tuple[str, ...]:
         """Return the list of texts at ``key``, each one of ``allowed``."""
         values = self.texts(key)
         if any(value not in allowed for value in values):
-            self.fail(_("Only these are allowed: {allowed}").format(allowed=_(", ").join(allowed)), key)
+            self.report(_("Only these are allowed: {allowed}").format(allowed=_(", ").join(allowed)), key)
+            return tuple(value for value in values if value in allowed)
         return values
 
     def section(self, key: str) -> Section:
         """Return the mapping at ``key``, empty if the key is absent."""
         self._read_keys.add(key)
         child = Section(self.file, self._document, (*self._path, key))
+        child.errors = self.errors
         if not isinstance(child._value, dict):
             child.fail(_("Must be a mapping, in the form “name: value”"))
         return child
@@ -204,6 +237,7 @@ class Section:
             Section(self.file, self._document, (*self._path, key, index)) for index in range(len(value))
         ]
         for child in children:
+            child.errors = self.errors
             if not isinstance(child._value, dict):
                 child.fail(_("Must be a mapping, in the form “name: value”"))
         return children
@@ -222,7 +256,7 @@ class Section:
         return self._take(key)
 
     def close(self) -> None:
-        """Raise SetupError for a key that was never read, so that a typo does not go unnoticed."""
-        unknown = [key for key in self._value if key not in self._read_keys]
-        if unknown:
-            self.fail(_("Unknown key “{key}”; check the spelling").format(key=unknown[0]), unknown[0])
+        """Report each key that was never read, so that a typo does not go unnoticed."""
+        for key in self._value:
+            if key not in self._read_keys:
+                self.report(_("Unknown key “{key}”; check the spelling").format(key=key), key)

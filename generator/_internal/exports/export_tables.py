@@ -279,6 +279,8 @@ def _table(item: DisclosureItem, part: str, schemas: Sequence[TableSchema]) -> E
 
 def _column(field: Field) -> ExportColumn:
     kind = field.type if field.type in _KINDS else STRING
+    if field.has_foreign_numbers:
+        kind = NUMBER
     decimals = None
     if kind == NUMBER and field.step is not None:
         decimals = MOST_DECIMALS if field.may_be_finer else max(0, -int(field.step.as_tuple().exponent))

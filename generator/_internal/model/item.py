@@ -30,6 +30,7 @@ LAYOUTS = (
 # What a cell of a boolean column may hold: the defaults of Table Schema, and the words that a clerk writes.
 TRUE_TEXTS = ("是", "true", "True", "TRUE", "1")
 FALSE_TEXTS = ("否", "false", "False", "FALSE", "0")
+BOUNDS = ("minimum", "maximum")
 # The suffixes that the file of a record can have.
 FORMATS = ("csv", "yaml", "md", "txt")
 CADENCES = ("monthly", "quarterly", "half_yearly", "yearly", "event", "standing")
@@ -99,7 +100,31 @@ class Field:
             return str(self.descriptor.get("format", ""))
         if kind == "boolean":
             return "/".join((*self.descriptor["trueValues"], *self.descriptor["falseValues"]))
+        if "decimalChar" in self.descriptor:
+            fraction = f"{self.descriptor['decimalChar']}5" if kind == "number" else ""
+            return f"1{self.descriptor['groupChar']}234{fraction}"
         return str(self.descriptor.get("format", kind))
+
+    @property
+    def has_foreign_numbers(self) -> bool:
+        """Return whether the cells are numbers such as 1.234,5, whose values are texts such as "1234.5"."""
+        return self.descriptor.get("bareNumber") is True
+
+    @property
+    def missing_values(self) -> Container[str]:
+        """Return the texts that the schema declares to mean an empty cell, such as NA."""
+        texts: Container[str] = self.descriptor.get("missingValues", ())
+        return texts
+
+    @property
+    def holds_money(self) -> bool:
+        """Return whether the unit or the role of the column marks its numbers as money."""
+        return "元" in self.unit or self.role in ("amount", "income", "expense", "balance")
+
+    @property
+    def has_free_decimals(self) -> bool:
+        """Return whether a number may have any number of decimal places, as a coordinate does."""
+        return self.type == "number" and self.step is None and not self.holds_money
 
     @property
     def is_numeric(self) -> bool:

@@ -91,7 +91,8 @@ def _values_of(field: Field) -> _Values | None:
     """Return the parser for the texts of ``field``; None when Frictionless must parse every cell."""
     if field.type not in _SUPPORTED_CONSTRAINTS or set(field.descriptor) - _NEUTRAL_KEYS:
         return None
-    if field.notation or set(field.constraints) - _SUPPORTED_CONSTRAINTS[field.type]:
+    constraints = {*field.constraints, *field.descriptor.get("constraints", ())}
+    if field.notation or constraints - _SUPPORTED_CONSTRAINTS[field.type]:
         return None
     if field.type == "string":
         return _texts(field)

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
-from generator._internal.model.item import TableSchema
+from generator._internal.model.item import BOUNDS, Field, TableSchema
 
 
 class FrictionlessValidator:
@@ -19,7 +19,7 @@ class FrictionlessValidator:
     def _cell_readers(self) -> Mapping[str, Any]:
         from frictionless import Schema
 
-        schema = Schema.from_descriptor(table_schema_descriptor(self._schema))
+        schema = Schema.from_descriptor(_without_examples(self._schema))
         # Field.read_cell would create these readers again for every cell.
         return {field.name: field.create_cell_reader() for field in schema.fields}
 
@@ -30,7 +30,8 @@ class FrictionlessValidator:
         """
         try:
             value, notes = self._cell_readers[name](text)
-        except ArithmeticError:  # Comparing a signalling NaN (the text "sNaN") with a bound raises an error.
+        except (ArithmeticError, TypeError):
+            # The text "sNaN" cannot be compared with a bound, nor a time with a zone with one that has none.
             return None, ("type",)
         return value, tuple(notes or ())
 
@@ -55,7 +56,7 @@ class FrictionlessValidator:
         """Return (type, index of the row or None, column or "") for each error of a table."""
         from frictionless import Resource, Schema
 
-        descriptor = table_schema_descriptor(self._schema)
+        descriptor = _without_examples(self._schema)
         descriptor["fields"] = [field for field in descriptor["fields"] if field["name"] in header]
         if not set(self._schema.primary_key) <= set(header):
             descriptor["primaryKey"] = [name for name in self._schema.primary_key if name in header]
@@ -67,6 +68,31 @@ class FrictionlessValidator:
             index = error.row_number - 2 if hasattr(error, "row_number") else None
             errors.append((error.type, index, getattr(error, "field_name", "")))
         return errors
+
+
+def unenforceable_constraints(field: Field) -> list[str]:
+    """Return the constraints that are left to Frictionless, but that it does not know or cannot parse."""
+    declared = field.descriptor.get("constraints", {})
+    names = [name for name in (*BOUNDS, "enum") if name in declared and name not in field.constraints]
+    if not names:
+        return []
+    import frictionless
+
+    bare = {key: value for key, value in field.descriptor.items() if key not in ("constraints", "example")}
+    column = frictionless.Field.from_descriptor(bare)
+    read = column.create_value_reader()
+    values = {name: declared[name] if name == "enum" else [declared[name]] for name in names}
+    return [
+        name for name in names if name not in column.supported_constraints or None in map(read, values[name])
+    ]
+
+
+def _without_examples(schema: TableSchema) -> dict[str, Any]:
+    """Return a descriptor for reading cells. Frictionless refuses a whole schema for one wrong example."""
+    descriptor = table_schema_descriptor(schema)
+    for field in descriptor["fields"]:
+        field.pop("example", None)
+    return descriptor
 
 
 def table_schema_descriptor(schema: TableSchema) -> dict[str, Any]:

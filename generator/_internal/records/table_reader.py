@@ -8,7 +8,7 @@ from decimal import Decimal
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from generator._internal.formats.cells.amounts import number_form
+from generator._internal.formats.cells.amounts import long_decimal, number_form
 from generator._internal.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN, damage_of
 from generator._internal.formats.cells.quoting import is_long_number, quoted, quoted_heading
 from generator._internal.messages import N_, _, translate_message
@@ -149,6 +149,10 @@ class TableReader:
         them.
         """
         value, violated = self._validator.read_cell(field.name, text)
+        if field.has_foreign_numbers and value is not None:
+            # Villagers would take 1,234 for a thousand, so pages show the number and not its notation.
+            plain = _plain_number(text, field, value)
+            return plain, violated if plain else ("type",)
         if field.notation and field.type == "string" and value is not None:
             value = text
         if not violated or ERASED not in text or field.type != "string":
@@ -172,11 +176,18 @@ class TableReader:
         message_args = {"value": self._quotable(field, text), "example": _example(field)}
         if field.finest is not None and _PLAIN.fullmatch(text) and Decimal(text) % field.finest:
             yield Finding.of("cell-step", place, step=field.step, **message_args)
-        elif number_form(field).fullmatch(text) is None:
+        elif number_form(field).fullmatch(text) is None and not long_decimal(text, field):
             yield Finding.of("cell-number-form", place, **message_args)
 
     def _finding(self, constraint: str, field: Field, text: str, place: Place) -> Finding:
-        constraints = field.constraints
+        of_items = field.descriptor.get("arrayItem", {}).get("constraints", {})
+        constraints = {**of_items, **field.descriptor.get("constraints", {}), **field.constraints}
+        if constraint in ("minLength", "maxLength") and constraint not in field.constraints:
+            # The length of a list counts its entries, and the usual message speaks of characters.
+            rule = f"{constraint}: {constraints.get(constraint, '')}"
+            expected = _("a value that satisfies “{constraint}”").format(constraint=rule)
+            value = self._quotable(field, text)
+            return Finding.of("cell-type", place, value=value, expected=expected, example="")
         return Finding.of(
             _CONSTRAINT_CODES.get(constraint, "cell-type"),
             place,
@@ -224,6 +235,17 @@ class TableReader:
             seen.add((index, names))
             place = Place(file, table.lines[index], names[0])
             yield Finding.of("key-duplicate", place, key=_(", ").join(names), line=table.lines[first])
+
+
+def _plain_number(text: str, field: Field, value: Decimal | int) -> str | None:
+    """Return the number that Frictionless read in ``text`` as a plain decimal; None if it may be misread."""
+    group = re.escape(field.descriptor["groupChar"])
+    mark = re.escape(field.descriptor["decimalChar"])
+    # Frictionless drops the group mark wherever it is, and so would read 12.5 as 125.
+    thousands = rf"(?:(?:{group}[0-9]{{2,3}})*{group}[0-9]{{3}})?" if group else ""
+    if not re.fullmatch(rf"-?[0-9]*{thousands}(?:{mark}[0-9]*)?", text):
+        return None
+    return f"{Decimal(value):f}"
 
 
 def _forbidden_text(text: str, place: Place) -> Iterator[Finding]:

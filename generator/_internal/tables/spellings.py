@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from datetime import datetime
 from decimal import Decimal
 
-from generator._internal.formats.cells.amounts import is_money, is_plain_decimal, number_form
+from generator._internal.formats.cells.amounts import is_money, is_plain_decimal, long_decimal, number_form
 from generator._internal.formats.cells.cell_parser import (
     THOUSAND_OR_FRACTION,
     Answer,
@@ -37,7 +38,7 @@ def spell(text: str, field: Field, options: ParseOptions, factor: Decimal | None
     Other invalid values are passed through, for the checks to report.
     """
     text = text.strip()
-    if not text:
+    if not text or text in field.missing_values:
         return ""
     if field.is_numeric:
         return _number(text, field, options, factor)
@@ -56,6 +57,8 @@ def _number(text: str, field: Field, options: ParseOptions, factor: Decimal | No
     is_doubtful = THOUSAND_OR_FRACTION.fullmatch(text) is not None
     if not is_scaled and number_form(field).fullmatch(text) and not (is_doubtful and options.has_semicolons):
         return text
+    if exact := long_decimal(text, field):
+        return exact
     # 3.200 may be a mistyped 3,200, so its zeros must not be cut.
     may_be_thousands = is_doubtful and is_plain_decimal(text) and not (is_scaled or options.has_semicolons)
     if may_be_thousands or len(text) > _LONGEST_NUMBER:
@@ -73,13 +76,22 @@ def _word(text: str, field: Field) -> str:
     pattern = field.constraints.get("pattern")
     if text in ("是", "否") or (pattern and re.fullmatch(pattern, text)):
         return text
-    if field.type == "string" and _TURNED.fullmatch(text):
+    if field.type == "string" and _TURNED.fullmatch(text) and not _is_in_format(text, field):
         is_month = field.role == "for_period" or _MONTH.fullmatch(field.example) is not None
         return text if holds_numbers(field) and not is_month else spell_period(text, is_month=is_month)
     if field.type == "string" and not pattern:
         return text
     answer = read_cell(text_cell(text), field, ParseOptions())
     return answer if isinstance(answer, str) else text
+
+
+def _is_in_format(text: str, field: Field) -> bool:
+    """Return whether a date is written in the format that its column declares."""
+    try:
+        datetime.strptime(text, field.notation)
+    except (ValueError, re.error):
+        return False
+    return True
 
 
 def _book_name(text: str, field: Field) -> str:

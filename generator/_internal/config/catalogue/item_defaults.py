@@ -47,7 +47,7 @@ def require_privacy_choice(disclosure: Section, schemas: Iterable[TableSchema]) 
             "The column “{column}” may contain names of people. Under disclosure, set private: "
             "true for a list of individuals, or private: false if the whole table may stay public permanently"
         )
-        disclosure.fail(problem.format(column=columns[0]), "private")
+        disclosure.report(problem.format(column=columns[0]), "private")
 
 
 def with_person_columns(schema: TableSchema) -> TableSchema:

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from importlib import import_module
 from typing import Any
 
+from generator._internal.config.catalogue.regex_words import is_unambiguous_choice
 from generator._internal.messages import _
 
 # Python's own regex parser, which returns a tree of (name, argument).
@@ -34,13 +35,13 @@ def is_quick(pattern: str) -> bool:
     """Return whether the valid regular expression ``pattern`` matches any text quickly.
 
     Three forms take exponential or high polynomial time and are refused: lookarounds and backreferences; a
-    repeated group that varies inside and has no distinct first character, as in ``(a+)+``; and two long
+    repeated group that can divide the same text in several ways, as in ``(a+)+``; and two long
     repeats of the same characters, as in ``a+a+``.
     """
     tree = _parser.parse(pattern)
     alphabet = frozenset(_SAMPLE_CHARS + pattern)
     try:
-        return _is_quick(_items(tree), alphabet)
+        return _is_quick(_without_open_end(_items(tree)), alphabet)
     except _UnknownPatternError:
         return False
 
@@ -63,6 +64,15 @@ def _items(tree: Any) -> list[tuple[str, Any]]:
     return items
 
 
+def _without_open_end(items: list[tuple[str, Any]]) -> list[tuple[str, Any]]:
+    """Drop a final ``.*``, which takes the rest of a line at once, wherever the parts before it end."""
+    if items and items[-1][0] in _REPEATS:
+        _least, most, inner = items[-1][1]
+        if most == _parser.MAXREPEAT and _items(inner) == [("ANY", None)]:
+            return items[:-1]
+    return items
+
+
 def _is_quick(items: Sequence[tuple[str, Any]], alphabet: frozenset[str]) -> bool:
     previous_repeat: frozenset[str] | None = None
     for name, argument in items:
@@ -71,7 +81,8 @@ def _is_quick(items: Sequence[tuple[str, Any]], alphabet: frozenset[str]) -> boo
                 return False
         elif name in _REPEATS:
             inner = _items(argument[2])
-            if int(argument[1]) > 1 and not (_is_plain(inner) or _has_distinct_start(inner, alphabet)):
+            is_simple = int(argument[1]) <= 1 or _is_plain(inner) or _has_distinct_start(inner, alphabet)
+            if not is_simple and not is_unambiguous_choice(argument[2]):
                 return False
             if not _is_quick(inner, alphabet):
                 return False

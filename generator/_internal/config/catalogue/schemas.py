@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -12,6 +12,13 @@ from pathlib import Path
 from typing import Any
 
 from generator._internal.config.catalogue.answer_rules import load_answers, load_in_force
+from generator._internal.config.catalogue.constraints import (
+    CONSTRAINTS,
+    FIELD_TYPES,
+    own_constraints,
+    read_choices,
+    read_constraints,
+)
 from generator._internal.config.catalogue.county_words import NO_WORDS, CountyWords
 from generator._internal.config.catalogue.entitlements import load_entitlement
 from generator._internal.config.catalogue.forbidden_columns import (
@@ -29,7 +36,6 @@ from generator._internal.config.catalogue.item_defaults import (
     require_privacy_choice,
     with_person_columns,
 )
-from generator._internal.config.catalogue.regex_safety import pattern_problem
 from generator._internal.config.catalogue.reminders import load_reminders
 from generator._internal.config.catalogue.row_rules import as_register, with_row_rules
 from generator._internal.config.catalogue.row_summaries import load_row_summary
@@ -39,11 +45,14 @@ from generator._internal.config.catalogue.short_forms import (
     with_short_spellings,
 )
 from generator._internal.config.catalogue.standard_keys import (
-    TEXT_TYPES,
+    OWN_TYPES,
+    labelled_values,
     read_notation,
     read_primary_key,
     read_table_keys,
+    require_usable_notation,
 )
+from generator._internal.config.catalogue.unknown_keys import close_leniently
 from generator._internal.config.config_reader import Section, read_config_text, section_of
 from generator._internal.config.schema_files import item_name, schema_files
 from generator._internal.messages import _
@@ -65,16 +74,9 @@ from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.schemes import OpenSchemes
+from generator._internal.model.setup_errors import collecting_errors, noting
 from generator._internal.model.village import KINDS
 
-# Table Schema's types, each with the constraints that it knows besides required, unique and enum.
-FIELD_TYPES: Mapping[str, tuple[str, ...]] = {
-    "string": ("minLength", "maxLength", "pattern"),
-    "number": ("minimum", "maximum"),
-    "integer": ("minimum", "maximum"),
-    "date": ("minimum", "maximum"),
-    "boolean": (),
-}
 PRIVACIES = ("surname", "hidden", "alias", "public")
 REGISTER = "publications"
 # The columns of publications.csv that are read by name, each with its type and whether it must be filled in.
@@ -91,9 +93,6 @@ REGISTER_COLUMNS: Mapping[str, tuple[str, bool]] = {
     "地点": ("string", False),
     "说明": ("string", False),
 }
-_FLAGS = ("required", "unique")
-_LENGTHS = ("minLength", "maxLength")
-_BOUNDS = ("minimum", "maximum")
 RESERVED_NAMES = frozenset({"calendar", "data", "entitlement", "receipts", "search", "topics"})
 _NAME = "abcdefghijklmnopqrstuvwxyz0123456789_"
 
@@ -133,9 +132,11 @@ class Catalogue:
 def load_catalogue(root: Path, categories: Mapping[str, str], words: CountyWords = NO_WORDS) -> Catalogue:
     """Return the items of ``root/schemas`` with ``words`` added; raises SetupError naming file and key."""
     by_name: dict[str, list[DisclosureItem]] = {}
-    for path in schema_files(root):
-        item = words.added_to(load_item(path, root, categories))
-        by_name.setdefault(item.name, []).append(item)
+    with collecting_errors() as errors:
+        for path in schema_files(root):
+            with noting(errors):
+                item = words.added_to(load_item(path, root, categories))
+                by_name.setdefault(item.name, []).append(item)
     register = by_name.pop(REGISTER, None)
     if register is None:
         raise SetupError(_("This file is missing"), file="schemas/publications.yaml")
@@ -190,21 +191,24 @@ def load_item(path: Path, root: Path, categories: Mapping[str, str]) -> Disclosu
 def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]) -> DisclosureItem:
     """Return the item that ``text`` describes; cached, as items are the slowest part to load."""
     section = section_of(file_name, text)
-    name = section.text("name", file_stem)
+    with collecting_errors() as errors:
+        section.errors = errors
+        item = _read_item(section, file_stem, categories)
+    return with_row_rules(item)
+
+
+def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> DisclosureItem:
     if name in RESERVED_NAMES:
-        section.fail(_("This name is reserved; choose another"), "name")
-    if name != file_stem or not set(name) <= set(_NAME):
-        section.fail(
-            _("Should be the same as the file name, with only lower-case letters, digits and underscores"),
-            "name",
-        )
+        section.report(_("This name is reserved; choose another"), "name")
+    if not set(name) <= set(_NAME):
+        section.report(_("Rename the file, using only lower-case letters, digits and underscores"), "name")
     disclosure = section.section("disclosure")
     parts = {key: _table_schema(part, {}, title=key) for key, part in section.section("parts").entries()}
     privacy = _privacy(disclosure.section("privacy"))
     schema = _table_schema(section, privacy, title="")
     for key in privacy:
         if key not in (field.name for field in schema.fields):
-            disclosure.section("privacy").fail(_("There is no column “{key}”").format(key=key), key)
+            disclosure.section("privacy").report(_("There is no column “{key}”").format(key=key), key)
     read_table_keys(section)
     is_plain = is_plain_schema(disclosure)
     is_private = disclosure.flag("private")
@@ -214,10 +218,10 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         schema = with_person_columns(schema)
     applies_to = disclosure.choices("applies_to", KINDS) if "applies_to" in disclosure else DEFAULT_PUBLISHERS
     if not applies_to:
-        disclosure.fail(_("“{key}” is missing").format(key="applies_to"), "applies_to")
+        disclosure.report(_("“{key}” is missing").format(key="applies_to"), "applies_to")
     names = disclosure.section("names")
     if "names" in disclosure and not is_private:
-        disclosure.fail(_("Only for items that list people (private: true)"), "names")
+        disclosure.report(_("Only for items that list people (private: true)"), "names")
     person = schema.name_of("person")
     is_masked_later = names.choice("after", NAMES_AFTER, NAMES_AFTER[0]) == "mask"
     if person and is_masked_later and schema.field_named(person).privacy in ("", "public"):
@@ -227,7 +231,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
     is_document = disclosure.flag("document", default=bool(parts))
     if is_document and is_private:
         # Masking, list commitments and expiry work on table rows only, not on documents.
-        disclosure.fail(
+        disclosure.report(
             _(
                 "an item that lists people must be a single table, not a document or a record with parts; "
                 "otherwise names could not be masked, or removed when the display period ends"
@@ -263,32 +267,50 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         also_holds=disclosure.text("also_holds", ""),
         also_covers=disclosure.choices("also_covers", tuple(CADENCE_KINDS.values())),
         called=disclosure.texts("called"),
-        suggested=_suggested(disclosure.section("suggested"), schema),
-        proposed=_keywords(disclosure.section("proposed"), schema),
-        natures=_natures(disclosure.section("natures"), schema),
-        reminders=load_reminders(disclosure, schema, parts, is_private=is_private),
-        things=load_things(disclosure, schema, is_private=is_private),
-        entitlement=load_entitlement(disclosure, schema, parts),
-        guides=load_guides(disclosure),
         valid_from=disclosure.day("valid_from"),
         valid_to=disclosure.day("valid_to"),
         source=section.file,
         is_plain=is_plain,
     )
     if item.valid_from and item.valid_to and item.valid_from > item.valid_to:
-        disclosure.fail(_("Earlier than valid_from"), "valid_to")
+        disclosure.report(_("Earlier than valid_from"), "valid_to")
     is_money = any(field.role == "income" and field.unit.endswith("元") for field in schema.fields)
     if schema.row and is_money and "running_balance" in item.check_names:
         # The rows of a ledger of money are drawn as a bill.
         item = replace(item, schema=replace(schema, row=None))
-    refuse_personal_columns(item)
+    with section.recovering():
+        refuse_personal_columns(item)
     refuse_optional(item, section)
-    require_short_names(item, section)
-    item = replace(item, answers=load_answers(disclosure, item), in_force=load_in_force(disclosure, item))
+    with section.recovering():
+        require_short_names(item, section)
+    item = _with_page_rules(item, disclosure)
     names.close()
     disclosure.close()
-    section.close()
-    return with_row_rules(item)
+    close_leniently(section, {*disclosure.known_keys, "constraints"})
+    return item
+
+
+def _with_page_rules(item: DisclosureItem, disclosure: Section) -> DisclosureItem:
+    """Return ``item`` with the rules that refer to its columns. A mistake in one does not hide the others."""
+    schema = item.schema
+    loaders: dict[str, Callable[[], Any]] = {
+        "suggested": lambda: _suggested(disclosure.section("suggested"), schema),
+        "proposed": lambda: _keywords(disclosure.section("proposed"), schema),
+        "natures": lambda: _natures(disclosure.section("natures"), schema),
+        "reminders": lambda: load_reminders(disclosure, schema, item.parts, is_private=item.is_private),
+        "things": lambda: load_things(disclosure, schema, is_private=item.is_private),
+        "entitlement": lambda: load_entitlement(disclosure, schema, item.parts),
+        "guides": lambda: load_guides(disclosure),
+        "answers": lambda: load_answers(disclosure, item),
+        "in_force": lambda: load_in_force(disclosure, item),
+    }
+    # A rule would be blamed for a mistake in the type or role of the column that it refers to.
+    has_wrong_column = any("fields" in error.key.split(".") for error in disclosure.errors or ())
+    for key, load in loaders.items():
+        if disclosure.plain(key) is not None and not has_wrong_column:
+            with disclosure.recovering():
+                item = replace(item, **{key: load()})
+    return item
 
 
 def _privacy(section: Section) -> dict[str, str]:
@@ -348,16 +370,14 @@ def _checks(disclosure: Section) -> dict[str, Mapping[str, object]]:
 
 
 def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -> TableSchema:
-    fields = tuple(_field(entry, privacy) for entry in section.sections("fields"))
+    fields = _fields(section, privacy)
     names = [field.name for field in fields]
-    if not fields:
-        section.fail(_("“{key}” is missing").format(key="fields"), "fields")
     if len(set(names)) < len(names):
-        section.fail(_("Two columns have the same name"), "fields")
+        section.report(_("Two columns have the same name"), "fields")
     primary_key = read_primary_key(section)
     for key in primary_key:
         if key not in names:
-            section.fail(_("There is no column “{key}”").format(key=key), "primaryKey")
+            section.report(_("There is no column “{key}”").format(key=key), "primaryKey")
     require_optional(section, fields, primary_key)
     form = section.section("short")
     unshown = section.texts("unshown")
@@ -366,7 +386,9 @@ def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -
     words = None if title else section.section("glossary")
     glossary = _spellings(words, words.names()) if words else ()
     is_optional = bool(title) and section.flag("optional")
-    row = load_row_summary(section.section("row"), fields)
+    row = None
+    with section.recovering():
+        row = load_row_summary(section.section("row"), fields)
     if title:
         title = section.text("title", title)
         section.close()
@@ -383,25 +405,53 @@ def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -
     )
 
 
-def _field(section: Section, privacy: Mapping[str, str]) -> Field:
+def _fields(section: Section, privacy: Mapping[str, str]) -> tuple[Field, ...]:
+    entries = section.sections("fields")
+    if not entries:
+        section.fail(_("“{key}” is missing").format(key="fields"), "fields")
+    missing = labelled_values(section, "missingValues")
+    fields = []
+    for position, entry in enumerate(entries):
+        try:
+            fields.append(_field(entry, privacy, missing))
+        except SetupError as error:
+            assert section.errors is not None
+            section.errors.append(error)
+            # Keep the column's name, so that a key that refers to it is not reported as well.
+            fields.append(Field(entry.text("name", str(position)), "any", {}))
+    return tuple(fields)
+
+
+def _type(section: Section) -> str:
+    # The other keys of a column cannot be judged without its type, so a wrong type has no fallback.
+    return section.choice("type", tuple(FIELD_TYPES)) if section.plain("type") else "string"
+
+
+def _field(section: Section, privacy: Mapping[str, str], missing: tuple[str, ...]) -> Field:
     name = section.text("name")
-    kind = section.choice("type", (*FIELD_TYPES, *TEXT_TYPES), "string")
+    kind = _type(section)
     notation = read_notation(section, kind)
-    constraints = _constraints(section.section("constraints"), kind)
-    if notation and not constraints.keys().isdisjoint(_BOUNDS):
-        section.fail(_("A column with a format cannot have a minimum or maximum"), "format")
-    words = tuple(_enum(section, kind, "words")) if "words" in section else ()
+    declared = read_constraints(section, kind, notation)
+    constraints = own_constraints(declared, kind)
+    descriptor = _descriptor(name, kind, declared, section) | notation
+    if section.plain("missingValues") is not None:
+        missing = labelled_values(section, "missingValues")
+    if any(missing):
+        descriptor["missingValues"] = list(dict.fromkeys(("", *missing)))
+    words = () if section.plain("words") is None else tuple(read_choices(section, "words"))
+    if words and kind != "string":
+        section.report(_("This key is allowed only for columns of type string"), "words")
     if words and "enum" in constraints:
-        section.fail(_("Set either words or enum, not both"), "words")
+        section.report(_("Set either words or enum, not both"), "words")
     field = Field(
         name=name,
-        type="string" if notation or kind in TEXT_TYPES else kind,
-        descriptor=_descriptor(name, kind, constraints, section) | notation,
+        type="string" if notation or kind not in OWN_TYPES else kind,
+        descriptor=descriptor,
         role=section.text("role", ""),
         unit=section.text("unit", ""),
         step=section.decimal("step"),
         may_be_finer=section.flag("finer"),
-        example=section.text("example", ""),
+        example=descriptor.get("example", ""),
         description=section.text("description", ""),
         aliases=section.texts("aliases"),
         fillers=section.texts("fillers"),
@@ -415,8 +465,9 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
         spellings=_spellings(section.section("spellings"), constraints.get("enum", ())),
     )
     if field.step is not None and field.step <= 0:
-        section.fail(_("Should be greater than zero"), "step")
-    section.close()
+        section.report(_("Should be greater than zero"), "step")
+    require_usable_notation(section, field)
+    close_leniently(section, (*CONSTRAINTS, "exclusiveMinimum", "exclusiveMaximum", "private", "privacy"))
     return field
 
 
@@ -425,52 +476,14 @@ def _spellings(section: Section, allowed: Collection[str]) -> tuple[tuple[str, s
     return tuple((text, word) for word in section.names() if word in allowed for text in section.texts(word))
 
 
-def _constraints(section: Section, kind: str) -> dict[str, Any]:
-    if kind == "year":
-        kind = "integer"
-    for key in (*_LENGTHS, *_BOUNDS, "pattern"):
-        if key in section and key not in FIELD_TYPES.get(kind, ()):
-            section.fail(_("This key is not allowed for a column of type {kind}").format(kind=kind), key)
-    constraints: dict[str, Any] = {key: section.flag(key) for key in _FLAGS if key in section}
-    constraints |= {key: section.integer(key) for key in _LENGTHS if key in section}
-    for key in _BOUNDS:
-        if key in section:
-            constraints[key] = _bound(section, key, kind)
-    if "enum" in section:
-        constraints["enum"] = _enum(section, kind, "enum")
-    if "pattern" in section:
-        constraints["pattern"] = section.text("pattern")
-        if problem := pattern_problem(constraints["pattern"]):
-            section.fail(problem, "pattern")
-    section.close()
-    return constraints
-
-
-def _enum(section: Section, kind: str, key: str) -> list[str]:
-    allowed = list(section.texts(key))
-    if not allowed:
-        section.fail(_("Give at least one value"), key)
-    if kind != "string":
-        section.fail(_("This key is allowed only for columns of type string"), key)
-    return allowed
-
-
-def _bound(section: Section, key: str, kind: str) -> Decimal | int | date:
-    section.text(key)
-    bound = section.day(key) if kind == "date" else section.decimal(key)
-    assert bound is not None  # the line above refuses an empty value
-    if kind != "integer" or not isinstance(bound, Decimal):
-        return bound
-    if bound != bound.to_integral_value():
-        section.fail(_("Should be a whole number"), key)
-    return int(bound)
-
-
-def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: Section) -> dict[str, object]:
+def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: Section) -> dict[str, Any]:
     descriptor: dict[str, Any] = {"name": name, "type": kind}
     if kind == "boolean":
         descriptor |= {"trueValues": list(TRUE_TEXTS), "falseValues": list(FALSE_TEXTS)}
     for key in ("title", "description", "example", "role", "unit", "step"):
+        # The example of an array or an object may be written as one, and not as the text of a cell.
+        if key == "example" and not isinstance(section.plain(key), str):
+            continue
         if section.text(key, ""):
             descriptor[key] = section.text(key)
     if section.flag("optional"):
@@ -482,7 +495,15 @@ def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: S
         }
     if "enum" in constraints and section.text("default", "") not in ("", *constraints["enum"]):
         descriptor["constraints"]["enum"] = [*constraints["enum"], section.text("default")]
+    if kind == "array" and section.plain("arrayItem"):
+        descriptor["arrayItem"] = _array_item(name, section.section("arrayItem"))
     return descriptor
+
+
+def _array_item(name: str, section: Section) -> dict[str, Any]:
+    kind = _type(section)
+    notation = read_notation(section, kind)
+    return _descriptor(name, kind, read_constraints(section, kind, notation), section) | notation
 
 
 def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -> ThingRule | None:
@@ -529,29 +550,29 @@ def require_optional(section: Section, fields: Sequence[Field], primary_key: Col
     for field in fields:
         if field.is_optional and (field.is_required or field.constraints.get("unique")):
             problem = _("The column “{key}” may be left out (optional), so it cannot be required or unique")
-            section.fail(problem.format(key=field.name), "fields")
+            section.report(problem.format(key=field.name), "fields")
         if field.is_optional and field.name in primary_key:
             problem = _("The column “{key}” may be left out (optional), so it cannot be a primary key")
-            section.fail(problem.format(key=field.name), "primaryKey")
+            section.report(problem.format(key=field.name), "primaryKey")
     receipt_fields = [field for field in fields if field.role == ROLE]
     if len(receipt_fields) > 1:
-        section.fail(_("A table can have only one column of receipts (role: receipts)"), "fields")
+        section.report(_("A table can have only one column of receipts (role: receipts)"), "fields")
     for field in receipt_fields:
         if field.type != "string" or not field.is_optional or field.constraints:
             problem = _(
                 "The column of receipts (role: receipts) must have type: string and optional: "
                 "true, and no constraints"
             )
-            section.fail(problem, "fields")
+            section.report(problem, "fields")
 
 
 def refuse_optional(item: DisclosureItem, section: Section) -> None:
     """Raise SetupError for receipts in a document, or beside names of persons."""
     fields = item.all_fields
     if item.is_document and any(field.role == ROLE for field in fields):
-        section.fail(_("A document cannot have receipts (role: receipts)"), "fields")
+        section.report(_("A document cannot have receipts (role: receipts)"), "fields")
     if item.is_private and any(field.role == ROLE for field in fields):
-        section.fail(
+        section.report(
             _(
                 "Items that list people (private: true) cannot have receipts: "
                 "names on images cannot be hidden"

@@ -30,6 +30,8 @@ _THOUSANDS = lazy_regex(r"[-+]?[¥￥]?[1-9][0-9]{0,2}")
 _THREE_DIGITS = lazy_regex(r"[0-9]{3}(?:\.[0-9]{1,2})?元? *")
 # A binary float has about 16 correct digits, so a script saves 210.20 as 210.19999999999993.
 _FLOAT_NOISE = lazy_regex(r"-?[0-9]{1,10}\.(?=[0-9]{9})[0-9]{0,6}(?:0{5}|9{5})[0-9]{0,12}")
+_FLOAT_PRECISION = Decimal("1e-13")
+_LONG_DECIMAL = lazy_regex(rf"-?(?:0|[1-9][0-9]{{0,14}})\.[0-9]{{{MOST_DECIMALS + 1},}}")
 
 
 @frozen
@@ -99,6 +101,17 @@ def _without_float_noise(text: str) -> str:
     if not _FLOAT_NOISE.fullmatch(text):
         return text
     return f"{round(Decimal(text), 6).normalize():f}"
+
+
+def long_decimal(text: str, field: Field) -> str:
+    """Return the canonical text of a number with many decimals, if ``field`` allows them; otherwise ""."""
+    if not field.has_free_decimals or not _LONG_DECIMAL.fullmatch(text):
+        return ""
+    rounded = _without_float_noise(text)
+    # The last digit of 0.000000001 is not a rounding error.
+    if rounded != text and abs(Decimal(rounded) - Decimal(text)) <= abs(Decimal(text)) * _FLOAT_PRECISION:
+        return rounded
+    return text.rstrip("0").removesuffix(".")
 
 
 def is_money(field: Field) -> bool:

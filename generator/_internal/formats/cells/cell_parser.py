@@ -14,6 +14,7 @@ from generator._internal.formats.cells.amounts import (
     is_money,
     is_nothing,
     is_plain_decimal,
+    long_decimal,
     read_amount,
     written,
 )
@@ -103,6 +104,11 @@ def read_cell(cell: Cell, column: Field, options: ParseOptions, factor: Decimal 
             return CellProblem("sheet-formula-error", cell.text)
         case Kind.LOST:
             return CellProblem("sheet-number-lost")
+    if cell.text.strip() and cell.text.strip() in column.missing_values:
+        return ""
+    if cell.number is not None and "decimalChar" in column.descriptor:
+        # The column's notation may read a spreadsheet's 1.234 as a thousand.
+        return f"{cell.number:f}".replace(".", column.descriptor["decimalChar"])
     if cell.kind is Kind.TEXT and not (column.is_numeric and _is_signed_or_scaled(cell.text)):
         if FORMULA.match(cell.text):
             message_args = {"start": cell.text[0].strip() or "Tab"}
@@ -148,6 +154,8 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
     if number is None:
         if is_nothing(cell.text):
             return _zero_or_empty(column)
+        if exact := long_decimal(cell.text.strip(), column):
+            return exact
         parsed = _number_in_text(cell, column, options, factor)
         if isinstance(parsed, CellProblem):
             return parsed
@@ -175,7 +183,7 @@ def _number_in_text(
 ) -> tuple[Decimal, bool] | CellProblem:
     """Return the number that a cell's text states, and whether a unit is written beside it."""
     written_out = cell.exact or cell.text
-    if options.has_semicolons and THOUSAND_OR_FRACTION.fullmatch(written_out):
+    if options.has_semicolons and _may_be_thousands(written_out, column):
         return CellProblem("number-ambiguous")
     if options.has_semicolons and _DECIMAL_COMMA.fullmatch(written_out.strip()):
         written_out = written_out.replace(".", "").replace(",", ".")
@@ -194,6 +202,16 @@ def _number_in_text(
         message_args = {"unit": amount.unit, "expected": unit_called(expected)}
         return CellProblem("sheet-cell-unit", cell.text, message_args)
     return amount.number, has_unit or amount.has_unit
+
+
+def _may_be_thousands(text: str, column: Field) -> bool:
+    """Return whether 49.802 may mean 49802. A column's bounds, such as a latitude's, can exclude that."""
+    if not THOUSAND_OR_FRACTION.fullmatch(text):
+        return False
+    if not column.has_free_decimals or not is_plain_decimal(text):
+        return True
+    whole = Decimal(text.replace(".", ""))
+    return bool(column.constraints.get("minimum", whole) <= whole <= column.constraints.get("maximum", whole))
 
 
 def _as_displayed(cell: Cell, number: Decimal, scale: Decimal, column: Field) -> str | None:
