@@ -77,7 +77,7 @@ lock: ## write requirements/*.lock anew; UPGRADE=1 takes newer versions
 	@sh scripts/setup.sh system
 	@sh scripts/lock.sh
 
-catalogue: ## regenerate the message catalogues and the schemas' digests
+catalogue: ## regenerate the message catalogues, and the schemas' index, English tables and digests
 	@sh scripts/setup.sh test
 	$(python) -m tests.catalogue
 	$(python) -m tests.shipped_schemas

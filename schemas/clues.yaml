@@ -1,14 +1,17 @@
+# Problem reports. Reports of problems in villages and communities across the county, received and handled;
+# only case counts are published.
 name: clues
 title: 问题线索
 description: 全县村（社区）方面问题线索的受理和办理，只列件数
+vocabulary: vocabulary/clues.yaml
 fields:
-  - {name: 类别, type: string, example: 资金资产资源, role: lead, constraints: {required: true, maxLength: 40}}
-  - {name: 受理, type: integer, unit: 件, example: "12", constraints: {required: true, minimum: "0"}}
-  - {name: 已办结, type: integer, unit: 件, example: "10", constraints: {required: true, minimum: "0"}}
-  - {name: 正在办理, type: integer, unit: 件, example: "2", constraints: {required: true, minimum: "0"}}
-  - {name: 办结中查实, type: integer, unit: 件, example: "4", constraints: {required: true, minimum: "0"}}
-  - {name: 已反馈, type: integer, unit: 件, example: "9", constraints: {required: true, minimum: "0"}}
-  - {name: 截止日, type: date, example: "2026-09-30", role: date, constraints: {required: true}}
+  - {name: 类别, title: Category, type: string, example: 资金资产资源, role: lead, constraints: {required: true, maxLength: 40}}
+  - {name: 受理, title: Taken in, type: integer, unit: 件, example: "12", constraints: {required: true, minimum: "0"}}
+  - {name: 已办结, title: Closed, type: integer, unit: 件, example: "10", constraints: {required: true, minimum: "0"}}
+  - {name: 正在办理, title: In progress, type: integer, unit: 件, example: "2", constraints: {required: true, minimum: "0"}}
+  - {name: 办结中查实, title: Confirmed among closed, type: integer, unit: 件, example: "4", constraints: {required: true, minimum: "0"}}
+  - {name: 已反馈, title: Answered, type: integer, unit: 件, example: "9", constraints: {required: true, minimum: "0"}}
+  - {name: 截止日, title: End date, type: date, example: "2026-09-30", role: date, constraints: {required: true}}
 primaryKey: [类别]
 row: {title: 类别, facts: [受理, 已办结, 办结中查实], remaining: 正在办理}
 disclosure:
@@ -20,7 +23,6 @@ disclosure:
   basis: {}
   answers:
     summary:
-      asked: [问题线索办结了多少]
       time: record
       say: "受理 {受理:sum}，已办结 {已办结:sum}，正在办理 {正在办理:sum}。"
       also:

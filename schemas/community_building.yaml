@@ -1,21 +1,24 @@
+# Community building. Community building projects: the length of each round, the budget, the amount spent, the
+# number of events and attendance.
 name: community_building
 title: 社区营造
 description: 社区营造项目：几年一轮、预算多少、用了多少、办了几场、多少人来
+vocabulary: vocabulary/community_building.yaml
 fields:
-  - {name: 编号, type: string, example: S01, constraints: {required: true, unique: true}}
-  - {name: 项目, type: string, example: 河边花园共建, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 牵头, type: string, example: 河心邻里互助会, constraints: {required: true, maxLength: 60}}
-  - {name: 资金来源, type: string, example: 县社区营造专项, role: category, constraints: {required: true, maxLength: 40}}
-  - {name: 周期起, type: date, example: "2025-01-01", constraints: {required: true}}
-  - {name: 周期止, type: date, example: "2027-12-31", constraints: {required: true}}
-  - {name: 周期预算, type: number, unit: 元, step: "0.01", example: "90000.00", constraints: {required: true, minimum: "0"}}
-  - {name: 以前年度已用, type: number, unit: 元, step: "0.01", example: "28000.00", constraints: {required: true, minimum: "0"}}
-  - {name: 本年已用, type: number, unit: 元, step: "0.01", example: "21600.00", constraints: {required: true, minimum: "0"}}
-  - {name: 累计已用, type: number, unit: 元, step: "0.01", example: "49600.00", constraints: {required: true, minimum: "0"}}
-  - {name: 剩余, type: number, unit: 元, step: "0.01", example: "40400.00", role: balance, constraints: {required: true}}
-  - {name: 本年活动, type: integer, unit: 场, example: "18", constraints: {required: true, minimum: "0"}}
-  - {name: 参与人次, type: integer, unit: 人次, example: "640", constraints: {required: true, minimum: "0"}}
-  - {name: 成果, type: string, constraints: {maxLength: 200}}
+  - {name: 编号, title: Reference, type: string, example: S01, constraints: {required: true, unique: true}}
+  - {name: 项目, title: Item, type: string, example: 河边花园共建, role: lead, constraints: {required: true, maxLength: 60}}
+  - {name: 牵头, title: Led by, type: string, example: 河心邻里互助会, constraints: {required: true, maxLength: 60}}
+  - {name: 资金来源, title: Source of funds, type: string, example: 县社区营造专项, role: category, constraints: {required: true, maxLength: 40}}
+  - {name: 周期起, title: Round starts, type: date, example: "2025-01-01", constraints: {required: true}}
+  - {name: 周期止, title: Round ends, type: date, example: "2027-12-31", constraints: {required: true}}
+  - {name: 周期预算, title: Round budget, type: number, unit: 元, step: "0.01", example: "90000.00", constraints: {required: true, minimum: "0"}}
+  - {name: 以前年度已用, title: Used in earlier years, type: number, unit: 元, step: "0.01", example: "28000.00", constraints: {required: true, minimum: "0"}}
+  - {name: 本年已用, title: Used this year, type: number, unit: 元, step: "0.01", example: "21600.00", constraints: {required: true, minimum: "0"}}
+  - {name: 累计已用, title: Used in total, type: number, unit: 元, step: "0.01", example: "49600.00", constraints: {required: true, minimum: "0"}}
+  - {name: 剩余, title: Left over, type: number, unit: 元, step: "0.01", example: "40400.00", role: balance, constraints: {required: true}}
+  - {name: 本年活动, title: Activities this year, type: integer, unit: 场, example: "18", constraints: {required: true, minimum: "0"}}
+  - {name: 参与人次, title: Attendances, type: integer, unit: 人次, example: "640", constraints: {required: true, minimum: "0"}}
+  - {name: 成果, title: Outcome, type: string, constraints: {maxLength: 200}}
 primaryKey: [编号]
 row: {title: 项目, outcome: 成果, amount: 本年已用, notes: [参与人次]}
 disclosure:
@@ -28,7 +31,6 @@ disclosure:
   in_force: {from: 周期起}
   answers:
     summary:
-      asked: [社区营造花了多少钱, 社区营造办了什么]
       time: record
       say: "社区营造本年用了 {本年已用:sum}，预算还剩 {剩余:sum}。"
       also:

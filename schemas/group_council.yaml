@@ -1,18 +1,21 @@
+# Group councils. Each meeting of a villagers' (residents') group council: what was discussed and what was
+# decided.
 name: group_council
 title: 小组议事会
 description: 村（居）民小组议事会的每次会：议了什么，定了什么
+vocabulary: vocabulary/group_council.yaml
 fields:
-  - {name: 组, type: string, example: 三组, role: group, constraints: {required: true, maxLength: 30}}
-  - {name: 日期, type: date, example: "2026-07-10", role: date, constraints: {required: true}}
-  - {name: 议题, type: string, example: 蓄水池清淤停水怎样安排, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 应到, type: integer, unit: 人, example: "7", constraints: {required: true, minimum: "1"}}
-  - {name: 实到, type: integer, unit: 人, example: "6", constraints: {required: true, minimum: "0"}}
-  - {name: 旁听, type: integer, unit: 人, example: "4", constraints: {minimum: "0"}}
-  - {name: 赞成, type: integer, unit: 人, example: "6", constraints: {required: true, minimum: "0"}}
-  - {name: 反对, type: integer, unit: 人, example: "0", constraints: {required: true, minimum: "0"}}
-  - {name: 弃权, type: integer, unit: 人, example: "0", constraints: {required: true, minimum: "0"}}
-  - {name: 结果, type: string, example: 错开清早做饭时间，七点停水, role: text, constraints: {required: true, maxLength: 200}}
-  - {name: 落实, type: string, example: 已办, constraints: {maxLength: 200}}
+  - {name: 组, title: Group, type: string, example: 三组, role: group, constraints: {required: true, maxLength: 30}}
+  - {name: 日期, title: Date, type: date, example: "2026-07-10", role: date, constraints: {required: true}}
+  - {name: 议题, title: Topic, type: string, example: 蓄水池清淤停水怎样安排, role: lead, constraints: {required: true, maxLength: 60}}
+  - {name: 应到, title: Expected to attend, type: integer, unit: 人, example: "7", constraints: {required: true, minimum: "1"}}
+  - {name: 实到, title: Present, type: integer, unit: 人, example: "6", constraints: {required: true, minimum: "0"}}
+  - {name: 旁听, title: Observers, type: integer, unit: 人, example: "4", constraints: {minimum: "0"}}
+  - {name: 赞成, title: For, type: integer, unit: 人, example: "6", constraints: {required: true, minimum: "0"}}
+  - {name: 反对, title: Against, type: integer, unit: 人, example: "0", constraints: {required: true, minimum: "0"}}
+  - {name: 弃权, title: Abstained, type: integer, unit: 人, example: "0", constraints: {required: true, minimum: "0"}}
+  - {name: 结果, title: Result, type: string, example: 错开清早做饭时间，七点停水, role: text, constraints: {required: true, maxLength: 200}}
+  - {name: 落实, title: Carried out, type: string, example: 已办, constraints: {maxLength: 200}}
 primaryKey: [组, 日期, 议题]
 row: {title: 议题, outcome: 结果, notes: [日期, 组], facts: [落实]}
 disclosure:
@@ -24,7 +27,6 @@ disclosure:
   basis: {village: [VC18-30, VC25-32, VC25-35], community: [RC25-34]}
   answers:
     summary:
-      asked: [组里议了什么事, 小组议事会开了几次]
       top: 日期
       time: record
       rows: each

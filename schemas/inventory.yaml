@@ -1,18 +1,26 @@
+# Stocktaking. The year-end check of the books against actual assets, item by item: the book figure, verified
+# figure, difference and reason.
 name: inventory
 title: 清查盘点
 description: 年末把账上的和实际的一样一样对：账面数、核实数、差数和原因
+vocabulary: vocabulary/inventory.yaml
 fields:
-  - {name: 编号, type: string, example: P01, constraints: {required: true, unique: true}}
-  - {name: 主体, type: string, example: 村集体, role: entity, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
-  - {name: 名称, type: string, example: 有机肥, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 种类, type: string, example: 库存物资, role: category, words: [资金, 库存物资, 固定资产, 生物资产, 资源, 债权债务, 其他], constraints: {required: true}}
-  - {name: 计量单位, type: string, example: 袋, role: measure, constraints: {required: true, maxLength: 10}}
-  - {name: 账面数, type: number, step: "0.01", example: "120", constraints: {required: true, minimum: "0"}}
-  - {name: 核实数, type: number, step: "0.01", example: "118", constraints: {required: true, minimum: "0"}}
-  - {name: 差数, type: number, step: "0.01", example: "-2", description: 核实数减账面数, constraints: {required: true}}
-  - {name: 结果, type: string, example: 盘亏, constraints: {enum: [相符, 盘盈, 盘亏]}}
-  - {name: 原因, type: string, example: 受潮结块 2 袋, constraints: {maxLength: 200}}
-  - {name: 处理, type: string, example: 经村务监督委员会核实后核销, constraints: {maxLength: 200}}
+  - {name: 编号, title: Reference, type: string, example: P01, constraints: {required: true, unique: true}}
+  # 村委会 = Villagers' committee, 村集体 = Village collective, 组级集体 = Group collective,
+  # 居委会 = Residents' committee
+  - {name: 主体, title: Entity, type: string, example: 村集体, role: entity, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
+  - {name: 名称, title: Name, type: string, example: 有机肥, role: lead, constraints: {required: true, maxLength: 60}}
+  # 资金 = Funds, 库存物资 = Stock of materials, 固定资产 = Fixed assets, 生物资产 = Biological assets,
+  # 资源 = Resources, 债权债务 = Claims and debts, 其他 = Other
+  - {name: 种类, title: Kind, type: string, example: 库存物资, role: category, words: [资金, 库存物资, 固定资产, 生物资产, 资源, 债权债务, 其他], constraints: {required: true}}
+  - {name: 计量单位, title: Unit of measure, type: string, example: 袋, role: measure, constraints: {required: true, maxLength: 10}}
+  - {name: 账面数, title: Book figure, type: number, step: "0.01", example: "120", constraints: {required: true, minimum: "0"}}
+  - {name: 核实数, title: Verified figure, type: number, step: "0.01", example: "118", constraints: {required: true, minimum: "0"}}
+  - {name: 差数, title: Difference, type: number, step: "0.01", example: "-2", description: 核实数减账面数, constraints: {required: true}}
+  # 相符 = Matches, 盘盈 = Surplus, 盘亏 = Shortage
+  - {name: 结果, title: Result, type: string, example: 盘亏, constraints: {enum: [相符, 盘盈, 盘亏]}}
+  - {name: 原因, title: Reason, type: string, example: 受潮结块 2 袋, constraints: {maxLength: 200}}
+  - {name: 处理, title: Action taken, type: string, example: 经村务监督委员会核实后核销, constraints: {maxLength: 200}}
 primaryKey: [编号]
 row: {title: 名称, outcome: 原因, facts: [账面数, 核实数], state: 结果, done: [相符]}
 disclosure:
@@ -24,7 +32,6 @@ disclosure:
   basis: {village: [VC18-30, VC25-35], community: [RC25-34]}
   answers:
     summary:
-      asked: [盘点结果怎么样, 账和实物对得上吗]
       counts: 项
       time: record
       say: "盘点结果：{结果:tally}。"

@@ -1,25 +1,30 @@
+# Land compensation. Compensation for collective land taken or occupied: how much was received, how much the
+# collective kept and how much went to households.
 name: land_compensation
 title: 征地补偿
 description: 征收占用集体土地的补偿费：收到多少、集体留多少、分给农户多少
+vocabulary: vocabulary/land_compensation.yaml
 fieldsMatch: superset
 fields:
-  - {name: 编号, type: string, example: D01, constraints: {required: true, unique: true}}
-  - {name: 主体, type: string, example: 村集体, role: entity, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
-  - {name: 项目, type: string, example: 县道拓宽占地, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 补偿种类, type: string, example: 土地补偿费, constraints: {required: true, maxLength: 60}}
-  - {name: 面积, type: number, unit: 亩, step: "0.01", example: "6.40", constraints: {required: true, minimum: "0"}}
-  - {name: 每亩标准, type: number, unit: 元, step: "0.01", example: "30000.00"}
-  - {name: 收到, type: number, unit: 元, step: "0.01", example: "192000.00", role: amount, aliases: [补偿金额], constraints: {required: true, minimum: "0"}}
-  - {name: 集体留用, type: number, unit: 元, step: "0.01", example: "57600.00", constraints: {required: true, minimum: "0"}}
-  - {name: 分配到户, type: number, unit: 元, step: "0.01", example: "134400.00", constraints: {required: true, minimum: "0"}}
-  - {name: 未分配, type: number, unit: 元, step: "0.01", example: "0.00", role: balance, aliases: [结余], constraints: {required: true, minimum: "0"}}
-  - {name: 不经村账, type: number, unit: 元, step: "0.01", role: off_books, optional: true, description: 收到的钱里，由别的单位直接发到户或代管的, constraints: {minimum: "0"}}
-  - {name: 涉及户数, type: integer, unit: 户, example: "23", constraints: {required: true, minimum: "0"}}
-  - {name: 户均, type: number, unit: 元, step: "0.01", example: "5843.48"}
-  - {name: 决定会议, type: string, example: 2025 年 9 月 28 日成员大会, constraints: {required: true, maxLength: 60}}
-  - {name: 成员总数, type: integer, unit: 人, example: "937", constraints: {minimum: "0"}}
-  - {name: 同意人数, type: integer, unit: 人, example: "688", constraints: {minimum: "0"}}
-  - {name: 备注, type: string, constraints: {maxLength: 100}}
+  - {name: 编号, title: Reference, type: string, example: D01, constraints: {required: true, unique: true}}
+  # 村委会 = Villagers' committee, 村集体 = Village collective, 组级集体 = Group collective,
+  # 居委会 = Residents' committee
+  - {name: 主体, title: Entity, type: string, example: 村集体, role: entity, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
+  - {name: 项目, title: Item, type: string, example: 县道拓宽占地, role: lead, constraints: {required: true, maxLength: 60}}
+  - {name: 补偿种类, title: Kind of compensation, type: string, example: 土地补偿费, constraints: {required: true, maxLength: 60}}
+  - {name: 面积, title: Area, type: number, unit: 亩, step: "0.01", example: "6.40", constraints: {required: true, minimum: "0"}}
+  - {name: 每亩标准, title: Standard per mu, type: number, unit: 元, step: "0.01", example: "30000.00"}
+  - {name: 收到, title: Amount received, type: number, unit: 元, step: "0.01", example: "192000.00", role: amount, constraints: {required: true, minimum: "0"}}
+  - {name: 集体留用, title: Kept by the collective, type: number, unit: 元, step: "0.01", example: "57600.00", constraints: {required: true, minimum: "0"}}
+  - {name: 分配到户, title: Distributed to households, type: number, unit: 元, step: "0.01", example: "134400.00", constraints: {required: true, minimum: "0"}}
+  - {name: 未分配, title: Not yet distributed, type: number, unit: 元, step: "0.01", example: "0.00", role: balance, constraints: {required: true, minimum: "0"}}
+  - {name: 不经村账, title: Paid directly, type: number, unit: 元, step: "0.01", role: off_books, optional: true, description: 收到的钱里，由别的单位直接发到户或代管的, constraints: {minimum: "0"}}
+  - {name: 涉及户数, title: Households involved, type: integer, unit: 户, example: "23", constraints: {required: true, minimum: "0"}}
+  - {name: 户均, title: Average per household, type: number, unit: 元, step: "0.01", example: "5843.48"}
+  - {name: 决定会议, title: Decided by meeting, type: string, example: 2025 年 9 月 28 日成员大会, constraints: {required: true, maxLength: 60}}
+  - {name: 成员总数, title: Total members, type: integer, unit: 人, example: "937", constraints: {minimum: "0"}}
+  - {name: 同意人数, title: Members who agreed, type: integer, unit: 人, example: "688", constraints: {minimum: "0"}}
+  - {name: 备注, title: Remarks, type: string, constraints: {maxLength: 100}}
 primaryKey: [编号]
 row: {title: 补偿种类, outcome: 项目, amount: 收到, facts: [分配到户, 集体留用], remaining: 未分配}
 disclosure:
@@ -31,7 +36,6 @@ disclosure:
   basis: {village: [VC18-30, VC25-35]}
   answers:
     total:
-      asked: [征地款一共多少钱, 征地款来了多少钱, 征地款怎么分的, 征地一共补了多少钱, 占地赔了多少钱, 征地补偿一共多少, 卖地的钱去哪了, 征地款分了没有]
       say: "征地收到补偿 {收到:sum}。"
       also:
         - {say: "分到户 {分配到户:sum}，集体留用 {集体留用:sum}，还没有分 {未分配:sum}。"}
@@ -41,7 +45,6 @@ disclosure:
       lines: {title: 各种补偿, by: 补偿种类, figure: "收到:sum", note: "分到户 {分配到户:sum}"}
     kind:
       question: "征地的{补偿种类}有多少？"
-      asked: ["{补偿种类}怎么分的"]
       each: 补偿种类
       say: "{补偿种类}收到 {收到:sum}，分到户 {分配到户:sum}。"
       also:
@@ -52,14 +55,12 @@ disclosure:
       figure: "收到:sum"
     rate:
       question: "{补偿种类}一亩多少钱？"
-      asked: ["{补偿种类}每亩多少"]
       each: 补偿种类
       say: "{补偿种类}每亩标准是 {每亩标准:list}，说的是{项目:list}。"
       heading: "每亩（{项目:list}）"
       figure: 每亩标准
     household:
       question: 征地补偿平均每户分多少？
-      asked: [征地每户分多少钱, 征地款每户分多少钱, 征地款每户多少钱, 征地每户赔多少钱, 征地每户补多少钱, 征地补偿每户多少钱]
       having: 分配到户
       counts: 项
       say: "征地补偿分到户的有 {count}，共 {分配到户:sum}。"

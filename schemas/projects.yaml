@@ -1,34 +1,39 @@
+# Construction projects. Construction work in the village: the budget, contract price, final price, amount
+# paid and progress.
 name: projects
 title: 工程项目
 description: 村里的工程：预算、合同价、结算价、付了多少，做到哪一步
+vocabulary: vocabulary/projects.yaml
 fieldsMatch: superset
 fields:
-  - {name: 项目号, type: string, example: "2026-02", constraints: {required: true, unique: true}}
-  - {name: 主体, type: string, example: 村集体, role: entity, description: 是谁的：村委会的，还是村集体经济组织的, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
-  - {name: 项目, type: string, example: 三组道路硬化, role: lead, aliases: [项目名称, 工程项目, 工程名称], constraints: {required: true, maxLength: 60}}
-  - {name: 预算, type: number, unit: 元, step: "0.01", example: "132000.00", aliases: [总投资, 投资, 投资额, 投资金额, 工程造价, 预算金额, 项目投资, 预算(元)], constraints: {required: true, minimum: "0"}}
-  - {name: 资金来源, type: string, example: 一事一议财政奖补和村集体, aliases: [经费来源, 投资来源], constraints: {maxLength: 60}}
-  - {name: 决议, type: string, example: 2026-03-28 村民代表会议, aliases: [会议决议], constraints: {maxLength: 60}}
-  - {name: 开标日, type: date, example: "2026-06-03", description: 经过招标比选的，写招标比选登记的开标日}
-  - {name: 施工单位, type: string, example: 川水建筑队, aliases: [承建单位, 施工方, 施工队, 承包单位, 中标单位], constraints: {maxLength: 60}}
-  - {name: 合同价, type: number, unit: 元, step: "0.01", example: "126000.00", aliases: [合同金额, 合同价款, 中标价], constraints: {minimum: "0"}}
-  - {name: 结算价, type: number, unit: 元, step: "0.01", aliases: [结算金额, 决算金额, 审定金额], constraints: {minimum: "0"}}
-  - {name: 已付, type: number, unit: 元, step: "0.01", example: "100200.00", aliases: [已付款, 已付金额, 已支付, 已支付金额, 已拨付, 已拨付金额, 累计支付], constraints: {minimum: "0"}}
-  - {name: 不经村账, type: number, unit: 元, step: "0.01", role: off_books, optional: true, description: 已付的钱里，由别的单位直接付的, constraints: {minimum: "0"}}
-  - {name: 开工日, type: date, example: "2026-06-22", aliases: [开工日期, 开工时间]}
-  - {name: 完工日, type: date, aliases: [完工日期, 竣工日期, 竣工时间, 完工时间]}
-  - {name: 验收日, type: date}
-  - {name: 验收情况, type: string, optional: true, description: 验收的结论，如「验收合格」, aliases: [验收结果, 验收结论, 验收意见], constraints: {maxLength: 60}}
-  - {name: 进度, type: string, example: 施工中, role: category, aliases: [工程进度, 建设进度, 项目进度, 完成情况, 建设情况, 进展情况], constraints: {enum: [未开工, 施工中, 已完工, 已验收, 停工]}}
-  - {name: 备注, type: string, constraints: {maxLength: 100}}
-  - {name: 票据, type: string, role: receipts, optional: true, description: 票据的照片或 PDF，每张一句说明和一个指纹}
+  - {name: 项目号, title: Project number, type: string, example: "2026-02", constraints: {required: true, unique: true}}
+  # 村委会 = Villagers' committee, 村集体 = Village collective, 组级集体 = Group collective,
+  # 居委会 = Residents' committee
+  - {name: 主体, title: Entity, type: string, example: 村集体, role: entity, description: 是谁的：村委会的，还是村集体经济组织的, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
+  - {name: 项目, title: Item, type: string, example: 三组道路硬化, role: lead, constraints: {required: true, maxLength: 60}}
+  - {name: 预算, title: Budget, type: number, unit: 元, step: "0.01", example: "132000.00", constraints: {required: true, minimum: "0"}}
+  - {name: 资金来源, title: Source of funds, type: string, example: 一事一议财政奖补和村集体, constraints: {maxLength: 60}}
+  - {name: 决议, title: Resolution, type: string, example: 2026-03-28 村民代表会议, constraints: {maxLength: 60}}
+  - {name: 开标日, title: Bid opening date, type: date, example: "2026-06-03", description: 经过招标比选的，写招标比选登记的开标日}
+  - {name: 施工单位, title: Contractor, type: string, example: 川水建筑队, constraints: {maxLength: 60}}
+  - {name: 合同价, title: Contract price, type: number, unit: 元, step: "0.01", example: "126000.00", constraints: {minimum: "0"}}
+  - {name: 结算价, title: Settlement price, type: number, unit: 元, step: "0.01", constraints: {minimum: "0"}}
+  - {name: 已付, title: Paid so far, type: number, unit: 元, step: "0.01", example: "100200.00", constraints: {minimum: "0"}}
+  - {name: 不经村账, title: Paid directly, type: number, unit: 元, step: "0.01", role: off_books, optional: true, description: 已付的钱里，由别的单位直接付的, constraints: {minimum: "0"}}
+  - {name: 开工日, title: Work started, type: date, example: "2026-06-22"}
+  - {name: 完工日, title: Work finished, type: date}
+  - {name: 验收日, title: Acceptance date, type: date}
+  - {name: 验收情况, title: Outcome of acceptance, type: string, optional: true, description: 验收的结论，如「验收合格」, constraints: {maxLength: 60}}
+  # 未开工 = Not started, 施工中 = Under construction, 已完工 = Finished, 已验收 = Accepted, 停工 = Stopped
+  - {name: 进度, title: Progress, type: string, example: 施工中, role: category, constraints: {enum: [未开工, 施工中, 已完工, 已验收, 停工]}}
+  - {name: 备注, title: Remarks, type: string, constraints: {maxLength: 100}}
+  - {name: 票据, title: Attached receipts, type: string, role: receipts, optional: true, description: 票据的照片或 PDF，每张一句说明和一个指纹}
 primaryKey: [项目号]
 row: {title: 项目, outcome: 施工单位, amount: 已付, facts: [项目号, 合同价, 结算价, 验收情况], state: 进度, unfinished: [未开工, 施工中, 停工], done: [已验收]}
 disclosure:
   category: projects
   question: 工程花多少钱，做到哪一步，付了多少？
   layout: project
-  called: [项目公示, 项目公开, 工程公示, 项目建设]
   cadence: yearly
   updated_quarterly: [village]
   applies_to: [village, community]
@@ -43,7 +48,6 @@ disclosure:
     steps: {决议: 开会决定, 开标日: 开标, 开工日: 开工, 完工日: 完工, 验收情况: 验收, 验收日: 验收}
   answers:
     all:
-      asked: [村里搞了哪些工程, 工程一共花了多少钱, 有哪些建设项目, 有哪些工程]
       time: to_date
       say: "工程预算合计 {预算:sum}。"
       also:
@@ -66,7 +70,6 @@ disclosure:
           - {say: "施工单位：{施工单位}"}
     project:
       question: "{项目}花多少钱，谁做的，做到哪一步？"
-      asked: ["{项目}花了多少钱", "{项目}付了多少钱", "{项目}是谁修的", "{项目}是哪个做的", "{项目}什么时候完工", "{项目}做完没有"]
       each: 项目号
       time: to_date
       say: "{项目}预算 {预算}。"

@@ -1,44 +1,51 @@
+# Officials. Names, posts and terms of the village (community) Party branch, committee and group leaders, and
+# whether they hold other posts.
 name: roster
 title: 干部名册
 description: 村（社区）两委、村民小组长的姓名、职务、任期和是否兼任
+vocabulary: vocabulary/roster.yaml
 fields:
-  - {name: 名称, type: string, example: 青石村干部名册, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 公布日, type: date, example: "2026-05-12", role: date, constraints: {required: true}}
-  - {name: 总人数, type: integer, unit: 人, example: "11", constraints: {required: true, minimum: "0"}}
-  - {name: 任期, type: string, example: 2026 年 4 月至 2031 年 4 月, constraints: {required: true, maxLength: 200}}
-  - {name: 说明, type: string, constraints: {maxLength: 200}}
-  - {name: 推选方式, type: string, example: 按户, description: 村（居）民代表怎样推选, constraints: {enum: [按户, 按组]}}
-  - {name: 户数, type: integer, unit: 户, example: "236", constraints: {minimum: "0"}}
-  - {name: 代表, type: integer, unit: 人, example: "36", constraints: {minimum: "0"}}
-  - {name: 妇女代表, type: integer, unit: 人, example: "15", constraints: {minimum: "0"}}
-  - {name: 代表会议人数, type: integer, unit: 人, example: "42", constraints: {minimum: "0"}}
-  - {name: 代表会议妇女, type: integer, unit: 人, example: "17", constraints: {minimum: "0"}}
+  - {name: 名称, title: Name, type: string, example: 青石村干部名册, role: lead, constraints: {required: true, maxLength: 60}}
+  - {name: 公布日, title: Published, type: date, example: "2026-05-12", role: date, constraints: {required: true}}
+  - {name: 总人数, title: Total members, type: integer, unit: 人, example: "11", constraints: {required: true, minimum: "0"}}
+  - {name: 任期, title: Term, type: string, example: 2026 年 4 月至 2031 年 4 月, constraints: {required: true, maxLength: 200}}
+  - {name: 说明, title: Note, type: string, constraints: {maxLength: 200}}
+  # 按户 = By household, 按组 = By group
+  - {name: 推选方式, title: How representatives are chosen, type: string, example: 按户, description: 村（居）民代表怎样推选, constraints: {enum: [按户, 按组]}}
+  - {name: 户数, title: Number of households, type: integer, unit: 户, example: "236", constraints: {minimum: "0"}}
+  - {name: 代表, title: Representatives, type: integer, unit: 人, example: "36", constraints: {minimum: "0"}}
+  - {name: 妇女代表, title: Women representatives, type: integer, unit: 人, example: "15", constraints: {minimum: "0"}}
+  - {name: 代表会议人数, title: Members of representatives' meeting, type: integer, unit: 人, example: "42", constraints: {minimum: "0"}}
+  - {name: 代表会议妇女, title: Women in representatives' meeting, type: integer, unit: 人, example: "17", constraints: {minimum: "0"}}
 parts:
+  # List
   名单:
     title: 名单
     fields:
-      - {name: 组织, type: string, example: 村民委员会, role: group, constraints: {required: true, enum: [党组织, 村民委员会, 居民委员会, 村民小组, 居民小组]}}
-      - {name: 职务, type: string, example: 主任, role: post, constraints: {required: true, maxLength: 30}}
-      - {name: 姓名, type: string, example: 甲某某, role: lead, constraints: {required: true, maxLength: 20}}
-      - {name: 性别, type: string, example: 女, constraints: {enum: [男, 女]}}
-      - {name: 任职日, type: date, example: "2026-04-18", role: date, constraints: {required: true}}
-      - {name: 届满日, type: date, example: "2031-04-17"}
-      - {name: 兼任, type: string, constraints: {maxLength: 60}}
-      - {name: 近亲属, type: string, example: 没有, constraints: {enum: [没有, 与其他成员是近亲属]}}
+      # 党组织 = Party organisation, 村民委员会 = Villagers' committee, 居民委员会 = Residents' committee,
+      # 村民小组 = Villagers' groups, 居民小组 = Residents' groups
+      - {name: 组织, title: Organisation, type: string, example: 村民委员会, role: group, constraints: {required: true, enum: [党组织, 村民委员会, 居民委员会, 村民小组, 居民小组]}}
+      - {name: 职务, title: Post, type: string, example: 主任, role: post, constraints: {required: true, maxLength: 30}}
+      - {name: 姓名, title: Name, type: string, example: 甲某某, role: lead, constraints: {required: true, maxLength: 20}}
+      # 男 = Male, 女 = Female
+      - {name: 性别, title: Sex, type: string, example: 女, constraints: {enum: [男, 女]}}
+      - {name: 任职日, title: Date took office, type: date, example: "2026-04-18", role: date, constraints: {required: true}}
+      - {name: 届满日, title: Term ends, type: date, example: "2031-04-17"}
+      - {name: 兼任, title: Other posts, type: string, constraints: {maxLength: 60}}
+      # 没有 = None, 与其他成员是近亲属 = Close relative of another member
+      - {name: 近亲属, title: Close relative, type: string, example: 没有, constraints: {enum: [没有, 与其他成员是近亲属]}}
     primaryKey: [组织, 职务, 姓名]
     row: {title: 姓名, outcome: 职务, notes: [组织], facts: [届满日]}
 disclosure:
   category: election
   question: 现在村里谁在当干部，当到什么时候？
   layout: document
-  called: [干部名单]
   cadence: standing
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-18, VC25-35], community: [RC25-17, RC25-34]}
   in_force: {part: 名单, from: 任职日, to: 届满日}
   answers:
     all:
-      asked: [村干部有哪些人, 村干部名单, 两委班子都有谁, 现在谁当干部, 村干部都有谁, 有几个干部, 干部有几人]
       part: 名单
       say: "任职人员（含名册上的小组长）共 {姓名:persons}。"
       also:
@@ -50,7 +57,6 @@ disclosure:
       lines: {title: 谁任什么职, by: 姓名, note: "{职务:list}"}
     post:
       question: "谁是{职务}？"
-      asked: ["{职务}是谁", "{职务}叫什么名字", "{职务}干到什么时候"]
       part: 名单
       each: 职务
       rows: one
@@ -59,7 +65,6 @@ disclosure:
         - {say: "任期到{届满日}。"}
     shared_post:
       question: "谁是{职务}？"
-      asked: ["{职务}是谁", "{职务}叫什么名字"]
       part: 名单
       each: 职务
       rows: several

@@ -1,13 +1,16 @@
+# Social organisation statistics. Registered social organisations across the county by type: number at start
+# of year, changes, and number at end of year.
 name: social_orgs_summary
 title: 社会组织统计
 description: 全县登记的社会组织按类型的年初数、增减和年末数
+vocabulary: vocabulary/social_orgs_summary.yaml
 fields:
-  - {name: 类型, type: string, example: 社会团体, role: lead, constraints: {required: true, unique: true, maxLength: 20}}
-  - {name: 年初, type: integer, unit: 家, example: "5", constraints: {required: true, minimum: "0"}}
-  - {name: 新登记, type: integer, unit: 家, example: "1", constraints: {minimum: "0"}}
-  - {name: 注销, type: integer, unit: 家, example: "0", constraints: {minimum: "0"}}
-  - {name: 年末, type: integer, unit: 家, example: "6", constraints: {required: true, minimum: "0"}}
-  - {name: 说明, type: string, constraints: {maxLength: 100}}
+  - {name: 类型, title: Type, type: string, example: 社会团体, role: lead, constraints: {required: true, unique: true, maxLength: 20}}
+  - {name: 年初, title: Start of year, type: integer, unit: 家, example: "5", constraints: {required: true, minimum: "0"}}
+  - {name: 新登记, title: Newly registered, type: integer, unit: 家, example: "1", constraints: {minimum: "0"}}
+  - {name: 注销, title: Deregistered, type: integer, unit: 家, example: "0", constraints: {minimum: "0"}}
+  - {name: 年末, title: End of year, type: integer, unit: 家, example: "6", constraints: {required: true, minimum: "0"}}
+  - {name: 说明, title: Note, type: string, constraints: {maxLength: 100}}
 primaryKey: [类型]
 row: {title: 类型, amount: 年末, facts: [新登记, 注销]}
 disclosure:
@@ -19,7 +22,6 @@ disclosure:
   basis: {}
   answers:
     summary:
-      asked: [社会组织有多少家]
       time: record
       say: "社会组织年初 {年初:sum}，年末 {年末:sum}。"
       also:

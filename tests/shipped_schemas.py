@@ -9,6 +9,7 @@ from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.shipped_schemas import DIGESTS, digest_line, is_schema_path
 from generator._internal.scaffold.template_files import current_files
+from tests.generated_schemas import write_generated_files
 
 
 def shipped_schemas() -> dict[str, bytes]:
@@ -26,5 +27,6 @@ def clean_digests(files: Mapping[str, bytes]) -> Iterator[str]:
 
 
 if __name__ == "__main__":
+    write_generated_files()
     lines = clean_digests(shipped_schemas())
     DIGESTS.write_text("".join(f"{line}\n" for line in lines), "utf-8", newline="\n")

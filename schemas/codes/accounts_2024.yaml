@@ -1,3 +1,5 @@
+# The 42 accounts of the accounting system for rural collectives (2024), with their former names. The list
+# comes from a secondary source, and was not checked against the original.
 # 《农村集体经济组织会计制度》（财会〔2023〕14号，2024-01-01 起施行）的 42 个会计科目。
 # 出处：科目表录自一处自称照抄官方科目表的公开程序源码（二手资料），没有同原文逐字核对过；lines 和 formerly、retired 有一部分凭记忆。
 # formerly 是这个科目以前的写法，一个旧写法只对应一个科目；

@@ -1,3 +1,5 @@
+# What the rules on financial disclosure (2011) require, and which of our items publishes each entry. The
+# wording comes from a secondary source, and was not checked against the original.
 # 《农村集体经济组织财务公开规定》（农经发〔2011〕13号，2012-01-01 起施行）列出的公开内容：8 类，编号的共 44 项；
 # 第五类（各类资源）和第八类（其他）不编号。
 # 出处：条目文字录自二手资料，没有同原文逐字核对过；各类的项数（7＋11＋10＋6＋4＋6＝44）与官方报道的「8 大类 44 小项」相符。

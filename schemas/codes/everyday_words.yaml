@@ -1,5 +1,5 @@
-# 村民口里的说法，和公开内容里的写法：搜前面的词，后面的也算找到。可以照着加。
 # What people say, and how records write it: whoever searches for the one finds the others as well.
+# 村民口里的说法，和公开内容里的写法：搜前面的词，后面的也算找到。可以照着加。
 修路: [道路, 硬化, 路面, 机耕道, 路肩]
 铺路: [道路, 硬化, 路面]
 修桥: [桥梁, 桥面, 便桥]

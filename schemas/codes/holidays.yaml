@@ -1,3 +1,5 @@
+# Public holidays (`off`) and weekend working days (`work`), for checks that count working days. Add each year
+# when the State Council announces it.
 # 工作日：国务院办公厅每年通知的放假日（周一至周五中不上班的）和调休上班日（周六、周日中上班的）。
 # 没有列出的年份，凡按工作日计算的检查都不作判断，并给出提醒；每年年底按当年通知补上一年。
 "2025":

@@ -1,3 +1,4 @@
+# The institutions of village and county government, and the items that report on each.
 # 村里和县里的各项制度，各由哪一项公开内容回答。由 cunwu items 和数据字典列出。
 institutions:
   - {row: "1", title: 换届选举, items: [election], question: 谁当选了，得了多少票，过半没有？, checks: [ballots-split, majority-elected, gap-short]}

@@ -1,3 +1,5 @@
+# Provisions of the Civil Code of the People's Republic of China.
+# The article numbers and figures were not checked against the original, and are used only for warnings.
 # 条号和数字没有再对照原文，只用于提醒。
 id: CC20
 title: 中华人民共和国民法典

@@ -1,3 +1,4 @@
+# Provisions of the Law of the People's Republic of China on Rural Collective Economic Organizations (2024).
 id: CL25
 title: 中华人民共和国农村集体经济组织法（2024 年）
 short: 农村集体经济组织法

@@ -1,3 +1,5 @@
+# Provisions of the Chongqing Measures for Implementing the Organic Law of the Villagers' Committees of the
+# People's Republic of China (2013).
 id: CQ13
 title: 重庆市实施《中华人民共和国村民委员会组织法》办法（2013 年）
 short: 重庆市实施办法

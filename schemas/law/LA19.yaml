@@ -1,3 +1,4 @@
+# Provisions of the Land Administration Law of the People's Republic of China (amended 2019).
 id: LA19
 title: 中华人民共和国土地管理法（2019 年修正）
 short: 土地管理法

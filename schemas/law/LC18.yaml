@@ -1,3 +1,5 @@
+# Provisions of the Rural Land Contracting Law of the People's Republic of China (amended 2018).
+# The article numbers and figures were not checked against the original, and are used only for warnings.
 # 条号和数字没有再对照原文，只用于提醒。
 id: LC18
 title: 中华人民共和国农村土地承包法（2018 年修正）

@@ -1,3 +1,4 @@
+# Provisions of the Regulations for the Implementation of the Land Administration Law (revised 2021).
 id: LR21
 title: 中华人民共和国土地管理法实施条例（2021 年修订）
 short: 土地管理法实施条例

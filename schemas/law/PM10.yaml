@@ -1,3 +1,5 @@
+# Provisions of the People's Mediation Law of the People's Republic of China (2010).
+# The article numbers and figures were not checked against the original, and are used only for warnings.
 # 条号和数字没有再对照原文，只用于提醒。
 id: PM10
 title: 中华人民共和国人民调解法（2010 年）

@@ -1,3 +1,6 @@
+# Common practice, not a legal requirement.
+# These customary figures are used only to check numbers of members. Replace them if your county has its own
+# rules.
 # 不是法律：各地通行的做法，写在这里只为核对人数。县里有自己的规定的，改成自己的。
 id: PR
 title: 通行做法，不是法律条文

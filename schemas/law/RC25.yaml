@@ -1,3 +1,5 @@
+# Provisions of the Organic Law of the Urban Residents' Committees of the People's Republic of China (revised
+# 2025).
 id: RC25
 title: 中华人民共和国城市居民委员会组织法（2025 年修订）
 short: 城市居民委员会组织法

@@ -1,3 +1,4 @@
+# Provisions of the Standard Catalogue for Grassroots Disclosure of Social Assistance.
 id: SA20
 title: 社会救助领域基层政务公开标准目录
 short: 社会救助领域基层政务公开标准目录

@@ -1,3 +1,4 @@
+# Provisions of the Social Assistance Law of the People's Republic of China (2026).
 id: SAL26
 title: 中华人民共和国社会救助法（2026 年）
 short: 社会救助法

@@ -1,3 +1,5 @@
+# Provisions of the Shandong Regulations on Village Disclosure (2018).
+# The date on which the revision took effect was not found, so it is applied from 2019.
 # 2018 年修订，施行的日子没有查到；从 2019 年起算，不会说早。
 id: SD18
 title: 山东省村务公开条例（2018 年）

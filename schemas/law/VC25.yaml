@@ -1,3 +1,4 @@
+# Provisions of the Organic Law of the Villagers' Committees of the People's Republic of China (amended 2025).
 id: VC25
 title: 中华人民共和国村民委员会组织法（2025 年修正）
 short: 村民委员会组织法

@@ -1,3 +1,4 @@
+# Provisions of the Zhejiang Regulations on Rural Collective Assets (2020).
 id: ZJ20
 title: 浙江省农村集体资产管理条例（2020 年）
 short: 浙江省农村集体资产管理条例

@@ -1,3 +1,6 @@
+# Provisions of the Zhejiang Measures for Villagers' Committee Elections (2020).
+# The date on which the revision took effect was not found, so it is applied from 2021. Provisions whose
+# article numbers were not found are omitted.
 # 浙江的选举办法：2020 年修订，施行的日子没有查到；从 2021 年起算，不会说早。没有查到条号的规定不写。
 id: ZJE20
 title: 浙江省村民委员会选举办法（2020 年）

@@ -100,6 +100,7 @@ def write_set_up(folder: Path, source: Path = ROOT) -> None:
     for schema in (folder / "schemas").glob("*.yaml"):
         if schema.stem not in ITEMS:
             schema.unlink()
+            (schema.parent / "vocabulary" / schema.name).unlink(missing_ok=True)
     for codes in ("institutions", "disclosure_items_2011"):
         (folder / "schemas" / "codes" / f"{codes}.yaml").unlink()
     text = yaml.safe_dump(settings, allow_unicode=True, default_style='"', sort_keys=False)

@@ -100,7 +100,7 @@ def test_an_amount_below_what_its_column_takes_is_an_error_where_it_follows(tmp_
 
 def test_only_what_a_law_tells_may_be_called_derived(tmp_path):
     root = county_at(tmp_path)
-    changed(root, "schemas/finance.yaml", ("role: income,", "role: income, derived: true,"))
+    changed(root, "schemas/finance.yaml", ("role: income", "role: income\n    derived: true"))
 
     with pytest.raises(SetupError) as told:
         verdict_on(root)

@@ -17,7 +17,7 @@ PROPOSED = ("--as", "clerk", "--range", "HEAD~..HEAD", "--proposed")
 COMPUTED = LEDGER, (",11800.00,", ",,")
 CEILING = (
     SCHEMA,
-    ("derived: true, constraints: {required: true", "derived: true, constraints: {maximum: 11799"),
+    ("derived: true\n    constraints: {required: true", "derived: true\n    constraints: {maximum: 11799"),
 )
 LOWER_EXAMPLE = SCHEMA, ('"616120.38"', '"1.00"')
 BAD_EXAMPLE = SCHEMA, ('example: "18000.00"', "example: 很多")

@@ -53,59 +53,59 @@ def error_in(root: Path) -> SetupError:
         (SETTINGS, "demo:", "private_hosts: ['git@git.example:lists']\ndemo:", "private_hosts"),
         # schemas
         (FINANCE, "name: finance", "name: [finance]", "name"),
-        (FINANCE, "title: 财务收支\n", "title: [甲]\n", "title"),
+        (FINANCE, "title: 财务收支", "title: [甲]", "title"),
         (FINANCE, "primaryKey: [序号]", "primaryKey: [号]", "primaryKey"),
         (FINANCE, "primaryKey:", "primarykey:", "primarykey"),
-        (FINANCE, "name: 序号, type: string", "name: 序号, type: text", "fields.0.type"),
-        (FINANCE, "name: 序号, type: string", "type: string", "fields.0.name"),
-        (FINANCE, "name: 序号,", "name: 日期,", "fields"),
+        (FINANCE, "type: string", "type: text", "fields.0.type"),
+        (FINANCE, "name: 序号\n    ", "", "fields.0.name"),
+        (FINANCE, "name: 序号", "name: 日期", "fields"),
         (FINANCE, "unique: true", "unqiue: true", "fields.0.constraints.unqiue"),
         (FINANCE, "unique: true", "unique: 1", "fields.0.constraints.unique"),
         (FINANCE, '"[0-9]{3,6}"', '"[0-9"', "fields.0.constraints.pattern"),
         (FINANCE, "maxLength: 200", "maxLength: 六十", "fields.3.constraints.maxLength"),
         (FINANCE, "enum: [现金, 银行]", "enum: 现金", "fields.5.constraints.enum"),
         (FINANCE, "enum: [现金, 银行]", "enum: []", "fields.5.constraints.enum"),
-        (FINANCE, "role: date, ", "role: date, constraints: {pattern: x}, ", ""),
+        (FINANCE, "role: date", "role: date\n    constraints: {pattern: x}", ""),
         (
             FINANCE,
-            "role: income, ",
-            "role: income, constraints: {minimum: 零}, ",
+            "role: income",
+            "role: income\n    constraints: {minimum: 零}",
             "fields.7.constraints.minimum",
         ),
         (
             FINANCE,
-            "role: income, ",
-            "role: income, constraints: {minimum: }, ",
+            "role: income",
+            "role: income\n    constraints: {minimum: }",
             "fields.7.constraints.minimum",
         ),
         (
             FINANCE,
-            "role: income, ",
-            "role: income, constraints: {minLength: 1}, ",
+            "role: income",
+            "role: income\n    constraints: {minLength: 1}",
             "fields.7.constraints.minLength",
         ),
         (
             FINANCE,
-            "role: income, ",
-            "role: income, constraints: {enum: []}, ",
+            "role: income",
+            "role: income\n    constraints: {enum: []}",
             "fields.7.constraints.enum",
         ),
-        (FINANCE, 'step: "0.01", example: "18000.00"', 'step: "0", example: "18000.00"', "fields.7.step"),
-        (FINANCE, 'step: "0.01", example: "18000.00"', 'step: NaN, example: "18000.00"', "fields.7.step"),
+        (FINANCE, 'step: "0.01"', 'step: "0"', "fields.7.step"),
+        (FINANCE, 'step: "0.01"', "step: NaN", "fields.7.step"),
         (
             ELECTION,
-            'role: seats, constraints: {required: true, minimum: "1"}',
-            'role: seats, constraints: {required: true, minimum: "1.5"}',
+            'role: seats,\n         constraints: {required: true, minimum: "1"}',
+            'role: seats,\n         constraints: {required: true, minimum: "1.5"}',
             "parts.职数.fields.2.constraints.minimum",
         ),
         (FINANCE, "category: finance", "category: money", "disclosure.category"),
-        (FINANCE, "  category: finance\n", "  category: [finance]\n", "disclosure.category"),
+        (FINANCE, "category: finance", "category: [finance]", "disclosure.category"),
         (FINANCE, "layout: ledger", "layout: leger", "disclosure.layout"),
         (FINANCE, "cadence: monthly", "cadence: weekly", "disclosure.cadence"),
         (FINANCE, "applies_to: [village, community]", "applies_to: [town]", "disclosure.applies_to"),
         (FINANCE, "  applies_to: [village, community]\n", "  applies_to: []\n", "disclosure.applies_to"),
         (FINANCE, "village: [VC18-30, VC25-35]", "village: [VC99-1]", "disclosure.basis"),
-        (FINANCE, "village: [VC18-30", "town: [VC18-30], village: [VC18-30", "disclosure.basis.town"),
+        (FINANCE, "village: [VC18-30", "town: [VC18-30]\n    village: [VC18-30", "disclosure.basis.town"),
         (
             FINANCE,
             "cadence: monthly",
@@ -124,14 +124,14 @@ def error_in(root: Path) -> SetupError:
             "disclosure.private",
         ),
         # the register
-        (REGISTER, "name: 张贴起, type: date", "name: 张贴, type: date", "fields.张贴起"),
-        (REGISTER, "name: 张贴起, type: date", "name: 张贴起, type: string", "fields.张贴起"),
+        (REGISTER, "name: 张贴起,", "name: 张贴,", "fields.张贴起"),
+        (REGISTER, 'date, example: "2026-10-12"', "string", "fields.张贴起"),
         (REGISTER, 'example: "1", constraints: {required: true, minimum: "1"}', 'example: "1"', "fields.次"),
         # laws
         (
             FINANCE,
-            "支出, type: number, unit: 元",
-            "支出, type: number, unit: 万元",
+            "role: expense\n    unit: 元",
+            "role: expense\n    unit: 万元",
             "disclosure.laws.running_balance",
         ),
         (
@@ -173,8 +173,8 @@ def error_in(root: Path) -> SetupError:
         (FINANCE, "role: balance", "role: rest", "disclosure.laws.running_balance"),
         (
             FINANCE,
-            'name: 结余, type: number, unit: 元, step: "0.01"',
-            "name: 结余, type: string",
+            'type: number\n    role: balance\n    unit: 元\n    step: "0.01"',
+            "type: string\n    role: balance",
             "disclosure.laws.running_balance",
         ),
         (FINANCE, "continuity: {by: [主体, 账户]}", "continuity: {by: [主体]}", "disclosure.laws.continuity"),
@@ -201,8 +201,8 @@ def error_in(root: Path) -> SetupError:
         (ELECTION, "ballots: {rounds: 投票", "ballots: {rounds: 轮次", "disclosure.laws.ballots"),
         (
             ELECTION,
-            "obtained], constraints: {required: true, ",
-            "obtained], constraints: {",
+            "role: votes,\n         constraints: {required: true, ",
+            "role: votes,\n         constraints: {",
             "disclosure.laws.ballots",
         ),
         (ELECTION, "role: registered", "role: voters", "disclosure.laws.ballots"),
@@ -291,4 +291,9 @@ def test_the_line_of_a_mistake_is_where_its_key_stands(county: Path):
     error = error_in(county)
 
     assert error.line is not None
-    assert (county / FINANCE).read_text(encoding="utf-8").split("\n")[error.line - 1] == "  layout: leger"
+    assert (
+        (county / FINANCE)
+        .read_text(encoding="utf-8")
+        .split("\n")[error.line - 1]
+        .startswith("  layout: leger")
+    )

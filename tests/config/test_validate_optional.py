@@ -11,11 +11,8 @@ from generator._internal.model.finding import SetupError
 from tests.support.counties import changed, county_at
 
 FINANCE, PURCHASE = "schemas/finance.yaml", "schemas/purchase.yaml"
-COLUMN = "role: receipts, optional: true, "
-NOTE = (
-    "{name: 备注, type: string, aliases: [附注, note, notes, remark, remarks, comment, comments], "
-    "constraints: {maxLength: 300}}"
-)
+COLUMN = "role: receipts\n    optional: true"
+NOTE = "constraints: {maxLength: 300}"
 
 
 def problem(root: Path) -> SetupError:
@@ -35,9 +32,7 @@ def test_a_schema_says_which_columns_may_be_absent(tmp_path: Path):
 
 @pytest.mark.parametrize("constraint", ["required", "unique"])
 def test_an_optional_field_is_neither_required_nor_unique(tmp_path: Path, constraint: str):
-    other = NOTE.replace("maxLength: 300", f"{constraint}: true").replace(
-        "string,", "string, optional: true,"
-    )
+    other = f"optional: true\n    constraints: {{{constraint}: true}}"
     found = problem(changed(county_at(tmp_path), FINANCE, (NOTE, other)))
 
     assert "required" in found.problem
@@ -48,22 +43,20 @@ def test_a_key_is_always_there(tmp_path: Path):
     root = changed(
         county_at(tmp_path),
         FINANCE,
-        (NOTE, NOTE.replace("string,", "string, optional: true,")),
+        (NOTE, "optional: true"),
         ("primaryKey: [序号]", "primaryKey: [序号, 备注]"),
     )
 
     assert "主键" in problem(root).problem
 
 
-@pytest.mark.parametrize("other", ["role: receipts, ", f"{COLUMN}constraints: {{maxLength: 9}}, "])
+@pytest.mark.parametrize("other", ["role: receipts", f"{COLUMN}\n    constraints: {{maxLength: 9}}"])
 def test_receipts_may_be_absent_and_of_any_length(tmp_path: Path, other: str):
     assert "票据" in problem(changed(county_at(tmp_path), FINANCE, (COLUMN, other))).problem
 
 
 def test_a_table_has_one_column_of_receipts(tmp_path: Path):
-    second = NOTE.replace("string,", f"string, {COLUMN}").replace("constraints: {maxLength: 300}", "unit: 张")
-
-    assert "一列票据" in problem(changed(county_at(tmp_path), FINANCE, (NOTE, second))).problem
+    assert "一列票据" in problem(changed(county_at(tmp_path), FINANCE, (NOTE, COLUMN))).problem
 
 
 def test_lists_of_persons_have_no_receipts(tmp_path: Path):

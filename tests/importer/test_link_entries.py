@@ -131,7 +131,7 @@ def test_an_empty_cell_takes_no_published_link_back_but_an_answer_does(root: Pat
 
 def test_under_a_schema_without_the_column_the_summary_cites_the_contract(root: Path):
     schema = root / "schemas/finance.yaml"
-    schema.write_text(re.sub(r", role: (link|meeting)", "", schema.read_text("utf-8")), "utf-8")
+    schema.write_text(re.sub(r"\n    role: (link|meeting)", "", schema.read_text("utf-8")), "utf-8")
 
     table = hand_in(root, 7, RENT, links={("账.csv", "账", "4.0 合同 2026-01"): True})
 

@@ -100,7 +100,9 @@ def test_wages_stay_as_written_and_under_a_closed_list_do_not_say_whose(root: Pa
     sheet = ledger(*rows, ["付护林员工资", None, 70, "工资福利"], more=("类别",))
     assert column(put(root, sheet, writes=False)) == ["工资", "工资", "工资", "工资福利"]
 
-    changed(root, "schemas/finance.yaml", ("    words: [期初", "      enum: [期初"))
+    changed(
+        root, "schemas/finance.yaml", (" {required: true}\n    words:", "\n      required: true\n      enum:")
+    )
 
     assert column(put(root, sheet, writes=False)) == ["环境卫生", "干部报酬", "未分类", "未分类"]
 

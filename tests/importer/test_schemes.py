@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import pytest
@@ -151,9 +150,27 @@ def test_a_list_of_several_schemes_becomes_one_for_each_numbered_anew(county: Ne
     }
 
 
+@pytest.mark.parametrize(
+    ("file", "old", "new"),
+    [
+        ("schemas/subsidy.yaml", "open_schemes: {}", "open_schemes: {harmless: [油菜, 种植]}"),
+        ("schemas/vocabulary/subsidy.yaml", " 咖啡,", ""),
+    ],
+)
+def test_a_county_that_shortens_the_harmless_words_hides_names(
+    county: NewCounty, file: str, old: str, new: str
+):
+    display(county, PAID, name="咖啡种植补贴")
+    assert "张大山" in site_text(county)
+
+    county.write(file, (county.root / file).read_text("utf-8").replace(old, new))
+
+    assert "张大山" not in site_text(county)
+
+
 def test_a_county_with_a_closed_list_of_schemes_refuses_another(county: NewCounty):
     schema = (county.root / "schemas/subsidy.yaml").read_text("utf-8")
-    county.write("schemas/subsidy.yaml", re.sub(r"  open_schemes:\n(    .*\n)+", "", schema))
+    county.write("schemas/subsidy.yaml", schema.replace("  open_schemes: {}\n", ""))
     file = county.write("名单.csv", "姓名,组,补贴项目,金额\n张大山,一组,油菜补贴,50\n")
 
     assert "sheet-scheme-unknown" in county.run("import", "--display", str(file), *PLACE, code=1)

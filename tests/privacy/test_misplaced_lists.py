@@ -8,6 +8,7 @@ from pathlib import Path
 import openpyxl
 import pytest
 
+from generator._internal.privacy.leaks import PARTY_COLUMN
 from generator._internal.privacy.scan.misplaced_lists import PublicFolders
 from generator._internal.privacy.scan.scan_folder import scan_path
 from generator._internal.privacy.scan.scan_git import scan_history, scan_range, scan_staged
@@ -21,7 +22,8 @@ def county(folder: Path, below: str = "") -> Repo:
     repo = Repo(folder / "county")
     repo.write(f"{below}site_config/county.yaml", "content: content\nprivate_content: lists\n")
     for name in ("subsidy", "subsidy_totals", "appraisal", "finance"):
-        repo.write(f"{below}schemas/{name}.yaml", (ROOT / f"schemas/{name}.yaml").read_bytes())
+        for path in (f"schemas/{name}.yaml", f"schemas/vocabulary/{name}.yaml"):
+            repo.write(f"{below}{path}", (ROOT / path).read_bytes())
     repo.commit()
     return repo
 
@@ -97,6 +99,7 @@ def test_a_server_finds_a_list_that_a_later_commit_deleted(tmp_path: Path, below
 )
 def test_totals_pass_with_known_headings_a_count_and_no_name(folder: str, table: str, is_refused: bool):
     setup = ("site_config/county.yaml", "schemas/subsidy.yaml", "schemas/subsidy_totals.yaml")
+    setup += ("schemas/vocabulary/subsidy.yaml", "schemas/vocabulary/subsidy_totals.yaml")
     folders = PublicFolders((path, (ROOT / path).read_bytes()) for path in setup)
 
     assert (
@@ -135,3 +138,29 @@ def test_the_hook_names_the_row_of_a_person_among_totals(tmp_path: Path):
     repo.git("add", "--all")
 
     assert [(leak.kind, leak.line) for leak in scan_staged(repo.root)] == [("person-list", 4)]
+
+
+@pytest.mark.parametrize(("heading", "kind"), [("姓名", "person-list"), ("收款人", PARTY_COLUMN)])
+@pytest.mark.parametrize(
+    ("schema", "is_refused"),
+    [
+        ("fields: [{name: 井}]  # @,金额", True),
+        ("fields: [{name: 井, title: @, example: @}]", True),
+        ("fields: [{name: @}]", False),
+        ("fields: [{name: 井, aliases: [@]}]", False),
+        ("vocabulary: vocabulary/wells.yaml\nfields: [{name: 井}]", False),
+        ("vocabulary: vocabulary/wells.yaml\nfields: [{name: 井, aliases: []}]", True),
+    ],
+)
+def test_only_a_name_or_alias_allows_a_column_of_people(
+    heading: str, kind: str, schema: str, is_refused: bool
+):
+    shipped = ("site_config/county.yaml", "schemas/subsidy.yaml", "schemas/vocabulary/subsidy.yaml")
+    setup = {path: (ROOT / path).read_bytes() for path in shipped}
+    setup["schemas/wells.yaml"] = schema.replace("@", heading).encode()
+    setup["schemas/vocabulary/wells.yaml"] = f"fields: {{井: {{aliases: [{heading}]}}}}".encode()
+    table = f"{heading},金额\n张大山,500\n"
+
+    found = PublicFolders(setup.items()).leak_in("content/dong/xi/wells/2026.csv", table.encode)
+
+    assert found == (kind if is_refused else "")

@@ -110,7 +110,7 @@ def test_a_change_that_reaches_every_page_is_reported_once_for_the_village(count
 
 
 def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: ShownCounty):
-    county.edit(SCHEMA, "aliases: [附注,", "aliases: [附注, 说明栏,")
+    county.edit("schemas/vocabulary/finance.yaml", "aliases: [附注,", "aliases: [附注, 说明栏,")
     county.edit(SCHEMA, "primaryKey:", "  - {name: 经手, type: string, optional: true}\nprimaryKey:")
     county.write(TEMPLATE, EXTENDS + "{# 还没有改什么 #}\n")
     county.write("site_config/theme/assets/unused.css", ".rows { display: none }")

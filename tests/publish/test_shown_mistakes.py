@@ -46,7 +46,7 @@ def test_a_published_mistake_is_a_note_and_no_correction_until_the_file_changes(
         county.publish()
 
     # An upgrade changes the schema, after which a page's changed warnings count as a correction.
-    county.edit("schemas/finance.yaml", "结转利润, ", "")
+    county.edit("schemas/vocabulary/finance.yaml", "结转利润,", "")
     county.publish()
 
     for stem, (_text, amount) in MISTAKEN.items():

@@ -135,7 +135,7 @@ def test_a_neutral_statement_leaves_transfers_out_without_speaking_of_income(cou
 def test_a_statement_keeps_the_sentence_of_a_custom_schema(county: SmallCounty):
     schema = county.root / "schemas/finance_summary.yaml"
     rule = '    summary:\n      where: {类别: [支出], 项目: [合计]}\n      say: "共付出 {金额:sum}。"\n'
-    custom = schema.read_text("utf-8").replace("    summary:\n", rule)
+    custom = schema.read_text("utf-8").replace("    summary: {}\n", rule)
     schema.unlink()
     schema.write_text(custom, "utf-8")
     county.put("finance_summary/2026Q2.csv", "项目,收入,支出\n租赁收入,700,\n办公费,,200\n".encode())

@@ -25,7 +25,7 @@ _DASH = re.compile("[-－—–−•·](?![0-9])")
 
 # The web app reloads the configuration often, so parsed texts are cached. Callers must not modify the values
 # that a Section returns.
-_read_yaml_cached = lru_cache(maxsize=256)(read_yaml)
+_read_yaml_cached = lru_cache(maxsize=512)(read_yaml)
 
 
 def load_section(path: Path, root: Path) -> Section:
@@ -96,19 +96,25 @@ class Section:
         self._read_keys: set[str] = set()
         self.errors: list[SetupError] | None = None
 
+    @property
+    def document(self) -> YamlText:
+        """Return the whole document that this mapping is part of."""
+        return self._document
+
     def __contains__(self, key: str) -> bool:
         return isinstance(self._value, dict) and key in self._value
 
     def fail(self, problem: str, key: str | None = None) -> NoReturn:
         """Raise SetupError naming the file, the line and the key."""
         path = self._path if key is None else (*self._path, key)
+        file, line, path = self._document.locate(self.file, path)
         key_path = ".".join(str(step) for step in path) or _("(whole file)")
         written = self._value.get(key) if isinstance(self._value, dict) else None
         if isinstance(written, str) and _CHINESE_QUOTES.match(written):
             problem += _("; replace the Chinese quotation marks with ASCII ones")
         elif isinstance(written, str) and _DASH.match(written):
             problem += _('; for several lines, begin each with "- ": a plain hyphen and a space')
-        raise SetupError(problem, file=self.file, line=self._document.line_of(*path), key=key_path)
+        raise SetupError(problem, file=file, line=line, key=key_path)
 
     def recovering(self) -> AbstractContextManager[None]:
         """Return a context after which reading continues despite a mistake, if errors are collected."""

@@ -28,6 +28,14 @@ class YamlProblem:
     facts: dict[str, str] = field(default_factory=dict)
 
 
+class Inclusion(NamedTuple):
+    """Another file that supplied values: ``origins`` maps each value's path to its path in that file."""
+
+    file: str
+    document: YamlText
+    origins: dict[YamlPath, YamlPath]
+
+
 @frozen
 class YamlText:
     """A YAML document: ``value`` of mappings, lists and text; ``lines`` from path to 1-based line.
@@ -39,6 +47,15 @@ class YamlText:
     lines: Lines
     problems: tuple[YamlProblem, ...]
     doubts: tuple[YamlProblem, ...] = ()
+    included: Inclusion | None = None
+
+    def locate(self, file: str, path: YamlPath) -> tuple[str, int, YamlPath]:
+        """Return the file, line and path at which a value was written; ``file`` is this document's name."""
+        if self.included:
+            for start, origin in self.included.origins.items():
+                if path[: len(start)] == start:
+                    return self.included.document.locate(self.included.file, origin + path[len(start) :])
+        return file, self.line_of(*path), path
 
     def line_of(self, *path: str | int) -> int:
         """Return the line of the value at ``path``, or of the nearest value around it."""

@@ -36,7 +36,8 @@ class SourceLines:
         self._read = read
         self._count = 0
         self._headed: dict[Place, Place] = {}
-        setup = (config.root / SETTINGS, *schema_files(config.root))
+        vocabularies = filter(Path.is_file, config.root.glob("schemas/vocabulary/*.yaml"))
+        setup = (config.root / SETTINGS, *schema_files(config.root), *vocabularies)
         self._folders = PublicFolders((config.display_path(path), path.read_bytes()) for path in setup)
 
     def of(self, file: str, findings: Sequence[Finding]) -> dict[Place, list[str]]:

@@ -16,7 +16,7 @@ from generator._internal.model.resource import RegisterKind
 from generator._internal.scaffold.template_files import template_text
 
 _STORY = "sample_history.yaml"
-_TITLE = re.compile(rb"^title: (.+)", re.MULTILINE)
+_TITLE = re.compile(rb"^title: (\S+)", re.MULTILINE)
 # A commit's day, and the record that it corrects, if any.
 _Step = tuple[date, str]
 # A line of a register, the record that it names, and the commit that brings it.

@@ -53,6 +53,7 @@ from generator._internal.config.catalogue.standard_keys import (
     require_usable_notation,
 )
 from generator._internal.config.catalogue.unknown_keys import close_leniently
+from generator._internal.config.catalogue.vocabulary_file import Vocabulary, read_vocabulary, with_vocabulary
 from generator._internal.config.config_reader import Section, read_config_text, section_of
 from generator._internal.config.schema_files import item_name, schema_files
 from generator._internal.messages import _
@@ -184,16 +185,19 @@ def _in_order(items: list[DisclosureItem]) -> tuple[DisclosureItem, ...]:
 def load_item(path: Path, root: Path, categories: Mapping[str, str]) -> DisclosureItem:
     """Return the disclosure item described by one schema file."""
     file_name, text = read_config_text(path, root)
-    return _item(file_name, text, item_name(path.name), tuple(categories))
+    vocabulary = read_vocabulary(section_of(file_name, text), path.parent, root)
+    return _item(file_name, text, item_name(path.name), tuple(categories), vocabulary)
 
 
 @lru_cache(maxsize=256)
-def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]) -> DisclosureItem:
+def _item(
+    file_name: str, text: str, file_stem: str, categories: tuple[str, ...], vocabulary: Vocabulary | None
+) -> DisclosureItem:
     """Return the item that ``text`` describes; cached, as items are the slowest part to load."""
     section = section_of(file_name, text)
     with collecting_errors() as errors:
         section.errors = errors
-        item = _read_item(section, file_stem, categories)
+        item = _read_item(with_vocabulary(section, vocabulary), file_stem, categories)
     return with_row_rules(item)
 
 

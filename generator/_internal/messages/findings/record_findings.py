@@ -317,7 +317,7 @@ RECORDS: dict[str, Wording] = {
             "The column “{column}” is not recognised, and the figures may be wrong without it. It appears to contain: {holds}"
         ),
         N_(
-            "Move its content into the standard columns ({columns}), then delete the column. If it does not affect any figure, ask the county to add it to unshown in this item's file in schemas/"
+            "Move its content into the standard columns ({columns}), then delete the column. If it does not affect any figure, ask the county to add it to unshown in this item's vocabulary file, or in its schema if it names none"
         ),
         at_desk=N_("Submit the original sheet here again"),
         example="finance/2026-02.csv 第 1 行「手续费」 | column=手续费 | holds=金额 | columns=序号、日期、凭证号、摘要、主体、账户、类别、收入、支出、结余、备注",
@@ -336,7 +336,7 @@ RECORDS: dict[str, Wording] = {
     "extra-unshown": Wording(
         N_("“{names}” is left off the site; the rest is published"),
         N_(
-            "In this item's file in schemas/, add it to fields to publish it, or to unshown to silence this warning"
+            "To publish it, add it to fields in this item's schema. To silence this warning, add it to unshown in the item's vocabulary file, or in the schema if it names none"
         ),
         "warning",
         at_desk=N_(

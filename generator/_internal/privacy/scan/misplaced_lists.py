@@ -13,6 +13,7 @@ from functools import cache, cached_property, lru_cache, partial
 from typing import Any
 
 from generator._internal.config.schema_files import is_schema, item_name
+from generator._internal.config.vocabulary import VOCABULARY_PATH, MergedSchema, fields_of, mapping_at
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.formats.cells.normalise_label import folded, without_brackets
 from generator._internal.formats.decode_text import decode_or_none
@@ -26,6 +27,7 @@ from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 SETTINGS = "site_config/county.yaml"
 SCHEMAS = "schemas/"
 _SETUP = re.compile(rf"(.*/)?(?:({SETTINGS})|{SCHEMAS}[^/]+\.(?:ya?ml|json))")
+_VOCABULARY = re.compile(rf"(.*/)?{SCHEMAS}{VOCABULARY_PATH.pattern}")
 _SHEETS = (".csv", ".tsv", ".xlsx", ".xlsm", ".xls", ".et", ".ods")
 _TABLES = (*_SHEETS, ".txt", ".docx")
 _SEPARATOR = re.compile(r'[,，;|"\t\r\n]')
@@ -36,8 +38,39 @@ _NO_RECORDS = (".", "readme", "thumbs.db", "desktop.ini")
 
 
 def is_setup(path: str) -> bool:
-    """Return whether ``path`` may be a county's settings or one of its schemas."""
-    return _SETUP.fullmatch(path) is not None
+    """Return whether ``path`` may be a county's settings, or one of its schemas or vocabularies."""
+    return bool(_SETUP.fullmatch(path) or _VOCABULARY.fullmatch(path))
+
+
+class _SchemaFile:
+    """One version of an item's schema. It is parsed only when needed, because every commit waits for it."""
+
+    def __init__(self, path: str, files: Mapping[str, bytes]) -> None:
+        self.content = files[path]
+        self._path = path
+        self._files = files
+
+    @cached_property
+    def written(self) -> Mapping[str, Any]:
+        """Return the schema without its vocabulary."""
+        return _mapping(self.content)
+
+    @cached_property
+    def merged(self) -> Mapping[str, Any]:
+        """Return the schema with the vocabulary that it names, if any."""
+        path = f"{posixpath.dirname(self._path)}/{self.written.get('vocabulary', '')}"
+        if path not in self._files:
+            return self.written
+        return MergedSchema(self.written, _mapping(self._files[path])).value
+
+    @cached_property
+    def column_words(self) -> frozenset[str]:
+        """Return the names and aliases of all columns, in the form in which headings are compared."""
+        return frozenset(map(_word, _column_names(self.merged)))
+
+    def disclosure(self, key: str) -> str:
+        """Return the text at a key of ``disclosure``, or ""."""
+        return str(mapping_at(self.written, "disclosure").get(key, ""))
 
 
 class PublicFolders:
@@ -45,14 +78,14 @@ class PublicFolders:
 
     def __init__(self, setup: Iterable[tuple[str, bytes]]) -> None:
         self._roots: list[str] = []
-        self._schemas: dict[str, list[bytes]] = {}
+        self._schemas: dict[str, list[_SchemaFile]] = {}
         files = dict(setup)
         for path, content in files.items():
             if path.endswith(SETTINGS):
                 folder = _mapping(content).get("content") or "content"
                 self._roots.append(posixpath.normpath(f"{path.removesuffix(SETTINGS)}{folder}").lower() + "/")
-            elif is_schema(path, files, partial(bytes, content)):
-                self._schemas.setdefault(item_name(path), []).append(content)
+            elif not _VOCABULARY.fullmatch(path) and is_schema(path, files, partial(bytes, content)):
+                self._schemas.setdefault(item_name(path), []).append(_SchemaFile(path, files))
 
     def leak_in(self, path: str, read: Callable[[], bytes | None]) -> str:
         """Return the kind of leak that the file at ``path`` is by its place and headings, or ""."""
@@ -78,7 +111,7 @@ class PublicFolders:
         else:
             headings = set(filled_party_columns(text))
         versions = (one for folder in path.split("/") for one in self._schemas.get(folder, ()))
-        own = {word for one in versions for word in _column_words(_mapping(one))} if headings else set()
+        own = {word for one in versions for word in one.column_words} if headings else set()
         return not own.issuperset(map(_word, headings))
 
     def holds_list(self, path: str, read: Callable[[], bytes | None]) -> bool:
@@ -101,38 +134,45 @@ class PublicFolders:
             return False
         return name.endswith(_TABLES) or not name.startswith(_NO_RECORDS)
 
-    def _private_schema(self, item: str) -> Mapping[str, Any]:
-        """Return the newest schema of an item that lists persons; an empty one for any other."""
+    def _private_schema(self, item: str) -> _SchemaFile | None:
+        """Return the newest schema of an item that lists persons; None for any other."""
         versions = self._schemas[item]
-        if not any(b"private" in content for content in versions):  # every commit waits for the parser
-            return {}
-        newest = max(map(_mapping, versions), key=lambda schema: _disclosure(schema, "valid_from"))
-        return newest if _disclosure(newest, "private") == "true" else {}
+        if not any(b"private" in one.content for one in versions):  # This only saves parsing.
+            return None
+        newest = max(versions, key=lambda schema: schema.disclosure("valid_from"))
+        return newest if newest.disclosure("private") == "true" else None
 
     def _totals_schema(self, item: str) -> TableSchema | None:
         """Return the columns of the totals that a list's folder also holds, for that folder or their own."""
         hosts = (
             name
-            for name, texts in self._schemas.items()
-            if b"also_holds" in texts[-1] and item.encode() in texts[-1]
+            for name, (*_older, last) in self._schemas.items()
+            if b"also_holds" in last.content and (name == item or item.encode() in last.content)
         )
         for host in hosts:
-            guest = _disclosure(self._private_schema(host), "also_holds")
+            schema = self._private_schema(host)
+            guest = schema.disclosure("also_holds") if schema else ""
             if item in (host, guest) and guest in self._schemas and not self._private_schema(guest):
-                return _table_schema(_mapping(self._schemas[guest][-1]))
+                return _table_schema(self._schemas[guest][-1].merged)
         return None
 
     def _is_in_place_of(self, item: str, name: str, content: bytes) -> bool:
         """Return whether a public item's file has a column of persons that the item does not have."""
         if not name.endswith(".csv"):
             return self._has_headings(name, content)
-        own = b"".join(self._schemas[item]).replace(b" ", b"")
-        first = content.partition(b"\n")[0].strip().split(b",")
-        if len(first) > 1 and all(cell and cell in own for cell in first):
+        versions = self._schemas[item]
+        lines = (decode_or_none(content) or "").split("\n", _HEAD_LINES)[:_HEAD_LINES]
+        first = lines[0].strip().split(",")
+        # Most files have the columns' own names, and then no vocabulary needs to be parsed.
+        names = {str(field.get("name")) for one in versions for field in fields_of(one.written)}
+        if len(first) > 1 and names.issuperset(first):
             return False
-        for line in (decode_or_none(content) or "").split("\n", _HEAD_LINES)[:_HEAD_LINES]:
+        own = {word for one in versions for word in one.column_words}
+        if len(first) > 1 and own.issuperset(map(_word, first)):
+            return False
+        for line in lines:
             texts = set(map(_word, _SEPARATOR.split(line)))
-            if self._are_headings({text for text in texts if text.encode() not in own}, texts):
+            if self._are_headings(texts - own, texts):
                 return True
         return False
 
@@ -144,7 +184,7 @@ class PublicFolders:
 
     @cached_property
     def _list_headings(self) -> list[tuple[set[str], set[str]]]:
-        schemas = filter(None, map(self._private_schema, self._schemas))
+        schemas = [one.merged for one in map(self._private_schema, self._schemas) if one]
         return [({*_headings(schema, "person")}, {*_headings(schema, "amount")}) for schema in schemas]
 
     def _has_headings(self, name: str, content: bytes) -> bool:
@@ -159,14 +199,9 @@ def _mapping(content: bytes) -> Mapping[str, Any]:
     return value if isinstance(value, dict) else {}
 
 
-def _disclosure(schema: Mapping[str, Any], key: str) -> str:
-    section = schema.get("disclosure")
-    return str(section.get(key, "")) if isinstance(section, dict) else ""
-
-
 def _table_schema(written: Mapping[str, Any]) -> TableSchema:
-    fields = tuple(_field(one) for one in written.get("fields") or () if isinstance(one, dict))
-    words = written["glossary"] if isinstance(written.get("glossary"), dict) else {}
+    fields = tuple(map(_field, fields_of(written)))
+    words = mapping_at(written, "glossary")
     return TableSchema(fields, glossary=tuple((str(text), word) for word in words for text in words[word]))
 
 
@@ -180,20 +215,25 @@ def _word(heading: str) -> str:
     return folded(without_brackets(heading)[0])
 
 
-def _column_words(node: object) -> Iterator[str]:
-    """Yield the words of a schema among which are all names of its columns."""
-    if isinstance(node, dict):
-        others = ("disclosure", "unshown", "glossary", "moves_no_money", "fillers")
-        node = [value for key, value in node.items() if key not in others]
-    if isinstance(node, list):
-        yield from (word for child in node for word in _column_words(child))
-    else:
-        yield _word(str(node))
+def _column_names(table: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the name, English name and aliases of each column of a schema and of its parts."""
+    from generator._internal.model.english_names import english_name
+
+    keys = mapping_at(mapping_at(table, "short"), "keys")
+    for field in fields_of(table):
+        name = str(field.get("name"))
+        yield name
+        yield english_name(name)
+        yield from map(str, field.get("aliases") or ())
+        yield from map(str, keys.get(name) or ())
+    parts = mapping_at(table, "parts")
+    for name in parts:
+        yield from _column_names(mapping_at(parts, name))
 
 
 def _headings(schema: Mapping[str, Any], role: str) -> Iterator[str]:
-    for field in schema.get("fields") or ():
-        if isinstance(field, dict) and field.get("role") == role:
+    for field in fields_of(schema):
+        if field.get("role") == role:
             names = (field.get("name"), *(field.get("aliases") or ()))
             yield from (folded(str(name)) for name in names)
 

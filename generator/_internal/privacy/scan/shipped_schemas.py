@@ -14,8 +14,8 @@ DIGESTS = Path(__file__).with_suffix(".txt")
 
 
 def is_schema_path(name: str) -> bool:
-    """Return whether a path below a county's root is that of a YAML schema or profile."""
-    return name.startswith(("schemas/", "site_config/profiles/")) and name.endswith(".yaml")
+    """Return whether a path below a county's root is that of a schema, a profile or their README."""
+    return name.startswith(("schemas/", "site_config/profiles/")) and name.endswith((".yaml", "/README.md"))
 
 
 def digest_line(name: str, content: bytes) -> str:

@@ -234,7 +234,7 @@ def _verify_village_lists(
     folders = [root / village.folder for root in (settings.content, settings.private_content) if root]
     try:
         stats = [tree_stats(str(folder), before, depth=1) for folder in folders if folder.is_dir()]
-        stats_digest = digest([tree_stats(str(config.root / "schemas"), before, depth=0), *stats])
+        stats_digest = digest([tree_stats(str(config.root / "schemas"), before, depth=1), *stats])
     except StatUnreliableError:
         stats_digest = ""
     if cached is not None and stats_digest == cached[0]:

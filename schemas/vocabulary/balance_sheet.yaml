@@ -1,0 +1,18 @@
+# Words by which cunwu recognises the files and questions of ../balance_sheet.yaml. See ../README.md.
+parts:
+  资产:  # Assets
+    fields:
+      项目:  # Item
+        aliases: [指标名称]
+  负债:  # Liabilities
+    fields:
+      项目:  # Item
+        aliases: [指标名称]
+  所有者权益:  # Equity
+    fields:
+      项目:  # Item
+        aliases: [指标名称]
+disclosure:
+  answers:
+    summary:
+      asked: [村里的家底有多少, 总资产多少, 净资产多少, 资产负债情况]
