@@ -40,7 +40,7 @@ SLOW = (
 )
 QUICK = (
     ".*-[0-9]{2}-.*",
-    "((^|;)(1|10|dry land))+",
+    "((^|;)(1|10|No. 2 field))+",
     "(rice|sweet corn)( ?, ?(rice|sweet corn))*",
     "[0-9]{3,4}",
     "[A-Za-z0-9]+(-[A-Za-z0-9]+)+",

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from itertools import permutations
 from typing import Any
 
 _MOST_WORDS = 500
 _LONGEST_WORD = 200
+# Stands for the dot of a pattern, which matches any character.
+_ANY = "\0"
 
 
 def is_unambiguous_choice(tree: Any) -> bool:
@@ -15,13 +18,13 @@ def is_unambiguous_choice(tree: Any) -> bool:
     Repeating such a pattern cannot cause exponential backtracking. This is the Sardinas-Patterson test.
     """
     words = _words(tree)
-    if not words or "" in words or len(set(words)) < len(words):
+    if not words or "" in words:
         return False
     seen: set[str] = set()
-    rests = _rests(words, words)
+    rests = {word[len(start) :] for word, start in permutations(words, 2) if _may_begin(word, start)}
     while rests:
         seen |= rests
-        if len(seen) > _MOST_WORDS or not rests.isdisjoint(words):
+        if len(seen) > _MOST_WORDS or "" in rests:
             return False
         rests = (_rests(words, rests) | _rests(rests, words)) - seen
     return True
@@ -29,7 +32,13 @@ def is_unambiguous_choice(tree: Any) -> bool:
 
 def _rests(words: Iterable[str], starts: Iterable[str]) -> set[str]:
     """Return what remains of each word after each of the ``starts`` with which it begins."""
-    return {word[len(start) :] for word in words for start in starts if word.startswith(start)} - {""}
+    return {word[len(start) :] for word in words for start in starts if _may_begin(word, start)}
+
+
+def _may_begin(word: str, start: str) -> bool:
+    if len(start) > len(word):
+        return False
+    return all(one == other or _ANY in (one, other) for one, other in zip(word, start, strict=False))
 
 
 def _words(tree: Any) -> list[str]:
@@ -48,6 +57,8 @@ def _words_of_part(name: str, argument: Any) -> list[str]:
         case "LITERAL":
             # The pattern may ignore case, and then "a" and "A" are two ways to match the same text.
             return [chr(argument).upper().casefold()[0]]
+        case "ANY":
+            return [_ANY]
         case "AT":
             return [""]
         case "SUBPATTERN":
