@@ -86,12 +86,20 @@ def label_before(text: str, start: int) -> NumberLabel:
     since = _since_last_number(window)
     end = 0
     for match in _ANY_LABEL.finditer(since):
+        if match.lastgroup == NumberLabel.PHONE.name and _is_inside_word(match):
+            continue
         found = NumberLabel[match.lastgroup or "NONE"]
         end = match.end()
     # 项目合同负责人张三 before a number does not make it the contract's.
     if found is NumberLabel.DOCUMENT and not _NEXT_TO.fullmatch(since, end):
         return NumberLabel.NONE
     return found
+
+
+def _is_inside_word(match: re.Match[str]) -> bool:
+    """Return whether a label is only the middle of a longer word, as "tel" is in "satellite"."""
+    widened = match.string[max(0, match.start() - 1) : match.end() + 1]
+    return len(widened) == len(match[0]) + 2 and widened.isascii() and widened.isalpha()
 
 
 def _since_last_number(window: str) -> str:
