@@ -7,7 +7,7 @@ names have a file of their own, apart from the translations of pages, which anyo
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from functools import cache
 from pathlib import Path
 
@@ -70,3 +70,10 @@ def choice_in_english(text: str, choices: Iterable[str]) -> str:
         return ""
     named = [word for word in choices if word in _words() and english_word(word).lower() == text.lower()]
     return named[0] if len(named) == 1 else ""
+
+
+def unit_in_english(text: str, units: Collection[str]) -> str:
+    """Return the unit that ``text`` names in English, in the plural or in the singular; else ""."""
+    plurals = ("people",) if text.lower() == "person" else (f"{text}s", f"{text}es")
+    forms = (text, *plurals, text.removesuffix("s"))
+    return next(filter(None, (choice_in_english(form, units) for form in forms)), "")

@@ -59,6 +59,12 @@ class Table:
     unconfirmed_unit: str = field(default="", compare=False)
     # The number of opening rows at the top whose date the file leaves empty, and the reader has filled in.
     undated_openings: int = field(default=0, compare=False)
+    # The statutory post for each post that the file names in English. The cells keep the file's words.
+    standard_posts: Mapping[str, str] = field(default_factory=dict, compare=False)
+
+    def standard_post(self, post: str) -> str:
+        """Return the word by which rules know a post of this table, such as 主任 for "Chair"."""
+        return self.standard_posts.get(post, post)
 
     def line_of(self, index: int, name: str) -> int:
         """Return the line on which the cell of row ``index`` in column ``name`` stands."""

@@ -17,6 +17,7 @@ from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import ERASED, Table
 from generator._internal.records.column_parsers import ColumnParser
 from generator._internal.records.frictionless_adapter import FrictionlessValidator
+from generator._internal.records.standard_words import standard_posts
 
 if TYPE_CHECKING:
     from generator._internal.formats.cells.header_names import Vocabulary
@@ -51,6 +52,7 @@ class TableReader:
         self.hides_values = hides_values
         self.right_headers: set[tuple[str, ...]] = set()
         self.spellings: dict[str, dict[str, str]] = {}
+        self._post = schema.name_of("post") or ""
         self._validator = FrictionlessValidator(schema)
         self._parsers = [(field, ColumnParser(field)) for field in schema.fields]
         fields = [schema.field_named(name) for name in schema.primary_key]
@@ -76,7 +78,7 @@ class TableReader:
             if typed is None:
                 return None
             values[field.name] = typed
-        table = Table(self.schema, values, texts, lines)
+        table = self._table(values, texts, lines)
         return table, [*self._missing_keys(table, file, ()), *self._repeated_keys(table, file)]
 
     def read(
@@ -99,10 +101,16 @@ class TableReader:
                 typed = list(self._read_cells(field, cells, plain, lines, file, findings))
             values[field.name] = typed
             texts[field.name] = cells
-        table = Table(self.schema, values, texts, lines)
+        table = self._table(values, texts, lines)
         findings.extend(self._missing_keys(table, file, findings))
         findings.extend(self._repeated_keys(table, file))
         return table, findings
+
+    def _table(
+        self, values: Mapping[str, Sequence[Any]], texts: Mapping[str, Sequence[str]], lines: Sequence[int]
+    ) -> Table:
+        posts = standard_posts(texts[self._post]) if self._post in texts else {}
+        return Table(self.schema, values, texts, lines, standard_posts=posts)
 
     def shown(self, text: str) -> str:
         """Return ``text`` as a finding may quote it, or a placeholder if it may be personal data.

@@ -17,7 +17,7 @@ from generator._internal.checks.arithmetic.balances import (
     flows_of,
     known_flows,
 )
-from generator._internal.checks.arithmetic.own_words import category_column, set_apart, standard_word
+from generator._internal.checks.arithmetic.own_words import category_column, set_apart
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.arithmetic.village_balance import balance_on, unit_of
@@ -27,6 +27,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, WordLine
 from generator._internal.model.table import ZERO, known_sum
+from generator._internal.records.standard_words import standard_word
 from generator._internal.site.ledger_entries import entries_of, refunds_in
 
 _MOVEMENTS = ("income", "expense", "moved", "passed_in", "passed_out")

@@ -17,6 +17,7 @@ from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.resource import Package, Resource, WordLine
 from generator._internal.model.table import Table
+from generator._internal.records.standard_words import standard_word
 
 
 def with_standard_words(package: Package) -> Package:
@@ -76,29 +77,6 @@ def row_sides(table: Table) -> list[str]:
     return [
         "income" if came else "expense" if went else "" for came, went in zip(income, expense, strict=True)
     ]
-
-
-def standard_word(item: DisclosureItem, field: Field, word: str, side: str, lines: Sequence[WordLine]) -> str:
-    """Return the standard word for ``word`` on ``side``, which is "income", "expense" or "".
-
-    Look in the village's words.csv first, then among the known spellings. Return ``word`` if neither has it.
-    """
-    keywords = item.suggested.get(side, {}) if field.role == "category" else {}
-    standards = field.constraints.get("enum", ())
-    if word in (*standards, field.default):
-        # A standard word can mean another category on the opposite side: 分红 (dividends) is an expense, but
-        # as income it is 投资收益 (investment income).
-        return next(
-            (kind for kind, words in keywords.items() if word in words and word not in keywords), word
-        )
-    # The spellings are imported here because few villages have custom words; the others need not load them.
-    from generator._internal.tables.value_spellings import SPELLINGS
-
-    stated = [line.standard for line in reversed(lines) if line[:3] == (item.name, field.name, word)]
-    spelt = [standard for standard in standards if word.lower() in SPELLINGS.get(standard, ())]
-    unfit = {kind for kinds in item.suggested.values() for kind in kinds if keywords and kind not in keywords}
-    unfit.update(item.schema.rows.openings)
-    return next((one for one in (*stated, *spelt) if one in standards and one not in unfit), word)
 
 
 def set_apart(item: DisclosureItem) -> set[str]:

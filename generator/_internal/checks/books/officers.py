@@ -213,6 +213,10 @@ def _name(row: Row) -> str:
     return simplified(without_brackets(row.text("姓名"))[0])
 
 
+def _post(row: Row) -> str:
+    return row.table.standard_post(row.text("职务"))
+
+
 def _listed(books: Books, item: str, part: str) -> Iterator[Officer]:
     """Yield the officers in each edition of a roster. No term lasts beyond the next edition's date."""
     heads = books.rows(item)
@@ -223,7 +227,7 @@ def _listed(books: Books, item: str, part: str) -> Iterator[Officer]:
             if row.resource is head.resource:
                 start = row.day("任职日") or head.day("任期起") or day
                 end = min(row.day("届满日") or head.day("任期止") or date.max, replaced)
-                yield Officer(_name(row), row.text("职务"), row.text("组织") or SUPERVISION, row, start, end)
+                yield Officer(_name(row), _post(row), row.text("组织") or SUPERVISION, row, start, end)
 
 
 def _elected(books: Books) -> Iterator[Officer]:
@@ -238,4 +242,4 @@ def _elected(books: Books) -> Iterator[Officer]:
             start = head.day("选举日") or row.resource.period.start
             ends = [day - timedelta(days=1) for day in renewed if day and day > start]
             end = min([head.day("任期止") or date.max, *ends])
-            yield Officer(_name(row), row.text("职务"), body, row, start, end)
+            yield Officer(_name(row), _post(row), body, row, start, end)

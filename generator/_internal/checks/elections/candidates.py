@@ -83,7 +83,8 @@ class Contest(VoteCheck):
         results = by_role(resource.parts[self.results])
         races = races_of(resource.parts[self.results])
         ballots = resource.item.check(Ballots)
-        single = [(row, line) for row, line in results if row["post"] in self.single]
+        standard_post = resource.parts[self.results].standard_post
+        single = [(row, line) for row, line in results if standard_post(row["post"]) in self.single]
         if ballots and single and resource.parts[self.seats].is_left_out:
             yield from seat_findings(resource, ballots, single, 1)
         yield from _too_few_candidates(resource, self, context, (results, day))

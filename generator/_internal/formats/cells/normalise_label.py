@@ -7,7 +7,7 @@ import unicodedata
 from functools import lru_cache
 
 from generator._internal.formats.cells.damaged_text import without_unseen
-from generator._internal.model.english_names import choice_in_english
+from generator._internal.model.english_names import choice_in_english, unit_in_english
 from generator._internal.model.item import Field
 
 _SPACES = re.compile(r"\s+")
@@ -60,6 +60,7 @@ def listed_word(text: str, field: Field) -> str:
     label = normalise_label(text)
     own = (word for word in allowed if normalise_label(word) == label)
     respelt = (word for spelling, word in field.spellings if folded(spelling) == folded(text))
-    # In an open list, an English word is the village's own and stays as it was written.
+    # In an open list, an English word stays as it was written, because words.csv may map it.
     closed_choices = () if field.words else allowed
-    return next(own, "") or next(respelt, "") or choice_in_english(text, closed_choices)
+    in_english = unit_in_english if field.role == "measure" else choice_in_english
+    return next(own, "") or next(respelt, "") or in_english(text, closed_choices)

@@ -99,10 +99,10 @@ def kind_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
     kinds = money_kinds(village_data)
     for kind in kinds:
         view = kind_view(village_data, kind)
-        url = kinds.url(kind)
-        content = renderer.content("kind.html.j2", url, view=view, styles=kind_styles().path)
         description = join_sentences(view.sentence, *view.remarks)
-        yield Page(url, view.title, description, content, section=year_url(village_data))
+        for url in (kinds.url(kind), *kinds.former_urls(kind)):
+            content = renderer.content("kind.html.j2", url, view=view, styles=kind_styles().path)
+            yield Page(url, view.title, description, content, section=year_url(village_data))
 
 
 def kind_view(village_data: VillageData, kind: MoneyKind) -> KindView:

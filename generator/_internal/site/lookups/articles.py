@@ -10,12 +10,11 @@ from generator._internal.formats.cells.article_numbers import UNNUMBERED, usual_
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
+from generator._internal.records.edition_titles import says_draft
 from generator._internal.site.parts.html_tables import paragraphs
 
 # Up to this many articles need no table of contents.
 FEW_ARTICLES = 8
-# These words in a title mark the text as a draft.
-DRAFT_WORDS = ("草案", "草稿", "初稿", "意见稿", "讨论稿", "送审稿", "审议稿", "draft")
 
 
 class Passage(NamedTuple):
@@ -96,9 +95,9 @@ def is_draft(resource: Resource) -> bool:
     if article_table(resource) is None:
         return False
     head = resource.table
-    title = "".join(head.texts.get(head.schema.name_of("lead") or "", ())).lower()
+    title = "".join(head.texts.get(head.schema.name_of("lead") or "", ()))
     is_adopted = any(head.values.get(head.schema.name_of("date") or "", ()))
-    return not is_adopted and any(word in title for word in DRAFT_WORDS)
+    return not is_adopted and says_draft(title)
 
 
 def read_articles(table: Table) -> tuple[Article, ...]:

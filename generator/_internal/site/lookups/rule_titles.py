@@ -4,18 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from generator._internal.formats.cells.simplified import simplified
 from generator._internal.model.resource import Resource
-from generator._internal.site.lookups.articles import DRAFT_WORDS, article_table
-from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.records.edition_titles import subject_in
+from generator._internal.site.lookups.articles import article_table
 
 RULES = "village_rules"
-_GENERAL_NAME = lazy_regex(r"[村乡]规(?:民约)?|(?:[村居]民)?公约|[村居]民委员会|rules")
-_PLACE = lazy_regex(r"^.*(?:村|社区|village)")
-_EDITION = lazy_regex(
-    r"第?[\d〇零一二三四五六七八九十]+ ?(?:年度?|[月日次版])|\d{4}|修[订正改][稿本]?|新|版|试行|征求|"
-    + "|".join(("revised", "edition", *DRAFT_WORDS))
-)
 
 
 def subject_of(resource: Resource) -> str:
@@ -27,12 +20,7 @@ def subject_of(resource: Resource) -> str:
         return ""
     head = resource.table
     title = "".join(head.texts.get(head.schema.name_of("lead") or "", ()))
-    village = simplified(resource.village.name).lower()
-    # In 柳河村规民约, the name of the village and the name of the rules share the character 村.
-    rest = simplified(title).lower().replace(village, "村")
-    rest = _PLACE.sub("", _GENERAL_NAME.sub("", rest))
-    rest = rest.replace(village.removesuffix("村"), "")
-    return "".join(filter(str.isalnum, _EDITION.sub("", rest)))
+    return subject_in(title, resource.village.name)
 
 
 def versions_of(resource: Resource, records: Iterable[Resource]) -> list[Resource]:

@@ -13,14 +13,16 @@ from hashlib import sha256
 from itertools import groupby
 from typing import NamedTuple
 
-from generator._internal.checks.arithmetic.own_words import set_apart, standard_word
+from generator._internal.checks.arithmetic.own_words import set_apart
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
+from generator._internal.model.english_names import choice_in_english
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
+from generator._internal.records.standard_words import standard_word
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.ledger_summary import SIDES, LedgerSummary
 from generator._internal.site.parts.pinyin import typed
@@ -118,6 +120,12 @@ class MoneyKinds:
     def url(self, kind: MoneyKind) -> str:
         """Return the address of a kind's page."""
         return f"{self._url}{kind.slug}/"
+
+    def former_urls(self, kind: MoneyKind) -> list[str]:
+        """Return a kind's addresses in version 0.5, which took its English name for a custom word."""
+        labels = (label for (_side, label), own in self._by_label.items() if own == kind and kind.is_standard)
+        english = sorted(label for label in labels if choice_in_english(label, [kind.category]))
+        return [f"{self._url}{kind.tone}-{_address_of(label, ())}/" for label in english]
 
     def newest_year(self, kind: MoneyKind) -> KindYear:
         """Return the newest year with entries of ``kind``, with which its page opens."""

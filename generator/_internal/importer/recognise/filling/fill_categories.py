@@ -11,7 +11,6 @@ from dataclasses import field
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.checks.arithmetic.own_words import standard_word
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label, plain_heading
 from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers
@@ -31,6 +30,7 @@ from generator._internal.importer.recognise.published_rows import agreed, rows_l
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import WordLine
+from generator._internal.records.standard_words import standard_word
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory
 from generator._internal.tables.columns.heading_hints import COUNTER_ACCOUNT

@@ -80,6 +80,11 @@ class Team(NamedTuple):
     size: int
 
     @property
+    def heads(self) -> list[Row]:
+        """Return the holders of the chair."""
+        return [row for row in self.holders if row["standard_post"] == HEAD]
+
+    @property
     def offices(self) -> dict[str, list[Row]]:
         """Return the holders by post."""
         posts = dict.fromkeys(row["post"] for row in self.holders)
@@ -111,8 +116,14 @@ def vote_of(village_data: VillageData, resource: Resource) -> Vote | None:
     recall = item.check(Recall)
 
     def rows(part: str) -> list[Row]:
-        own = (row | {"post": row.get("post") or ""} for row, _line in dated_rows(resource, part))
-        return [row | {"post": HEAD} if contest and row.get("post") in contest.single else row for row in own]
+        """Return a part's rows. Pages print ``post``, and rules compare ``standard_post``."""
+        found = []
+        for row, _line in dated_rows(resource, part):
+            post = row.get("post") or ""
+            if contest and post in contest.single:
+                post = HEAD
+            found.append(row | {"post": post, "standard_post": resource.parts[part].standard_post(post)})
+        return found
 
     head = head_of(resource)
     rounds = rows(ballots.rounds)
@@ -163,13 +174,18 @@ def _changed(team: Team, vote: Vote) -> Team:
     if not gone:
         return team
     first = team.votes[0]
-    filled = Counter(row["post"] for row in winners)
-    seats = (first.seats if first.is_renewal else {}) | {HEAD: 1}
+    filled = Counter(row["standard_post"] for row in winners)
+    standard = {row["post"]: row["standard_post"] for row in first.candidates}
+    seats = {standard.get(post, post): count for post, count in first.seats.items() if first.is_renewal}
+    seats[HEAD] = 1
     vacated = {post for post, count in seats.items() if filled[post] >= count}
-    vacated |= {row["post"] for row in vote.recalls if row["has_won"] and seats.get(row["post"]) == 1}
-    staying = [row for row in team.holders if row["candidate"] not in gone and row["post"] not in vacated]
+    recalled = (row["standard_post"] for row in vote.recalls if row["has_won"])
+    vacated |= {post for post in recalled if seats.get(post) == 1}
+    staying = [
+        row for row in team.holders if row["candidate"] not in gone and row["standard_post"] not in vacated
+    ]
     return Team((*team.votes, vote), sorted((*staying, *winners), key=_rank), team.size)
 
 
 def _rank(row: Row) -> tuple[bool, bool]:
-    return row["post"] != HEAD, f"副{HEAD}" not in row["post"]
+    return row["standard_post"] != HEAD, f"副{HEAD}" not in row["standard_post"]

@@ -1,0 +1,60 @@
+"""Finds the standard word for a category or a post that a village wrote in other words, or in English."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from generator._internal.formats.cells.normalise_label import folded
+from generator._internal.model.english_names import choice_in_english
+from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.resource import Resource, WordLine
+
+_CHAIRS = ("chair", "chairman", "chairwoman", "chairperson")
+# The keys are folded. "Director" is absent because it may also mean one of several members of a board.
+_ENGLISH_POSTS = {
+    **dict.fromkeys((*_CHAIRS, "villagehead", "villagechief"), "主任"),
+    **{rank + chair: "副主任" for rank in ("deputy", "vice") for chair in _CHAIRS},
+    "member": "委员",
+}
+
+
+def standard_posts(posts: Iterable[str]) -> dict[str, str]:
+    """Return the statutory post for each of ``posts`` that names one in English."""
+    english = filter(str.isascii, dict.fromkeys(posts))
+    return {post: standard for post in english if (standard := _ENGLISH_POSTS.get(folded(post)))}
+
+
+def standard_word(item: DisclosureItem, field: Field, word: str, side: str, lines: Sequence[WordLine]) -> str:
+    """Return the standard word for ``word`` on ``side``, which is "income", "expense" or "".
+
+    Look in the village's words.csv first, then among the known spellings and the English names.
+    Return ``word`` if neither has it.
+    """
+    keywords = item.suggested.get(side, {}) if field.role == "category" else {}
+    standards = field.constraints.get("enum", ())
+    if word in (*standards, field.default):
+        # A standard word can mean another category on the opposite side: 分红 (dividends) is an expense, but
+        # as income it is 投资收益 (investment income).
+        return next(
+            (kind for kind, words in keywords.items() if word in words and word not in keywords), word
+        )
+    # The spellings are imported here because few villages have custom words; the others need not load them.
+    from generator._internal.tables.value_spellings import SPELLINGS
+
+    stated = [line.standard for line in reversed(lines) if line[:3] == (item.name, field.name, word)]
+    spelt = [standard for standard in standards if word in SPELLINGS.get(standard, ())]
+    spelt.append(choice_in_english(word, standards))
+    unfit = {kind for kinds in item.suggested.values() for kind in kinds if keywords and kind not in keywords}
+    unfit.update(item.schema.rows.openings)
+    return next((one for one in (*stated, *spelt) if one in standards and one not in unfit), word)
+
+
+def english_category_lines(resource: Resource, lines: Sequence[WordLine]) -> set[int]:
+    """Return the line numbers of the rows whose category is known only by its English name."""
+    table = resource.table
+    name = table.schema.name_of("category") or ""
+    if not table.has_own_words(name):
+        return set()
+    mapped = {line.word for line in lines if line[:2] == (resource.item.name, name)}
+    rows = zip(table.lines, table.texts[name], table.column(name), strict=True)
+    return {line for line, word, meant in rows if word not in mapped and choice_in_english(word, [meant])}
