@@ -1,6 +1,6 @@
 """Draw the pictures of 「怎样填报」 anew: in Chromium, as wide as a telephone, made-up records.
 
-    .venv/bin/python scripts/desk_pictures.py
+    .venv/bin/python -m scripts.desk_pictures
 
 Copies the sample county into a folder that is thrown away, hands in a sheet as a clerk would, and
 writes generator/_internal/site/pictures/*.png. The clock stands still, so
@@ -29,6 +29,7 @@ from werkzeug.serving import make_server
 from generator._internal.desk.web.access_control import AccessControl, free_port
 from generator._internal.desk.web.app import create_app
 from generator._internal.desk.web.app_context import AppContext
+from tests.support.chinese_sample import chinese_sample
 
 ROOT = Path(__file__).resolve().parents[1]
 PICTURES = ROOT / "generator/_internal/site/pictures"
@@ -42,7 +43,7 @@ LOCAL_WORDS = """() => {
 }"""
 ISO_DAYS = """() => { for (const one of document.querySelectorAll("input[name^=posted]"))
     one.value = one.value.replaceAll("/", "-"); }"""
-PARTS = ("content", "content_private", "schemas", "site_config", "mkdocs.yml")
+
 MOMENT = datetime(2026, 11, 5, 9, 30, tzinfo=timezone(timedelta(hours=8)))
 WIDTH = 390
 SCALE = 2
@@ -85,10 +86,7 @@ def main() -> int:
 
 def _county(root: Path) -> Path:
     """Return a copy of the sample county as a repository of its own."""
-    root.mkdir()
-    for part in PARTS:
-        source = ROOT / part
-        (shutil.copytree if source.is_dir() else shutil.copy2)(source, root / part)
+    shutil.copytree(chinese_sample(), root)
     (root / ".gitignore").write_text("/content_private/\n/receipts/\n", encoding="utf-8")
     (root / "receipts").mkdir()
     environment = {**os.environ, "GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_NOSYSTEM": "1"}

@@ -15,8 +15,8 @@ site_url: https://cunwu.example/
 # 门户上要不要提供全县数据的下载（SQLite 数据库、全部表格），供统计和分析。每次有改动都要重读全县，县大就慢，
 # 所以默认不做；要做就去掉下一行的 #。名单不在里面。每个村自己的数据下载总是有的。
 # downloads: "true"
-# 网页的语言，主要的写在前面。make 和 cunwu init --sample 建的演示县会启用下一行。
-# languages: [zh-Hans, en]
+# 网页的语言，主要的写在前面。
+languages: [zh-Hans, en]
 # 没有省级规定时，页面上写「建议公开日」：期末后多少天。
 suggested_days: "15"
 # 本县自己定的金额线，单位元。没有全国统一的数：没写的就不按金额检查。

@@ -11,15 +11,16 @@ import pytest
 
 from generator.api import CountyRecords, RecordsWarning, SetupError, open_county
 from tests.support import counties
+from tests.support.chinese_sample import chinese_sample
 from tests.support.privacy.planted import number
-from tests.support.sample import AS_OF, ROOT, lean_sample
+from tests.support.sample import AS_OF, lean_sample
 
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"
 
 
 @pytest.fixture(scope="module")
 def county() -> CountyRecords:
-    return open_county(ROOT)
+    return open_county(chinese_sample())
 
 
 def test_a_row_has_money_as_decimal_days_as_dates_and_nothing_as_none(county: CountyRecords):

@@ -8,9 +8,9 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import WORDING
-from tests.support.sample import ROOT
+from tests.support.chinese_sample import chinese_sample
 
-PROMISES = load_config(ROOT)
+PROMISES = load_config(chinese_sample())
 INSTITUTIONS = PROMISES.institutions
 _ALMOST_ALL = 75
 

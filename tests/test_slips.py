@@ -17,7 +17,8 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, SourceFile, walk_county
 from generator._internal.records.package_reader import PackageReader
-from tests.support.sample import AS_OF, ROOT, copy_sample
+from tests.support.chinese_sample import chinese_sample
+from tests.support.sample import AS_OF, copy_sample
 
 FOLDER = Path(__file__).parent / "slips"
 
@@ -142,7 +143,7 @@ def test_a_slip_is_found_by_its_check_alone(slip: Slip, sample: Sample):
 
 
 def test_every_institution_has_a_slip_that_one_of_its_checks_finds():
-    institutions = load_config(ROOT).institutions
+    institutions = load_config(chinese_sample()).institutions
     by_row = {
         institution.row: [slip for slip in SLIPS if slip.row == str(institution.row)]
         for institution in institutions

@@ -95,6 +95,8 @@ def write_set_up(folder: Path, source: Path = ROOT) -> None:
         shutil.copy(source / "mkdocs.yml", folder / "mkdocs.yml")
     path = folder / "site_config" / "county.yaml"
     settings = yaml.load(path.read_text(encoding="utf-8"), Loader=yaml.BaseLoader) | SETTINGS
+    # The source may be an older checkout, so its own settings are used, without the English site.
+    settings.pop("languages", None)
     # Compared with, but not exceeded by, the sums that are made up.
     settings["thresholds"] = dict.fromkeys(("cash_limit", "large_expense"), "1000000")
     for schema in (folder / "schemas").glob("*.yaml"):

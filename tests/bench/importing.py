@@ -8,7 +8,7 @@ from random import Random
 
 from tests.bench import ours
 from tests.bench.measure import run_measured
-from tests.bench.names import ROOT
+from tests.support.chinese_sample import chinese_sample
 from tests.support.importer.habits import PAYMENTS, RECEIPTS, SEPTEMBER
 from tests.support.importer.making import xlsx
 
@@ -38,7 +38,15 @@ def main() -> None:
         folder = Path(name)
         for count in SIZES:
             (folder / "账.xlsx").write_bytes(long_ledger(count))
-            words = ("import", "--root", ROOT, "--dry-run", "--as-of", "2026-12-18", folder / "账.xlsx")
+            words = (
+                "import",
+                "--root",
+                chinese_sample(),
+                "--dry-run",
+                "--as-of",
+                "2026-12-18",
+                folder / "账.xlsx",
+            )
             runs = [run_measured((ours.PROGRAM, *words), folder / "import.log") for _run in range(RUNS)]
             seconds, memory = min(run.seconds for run in runs), min(run.rss_mb for run in runs)
             print(f"{count:6} rows  {seconds:5.2f} s  {memory:4.0f} MB")

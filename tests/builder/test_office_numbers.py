@@ -11,7 +11,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.model.site import File
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate
 from generator._internal.records.find_files import walk_county
-from tests.support.sample import ROOT
+from tests.support.chinese_sample import chinese_sample
 
 OFFICE = "000-10010001"
 LINK = '<a href="tel:00010010001">打电话<small> 000-10010001</small></a>'
@@ -19,7 +19,7 @@ LINK = '<a href="tel:00010010001">打电话<small> 000-10010001</small></a>'
 
 @pytest.fixture(scope="module")
 def leaks():
-    config = load_config(ROOT)
+    config = load_config(chinese_sample())
     county = walk_county(config)
     guard = PrivacyGate(config, county.townships, date(2026, 10, 20))
     village = county.village_named("qingshi")
@@ -49,7 +49,7 @@ def test_an_identity_number_within_such_a_link_is_found(leaks):
 
 
 def test_an_office_number_written_with_brackets_hides_no_number_beside_it():
-    config = load_config(ROOT)
+    config = load_config(chinese_sample())
     county = walk_county(config)
     village = county.village_named("qingshi")
     village = replace(village, contacts=(replace(village.contacts[0], phone="(000)10010001"),))

@@ -10,10 +10,10 @@ import yaml
 
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
+from tests.support.chinese_sample import chinese_sample
 from tests.support.counties import changed
-from tests.support.sample import ROOT
 
-PROMISES = load_config(ROOT)
+PROMISES = load_config(chinese_sample())
 CODES = PROMISES.codes
 DISCLOSURES = "schemas/codes/disclosure_items_2011.yaml"
 ACCOUNTS = "schemas/codes/accounts_2024.yaml"
@@ -95,7 +95,7 @@ def test_an_account_that_lives_on_in_several_names_them():
 def test_the_balance_sheets_of_the_sample_speak_the_language_of_the_system():
     rows = [
         row["项目"]
-        for path in sorted((ROOT / "content").glob("*/*/balance_sheet/*.yaml"))
+        for path in sorted((chinese_sample() / "content").glob("*/*/balance_sheet/*.yaml"))
         for part in ("资产", "负债", "所有者权益")
         for row in yaml.safe_load(path.read_text(encoding="utf-8"))[part]
     ]

@@ -10,7 +10,7 @@ import pytest
 from generator._internal.config.catalogue.forbidden_columns import personal_heading
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from tests.support.sample import ROOT
+from tests.support.chinese_sample import chinese_sample
 
 
 @pytest.mark.parametrize(
@@ -82,7 +82,9 @@ def test_a_column_that_a_list_needs_is_no_personal_heading(heading: str):
 )
 def test_a_schema_with_such_a_column_is_refused(tmp_path: Path, change: str, column: str):
     for folder in ("schemas", "site_config", "content"):
-        shutil.copytree(ROOT / folder, tmp_path / folder, ignore=shutil.ignore_patterns("_*", "*.csv"))
+        shutil.copytree(
+            chinese_sample() / folder, tmp_path / folder, ignore=shutil.ignore_patterns("_*", "*.csv")
+        )
     (tmp_path / "content_private").mkdir()
     path = tmp_path / "schemas" / "subsidy.yaml"
     text = path.read_text(encoding="utf-8").replace("primaryKey:", f"  {change}\nprimaryKey:", 1)
@@ -94,7 +96,9 @@ def test_a_schema_with_such_a_column_is_refused(tmp_path: Path, change: str, col
 
 def test_names_are_a_matter_of_lists_of_persons_only(tmp_path: Path):
     for folder in ("schemas", "site_config", "content"):
-        shutil.copytree(ROOT / folder, tmp_path / folder, ignore=shutil.ignore_patterns("_*", "*.csv"))
+        shutil.copytree(
+            chinese_sample() / folder, tmp_path / folder, ignore=shutil.ignore_patterns("_*", "*.csv")
+        )
     (tmp_path / "content_private").mkdir()
     path = tmp_path / "schemas" / "finance.yaml"
     path.write_text(

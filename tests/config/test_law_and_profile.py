@@ -10,6 +10,7 @@ import pytest
 from generator._internal.config.catalogue.due_dates import DueDate, load_profile, load_workdays
 from generator._internal.config.county_config import load_config
 from generator._internal.model.period import Period
+from tests.support.chinese_sample import chinese_sample
 from tests.support.counties import ROOT
 
 
@@ -23,13 +24,13 @@ from tests.support.counties import ROOT
     ],
 )
 def test_only_the_articles_of_the_day_are_cited(day: date, keys: list[str]):
-    articles = load_config(ROOT).law.in_force(["VC18-30", "VC25-35"], day)
+    articles = load_config(chinese_sample()).law.in_force(["VC18-30", "VC25-35"], day)
 
     assert [article.key for article in articles] == keys
 
 
 def test_an_article_is_cited_by_its_short_name():
-    article = load_config(ROOT).law.articles["VC25-35"]
+    article = load_config(chinese_sample()).law.articles["VC25-35"]
 
     assert article.citation == "《村民委员会组织法》第三十五条"
     assert article.display_days == 15

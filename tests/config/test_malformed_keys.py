@@ -22,7 +22,8 @@ from generator._internal.model.finding import SetupError
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.scan.misplaced_lists import PublicFolders
 from generator._internal.site.mkdocs.mkdocs_config import load_configuration
-from tests.support.counties import ROOT, written
+from tests.support.chinese_sample import chinese_sample
+from tests.support.counties import written
 
 KeyPath = tuple[str | int, ...]
 SEED = 1
@@ -47,7 +48,7 @@ theme: {name: material, custom_dir: site_config/theme, language: en, font: false
 """
 WRITTEN = {
     "mkdocs.yml": MKDOCS,
-    SETTINGS: (ROOT / SETTINGS).read_text("utf-8"),
+    SETTINGS: (chinese_sample() / SETTINGS).read_text("utf-8"),
     "site_config/people.yaml": "keepers: [{name: jia, role: Clerk, places: [dong], accounts: [jia]}]",
     "site_config/privacy_allow.yaml": "allow: [{file: content/a.csv, kind: address, reason: x, role: y}]",
 }

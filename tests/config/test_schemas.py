@@ -10,7 +10,8 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.model.period import Period
-from tests.support.counties import ROOT, changed, verdict_on, written
+from tests.support.chinese_sample import chinese_sample
+from tests.support.counties import changed, verdict_on, written
 
 FINANCE, OLD = "schemas/finance.yaml", "schemas/finance--2025.yaml"
 TIME_BANK = """\
@@ -48,7 +49,7 @@ S5,2025-10-11,V017,打扫,,0.3,5.2
 
 
 def test_the_whole_schema_becomes_an_item():
-    item = load_config(ROOT).catalogue.versions["subsidy"][-1]
+    item = load_config(chinese_sample()).catalogue.versions["subsidy"][-1]
 
     person = item.schema.field_named("户主")
     assert (item.title, item.layout, item.cadence, item.is_private) == ("补贴发放", "list", "quarterly", True)
@@ -62,7 +63,7 @@ def test_the_whole_schema_becomes_an_item():
 
 
 def test_the_descriptor_holds_only_what_stock_tools_know_or_keep():
-    for versions in load_config(ROOT).catalogue.versions.values():
+    for versions in load_config(chinese_sample()).catalogue.versions.values():
         for schema in (versions[-1].schema, *versions[-1].parts.values()):
             for field in schema.fields:
                 assert set(field.descriptor) <= {
@@ -132,7 +133,7 @@ def test_a_new_item_needs_one_schema_and_no_code(county: Path):
 
 
 def test_the_latest_versions_are_in_order_of_name():
-    names = [item.name for item in load_config(ROOT).catalogue.latest()]
+    names = [item.name for item in load_config(chinese_sample()).catalogue.latest()]
 
     assert names == sorted(names)
     assert "publications" not in names

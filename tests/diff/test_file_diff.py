@@ -14,6 +14,7 @@ from generator._internal.diff.file_diff import FileChanges, compare_versions
 from generator._internal.diff.snapshots import Snapshot
 from generator._internal.messages import use_language
 from generator._internal.records.record_path import parse_record_path
+from tests.support.chinese_sample import chinese_sample
 from tests.support.sample import ROOT
 
 LEDGER = "content/qingxi/qingshi/finance/2026-03.csv"
@@ -23,7 +24,7 @@ ROW = "001,2026-03-01,,上月结转,村集体,银行,上月结转,,,1000.00,\n"
 
 @pytest.fixture(scope="module")
 def config() -> CountyConfig:
-    return load_config(ROOT)
+    return load_config(chinese_sample())
 
 
 def changed(config: CountyConfig, path: str, before: bytes | None, after: bytes | None) -> FileChanges:

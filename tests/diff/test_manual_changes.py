@@ -13,6 +13,7 @@ from generator._internal.diff.manual_changes import ManualChanges, find_manual_c
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import TextTable, parse_text_table
 from generator._internal.model.item import DisclosureItem
+from tests.support.chinese_sample import chinese_sample
 from tests.support.sample import ROOT
 
 LEDGER = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"
@@ -26,7 +27,7 @@ BEFORE = LEDGER + (
 
 @pytest.fixture(scope="module")
 def items() -> dict[str, DisclosureItem]:
-    catalogue = load_catalogue(ROOT, load_settings(ROOT).categories)
+    catalogue = load_catalogue(ROOT, load_settings(chinese_sample()).categories)
     return {name: versions[-1] for name, versions in catalogue.versions.items()}
 
 

@@ -12,8 +12,8 @@ from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.diff.diff_text import diff_row_lines
 from generator._internal.diff.file_diff import TableChange, compare_versions, is_entered
 from generator._internal.records.record_path import parse_record_path
+from tests.support.chinese_sample import chinese_sample
 from tests.support.flags.books import ledger
-from tests.support.sample import ROOT
 
 VILLAGE, MONTH = "content/qingxi/qingshi", "finance/2026-09.csv"
 BROOM, PAPER = "2026-09-02,购扫把,办公费,,35.00", "2026-09-03,买纸,办公费,,310.00"
@@ -22,7 +22,7 @@ PIPES, LAND = "2026-09-10,买水管,维修养护,,1210.00", "2026-09-28,收征�
 
 @pytest.fixture(scope="module")
 def config() -> CountyConfig:
-    return load_config(ROOT)
+    return load_config(chinese_sample())
 
 
 def month(*entries: str) -> str:

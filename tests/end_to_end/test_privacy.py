@@ -13,6 +13,7 @@ from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import load_config
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
+from tests.support.chinese_sample import chinese_sample
 from tests.support.sample import AS_OF, ROOT
 
 
@@ -20,7 +21,7 @@ from tests.support.sample import AS_OF, ROOT
 def names() -> set[str]:
     """Return every person named in the sample's private root."""
     found = set()
-    for path in (ROOT / "content_private").glob("*/*/*/*.csv"):
+    for path in (chinese_sample() / "content_private").glob("*/*/*/*.csv"):
         with path.open(encoding="utf-8-sig", newline="") as file:
             found |= {row.get("户主") or row["申请人"] for row in csv.DictReader(file)}
     assert len(found) > 50
@@ -47,7 +48,7 @@ def test_no_private_name_was_ever_committed_below_content(names: set[str]):
 
 
 def test_only_lists_on_display_today_show_names(names: set[str], outputs: dict[str, bytes]):
-    config = load_config(ROOT)
+    config = load_config(chinese_sample())
     on_display = set()
     for village in walk_county(config).villages:
         for obligation in check_village(

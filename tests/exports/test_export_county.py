@@ -18,6 +18,7 @@ from generator._internal.exports.export_county import FORMATS, ExportResult, exp
 from generator._internal.exports.sqlite_export import NAME
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
+from tests.support.chinese_sample import chinese_sample
 from tests.support.git.repositories import Repo
 from tests.support.publish.log_entries import next_entry
 from tests.support.sample import AS_OF, ROOT, copy_sample, lean_sample, tree
@@ -25,8 +26,8 @@ from tests.support.sample import AS_OF, ROOT, copy_sample, lean_sample, tree
 NOON = datetime(2026, 10, 20, 12, tzinfo=UTC)
 
 
-def exported(target: Path, form: str, root: Path = ROOT) -> ExportResult:
-    return export_county(root, target, form, as_of=AS_OF, query_lines=QUERY_LINES)
+def exported(target: Path, form: str, root: Path | None = None) -> ExportResult:
+    return export_county(root or chinese_sample(), target, form, as_of=AS_OF, query_lines=QUERY_LINES)
 
 
 @pytest.fixture(scope="module")
@@ -117,7 +118,7 @@ def test_the_same_records_give_the_same_bytes(tmp_path: Path):
 
 def test_no_name_of_a_list_of_persons_is_in_any_export(formats: Path):
     names = set()
-    for path in sorted((ROOT / "content_private").rglob("*.csv")):
+    for path in sorted((chinese_sample() / "content_private").rglob("*.csv")):
         with path.open(encoding="utf-8-sig", newline="") as file:
             names |= {row["户主"] for row in csv.DictReader(file) if row.get("户主")}
     assert len(names) > 50

@@ -14,6 +14,7 @@ from generator._internal.history.corrections.correction_kinds import Correction,
 from generator._internal.history.corrections.moved_money import moved_money
 from generator._internal.messages import use_language
 from generator._internal.records.record_path import parse_record_path
+from tests.support.chinese_sample import chinese_sample
 from tests.support.sample import ROOT
 
 DAY = date(2026, 10, 16)
@@ -22,7 +23,7 @@ TENDER = "tenders/2026-05-01.yaml", "项目: 水渠\n中选单位: {}\n中选价
 
 
 def moved(name: str, text: str, before: str, after: str, hidden: tuple[str, ...] = ()) -> object:
-    subject = parse_record_path(f"content/qingxi/qingshi/{name}", load_config(ROOT))
+    subject = parse_record_path(f"content/qingxi/qingshi/{name}", load_config(chinese_sample()))
     changes = compare_versions(text.format(before).encode(), text.format(after).encode(), subject)
     with use_language(load_language(ROOT, "en")):
         changes = without_words(changes, hidden)

@@ -19,8 +19,8 @@ from generator._internal.history.corrections.record_corrections import (
 from generator._internal.history.history_index import read_timeline
 from generator._internal.history.public_versions import PublicVersion
 from generator._internal.records.record_path import parse_record_path
+from tests.support.chinese_sample import chinese_sample
 from tests.support.git.recording import Records
-from tests.support.sample import ROOT
 
 FOLDER = "content/dong/xi/finance"
 JANUARY, FEBRUARY, MARCH = (f"{FOLDER}/2026-0{month}.csv" for month in (1, 2, 3))
@@ -38,7 +38,7 @@ def ledger(opening: int, spent: int, *, label: str = "办公用品", note: str =
 
 @pytest.fixture(scope="module")
 def config() -> CountyConfig:
-    return load_config(ROOT)
+    return load_config(chinese_sample())
 
 
 @pytest.fixture

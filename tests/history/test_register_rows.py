@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from pathlib import Path
 
 import pytest
 
@@ -12,6 +11,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.history.corrections.register_rows import RegisterRows
 from generator._internal.model.item import TableSchema
 from tests.support.calls import calls_of
+from tests.support.chinese_sample import chinese_sample
 
 HEADER = "项目,期间,次,类型,编制,审核,审核日,张贴起,张贴止,地点,说明\n"
 SPELLINGS: dict[str, Callable[[str], bytes]] = {
@@ -27,7 +27,7 @@ SPELLINGS: dict[str, Callable[[str], bytes]] = {
 
 @pytest.fixture(scope="module")
 def schema() -> TableSchema:
-    return load_config(Path(__file__).parents[2]).catalogue.register.schema
+    return load_config(chinese_sample()).catalogue.register.schema
 
 
 def posting(year: int) -> str:

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.build.light import build
+from tests.support.chinese_sample import remove_english
 from tests.support.counties import changed, written
 from tests.support.git.recording import Records
 from tests.support.manual.blocks import PAGES, Block, Reader, blocks_of, every_block
@@ -49,7 +50,7 @@ def leave_one_village(county: Path) -> None:
         shutil.rmtree(county / folder / "baiyun")
         shutil.rmtree(county / folder / "qingxi/zhuyuan")
         shutil.rmtree(county / folder / "yunling")
-    changed(county, "site_config/county.yaml", ("\nlanguages:", "\n# languages:"))
+    remove_english(county)
     for other in (county / "content/qingxi/qingshi").iterdir():
         if other.is_dir() and other.name != "finance":
             shutil.rmtree(other)

@@ -20,6 +20,7 @@ from generator._internal.config.settings import load_settings
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.records.village_file import read_township, read_village
 from generator._internal.scaffold.template_files import template_text
+from tests.support.chinese_sample import chinese_sample
 from tests.support.manual.asked import noted
 from tests.support.manual.tables import named, named_below, rows_below
 from tests.support.sample import ROOT
@@ -144,7 +145,7 @@ def thresholds(path: Path) -> list[str]:
 
 
 def test_every_key_of_a_village_and_a_township_is_documented(root: Path):
-    config = load_config(ROOT)
+    config = load_config(chinese_sample())
     with noted() as of_village:
         read_village(root / "content/dong/xi", config, "dong")
     with noted() as of_township:

@@ -13,14 +13,15 @@ from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.answers.plain_answers import totals_sentence
 from generator._internal.site.parts.commitment_text import commitment_values
 from generator._internal.site.public_table import Totals
-from tests.support.counties import ROOT, county_at
+from tests.support.chinese_sample import chinese_sample
+from tests.support.counties import county_at
 
 
 def test_a_list_without_a_count_of_persons_states_none_and_still_agrees_with_its_seal(tmp_path: Path):
     config = load_config(county_at(tmp_path))
     villages = walk_county(config).villages
     (resource,) = (found for village in villages for found in PackageReader(config).read_lists(village))
-    resource = replace(resource, item=load_config(ROOT).catalogue.versions["welfare_list"][-1])
+    resource = replace(resource, item=load_config(chinese_sample()).catalogue.versions["welfare_list"][-1])
     sums = {"保障人数": Decimal(0), "金额": Decimal("1260.00")}
 
     said = totals_sentence(resource, Totals(3, sums, {}, {}))

@@ -9,9 +9,9 @@ import pytest
 
 from generator._internal.config.settings import load_settings
 from generator._internal.publish.site_size import HOST_LIMITS, MB, HostUsage, SiteSize, host_usage, size_limit
-from tests.support.sample import ROOT
+from tests.support.chinese_sample import chinese_sample
 
-SETTINGS = replace(load_settings(ROOT), disclosure_start=date(2026, 1, 1), languages=())
+SETTINGS = replace(load_settings(chinese_sample()), disclosure_start=date(2026, 1, 1), languages=())
 
 
 def after_a_year(size: SiteSize, villages: int, host: str = "github") -> HostUsage:

@@ -15,6 +15,7 @@ from generator._internal.model.village import Village
 from generator._internal.records.csv_file import canonical_csv, read_csv
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.records.table_reader import TableReader
+from tests.support.chinese_sample import chinese_sample
 from tests.support.counties import ROOT, sample_config, sample_packages
 from tests.support.readers.saving import WAYS, saved
 
@@ -49,7 +50,7 @@ def values_of(table) -> dict[str, list]:
 
 @pytest.mark.parametrize("item", ["finance", "subsidy"])
 def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item: str):
-    assert_read_alike(ROOT, item)
+    assert_read_alike(chinese_sample(), item)
 
 
 @pytest.mark.parametrize("item", TABLE_ITEMS)

@@ -19,6 +19,7 @@ from generator.config.county_config import load_config
 from openpyxl import Workbook
 
 from generator._compat.table import former_names
+from tests.support.chinese_sample import chinese_sample
 from tests.support.sample import AS_OF, ROOT, lean_sample
 
 
@@ -47,7 +48,7 @@ def test_the_command_line_reads_no_former_name():
 def test_constructors_and_members_answer_to_their_released_names():
     from generator.publish.displays import Registers  # type: ignore[import-not-found]
 
-    config = load_config(ROOT)
+    config = load_config(chinese_sample())
 
     assert Registers(promises=config).promises is config
     assert Registers(config=config).config is config

@@ -7,7 +7,7 @@ import pytest
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.reports.source_lines import SourceLines
-from tests.support.sample import ROOT
+from tests.support.chinese_sample import chinese_sample
 
 LEDGER = "content/qingxi/qingshi/finance/2026-03.csv"
 HEAD = "日期,摘要,收入,支出\n"
@@ -15,7 +15,7 @@ HEAD = "日期,摘要,收入,支出\n"
 
 @pytest.fixture(scope="module")
 def quote():
-    config = load_config(ROOT)
+    config = load_config(chinese_sample())
 
     def lines(text: str, line=2, column="支出", encoding="utf-8", file=LEDGER) -> list[str]:
         place = Place(file, line, column)
@@ -26,7 +26,7 @@ def quote():
 
 
 def sample_file(pattern: str) -> str:
-    return min(ROOT.glob(pattern)).relative_to(ROOT).as_posix()
+    return min(chinese_sample().glob(pattern)).relative_to(chinese_sample()).as_posix()
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "gb18030", "utf-16"])

@@ -18,10 +18,11 @@ from generator._internal.config.county_config import load_config
 from generator._internal.scaffold.create_repository import write_repository_files
 from generator._internal.scaffold.editor_schemas import FOLDER, SETTINGS, editor_files
 from generator._internal.scaffold.upgrade_files import FileAction, editor_steps
+from tests.support.chinese_sample import chinese_sample
 from tests.support.manual.tables import named_below
 from tests.support.sample import ROOT
 
-sample_config = cache(lambda: load_config(ROOT))
+sample_config = cache(lambda: load_config(chinese_sample()))
 shipped = cache(lambda: editor_files(sample_config().catalogue))
 
 
@@ -34,7 +35,7 @@ def test_no_kind_of_file_in_the_sample_is_marked():
     found = {
         file: marks(shipped()[path], file.read_text("utf-8"))
         for path, patterns in json.loads(shipped()[SETTINGS])["yaml.schemas"].items()
-        for file in sorted(ROOT.glob(patterns[0]))[:2]
+        for file in sorted(chinese_sample().glob(patterns[0]))[:2]
     }
 
     assert len(found) > 30
@@ -80,7 +81,7 @@ def test_an_upgrade_follows_the_schemas_of_the_county(tmp_path: Path):
     schema = shutil.copytree(ROOT / "schemas", tmp_path / "schemas") / "notice.yaml"
     own = schema.read_text("utf-8").replace("\nfields:\n", "\nfields:\n  - {name: 天气, type: string}\n")
     schema.write_text(own, "utf-8")
-    config = load_config(ROOT, rules=tmp_path)
+    config = load_config(chinese_sample(), rules=tmp_path)
     settings = replace(config.settings, content=tmp_path / "content")
 
     gone, changed = editor_steps(replace(config, root=tmp_path, settings=settings))

@@ -12,6 +12,7 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.git.run_git import git_text
+from generator._internal.records.find_files import walk_county
 from generator._internal.scaffold.create_repository import write_repository_files
 from generator._internal.scaffold.sample_history import replay_sample
 from generator._internal.scaffold.template_files import current_files, sample_files
@@ -19,6 +20,7 @@ from tests.support.cli import cunwu
 from tests.support.counties import changed, written
 from tests.support.desk.running import Visitor, running, wait_until
 from tests.support.git.plain_repository import Repository
+from tests.support.languages import speak
 from tests.support.pages.drawing import draw, open_village
 from tests.support.sample import ROOT, lean_sample, since_august, tree
 
@@ -69,11 +71,16 @@ def test_the_demo_s_earlier_years_join_its_ledgers_without_a_finding(replayed: P
     assert [finding for one in ledgers for finding in one.findings] == []
 
 
-def test_the_english_village_has_the_four_subjects_and_a_project_without_a_finding(replayed: Path):
-    items = open_village(load_config(replayed), "willow").items
+def test_the_english_village_has_the_four_subjects_and_a_project_without_a_finding():
+    items = open_village(load_config(ROOT), "willow").items
 
-    assert all(items[name] for name in ("finance", "subsidy_totals", "election", "village_rules", "projects"))
+    assert all(items[name] for name in ("finance", "subsidy", "election", "village_rules", "projects"))
     assert [finding for records in items.values() for one in records for finding in one.findings] == []
+
+
+def test_the_readme_among_the_records_is_not_a_stray_file(replayed: Path):
+    assert (replayed / "content/README.md").is_file()
+    assert walk_county(load_config(replayed)).findings == ()
 
 
 def test_the_english_village_has_a_correction(replayed: Path):
@@ -110,6 +117,7 @@ def test_the_user_s_git_settings_change_no_commit(
 
 def test_an_archive_is_served_despite_an_error_and_the_audit_site_apart(checkout: Path, tmp_path: Path):
     said = tmp_path / "said"
+    speak(checkout, "zh-Hans", "en")
     written(checkout, f"{VILLAGE}/finance/2026-10.csv", "日期,摘要,收入,支出\n2026-10-08,修水渠,,不详\n")
     with running([*MAKE, "--port", "0"], said, cwd=checkout):
         wait_until(lambda: "Ctrl+C" in said.read_text("utf-8"), said)
@@ -122,7 +130,6 @@ def test_an_archive_is_served_despite_an_error_and_the_audit_site_apart(checkout
 
 
 def test_verify_needs_no_log_for_the_demo_s_own_site_only(checkout: Path, replayed: Path):
-    changed(checkout, "site_config/county.yaml", ("# languages:", "#"))
     subprocess.run(MAKE, cwd=checkout, capture_output=True, check=True)
 
     for root in (".", "build/demo"):
@@ -138,7 +145,6 @@ def test_a_clone_s_edits_show_on_the_next_run_and_are_never_committed_there(chec
     def make() -> subprocess.CompletedProcess[str]:
         return subprocess.run(MAKE, cwd=checkout, capture_output=True, text=True, check=False)
 
-    changed(checkout, "site_config/county.yaml", ("# languages:", "#"))
     clone, pages = Repository(checkout), checkout / "site/qingshi/finance"
     head = clone.commit("2026-12-01")
     assert make().returncode == 0

@@ -15,7 +15,8 @@ from generator._internal.git.repository import GitRefusedError
 from generator._internal.importer.staging.register_entry import with_line
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
-from tests.support.counties import AS_OF, ROOT
+from tests.support.chinese_sample import chinese_sample
+from tests.support.counties import AS_OF
 
 FORMULAS = ("=1+1", "+补记一笔", "@镇农经站 要求改写", "＝合计", "-合计(一组)")
 
@@ -28,7 +29,7 @@ def test_the_desk_refuses_a_formula_as_reason_role_or_place(text: str):
 
 
 def test_a_line_that_reaches_the_register_by_another_road_does_not_break_it():
-    schema = load_config(ROOT).catalogue.register.schema
+    schema = load_config(chinese_sample()).catalogue.register.schema
     register = None
     for attempt, text in enumerate(FORMULAS, start=1):
         cells = ("财务收支", "2026-09", str(attempt), "更正", text, text, "", "", "", text, text)

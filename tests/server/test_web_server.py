@@ -19,7 +19,8 @@ from generator._internal.server.web_server import (
 )
 from generator.cli import verbs
 from tests.support.browser.web_servers import free_port
-from tests.support.sample import ROOT, copy_sample
+from tests.support.chinese_sample import chinese_sample
+from tests.support.sample import copy_sample
 
 
 def village(slug: str, code: str, *former: str) -> Village:
@@ -27,7 +28,7 @@ def village(slug: str, code: str, *former: str) -> Village:
 
 
 def written(*arguments: str | Path) -> tuple[int, str]:
-    command = ["server-config", *arguments, *([] if "--root" in arguments else ["--root", ROOT])]
+    command = ["server-config", *arguments, *([] if "--root" in arguments else ["--root", chinese_sample()])]
     done = CliRunner().invoke(verbs, [str(argument) for argument in command])
     return done.exit_code, str(done.exception) if isinstance(done.exception, SetupError) else done.output
 
@@ -139,7 +140,7 @@ def test_the_configuration_is_the_same_each_time_and_names_no_folder_but_those_g
         first, second = written(server, "--site", "/srv/a"), written(server, "--site", "/srv/a")
         assert first == second
         assert first[0] == 0
-        assert str(ROOT) not in first[1]
+        assert str(chinese_sample()) not in first[1]
 
 
 def test_a_site_below_another_one_is_refused(tmp_path: Path):

@@ -10,10 +10,13 @@ from pathlib import Path
 import pytest
 
 from generator._internal.builder.summarise_village import summary_details
+from generator._internal.config.county_config import load_config
+from generator._internal.messages import use_language
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, pack_summary
 from generator._internal.site.entitlement.headline_rates import headline_rates
 from generator._internal.site.portal.downloads_page import NO_DOWNLOADS
+from generator._internal.site.portal.front_page import front_news
 from generator._internal.site.portal.portal_site import portal_plan
 from generator._internal.site.portal.starting_points import starting_points
 from generator._internal.site.portal.village_news import progress_note
@@ -164,6 +167,24 @@ def test_the_village_with_most_to_show_leads_and_another_fills_its_gaps(config):
 
     assert found.texts("a")[0] == "从甲村看起"
     assert found.values("href")[:4] == ["a/", "a/1/", "a/2/", "b/3/"]
+
+
+def test_each_language_leads_with_the_village_and_the_rates_that_its_readers_can_read():
+    config = load_config(ROOT)
+    rates = [rate._asdict() for rate in headline_rates(open_village(config, "county"))]
+    summaries = [
+        packed(slug="county", name="示范县", township="", kind="county", rates=rates),
+        packed(slug="a", name="甲村", township="t", starts={"home": "a/", "bill": "a/1/"}),
+        packed(slug="b", name="Willow", township="t", starts={"home": "b/"}),
+    ]
+
+    def leads() -> tuple[str, list[bool]]:
+        news = front_news(summaries, {}.get, lambda _name, villages, make: make(villages))
+        return news["starts"]["home"], [rate.name.isascii() for rate in news["rates"]]
+
+    assert leads() == ("a/", [False] * 3)
+    with use_language(config.languages[1]):
+        assert leads() == ("b/", [True] * 3)
 
 
 def test_the_county_s_page_says_what_changed_and_leads_to_the_row(tmp_path: Path):

@@ -15,7 +15,7 @@ from generator._internal.site.kinds.kind_page import KindView, kind_view
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village_site import village_sites
 from generator._internal.site.year.money_kinds import money_kinds
-from tests.support.counties import changed
+from tests.support.languages import speak
 from tests.support.pages.answers import text_of
 from tests.support.pages.drawing import VILLAGE, SmallCounty, file_at, page_at
 from tests.support.pages.parsing import Parsed
@@ -178,7 +178,7 @@ def test_the_month_the_year_and_search_lead_to_the_page(county):
 
 
 def test_a_category_on_the_wrong_side_has_the_same_page_in_english(county):
-    changed(county.root, "site_config/county.yaml", ("# languages:", "languages:"))
+    speak(county.root, "zh-Hans", "en")
     book = write(county, {"2026-09": "付青苗款,发包收入,,900"}).book()
 
     sites = [site for _language, site in village_sites(book, RENDERER)]

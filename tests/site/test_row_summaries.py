@@ -11,6 +11,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
 from generator._internal.model.item import Field
 from generator._internal.site.parts.html_tables import format_column
+from tests.support.chinese_sample import chinese_sample
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT
@@ -170,7 +171,7 @@ def test_a_ledger_of_money_stays_a_bill(county: SmallCounty):
 def test_only_tables_with_a_look_of_their_own_name_no_row():
     silent = {
         item.name
-        for item in load_config(ROOT).catalogue.latest()
+        for item in load_config(chinese_sample()).catalogue.latest()
         for schema in (item.parts.values() if item.is_document else [item.schema])
         if schema.row is None and not (item.is_document and schema.is_steps)
     }

@@ -12,10 +12,10 @@ from pathlib import Path
 from unittest.mock import patch
 
 from generator.cli import main
-from tests.support.sample import ROOT
+from tests.support.chinese_sample import chinese_sample
 
 
-def cunwu(*arguments: str | Path, cwd: Path = ROOT) -> subprocess.CompletedProcess[str]:
+def cunwu(*arguments: str | Path, cwd: Path | None = None) -> subprocess.CompletedProcess[str]:
     """Run a verb from its words to its exit code, and return what it printed and how it ended.
 
     This process stands in for one of its own, which takes longer to start than most verbs to run;
@@ -24,7 +24,12 @@ def cunwu(*arguments: str | Path, cwd: Path = ROOT) -> subprocess.CompletedProce
     words = list(map(str, arguments))
     out, err = io.TextIOWrapper(io.BytesIO(), "utf-8"), io.TextIOWrapper(io.BytesIO(), "utf-8")
     code: object = None
-    with chdir(cwd), redirect_stdout(out), redirect_stderr(err), patch.object(sys, "argv", ["cunwu", *words]):
+    with (
+        chdir(cwd or chinese_sample()),
+        redirect_stdout(out),
+        redirect_stderr(err),
+        patch.object(sys, "argv", ["cunwu", *words]),
+    ):
         try:
             main()
         except SystemExit as end:
@@ -47,7 +52,7 @@ def _said(stream: io.TextIOWrapper) -> str:
 
 
 def started(
-    *arguments: str | Path, cwd: Path = ROOT, encoding: str = "utf-8"
+    *arguments: str | Path, cwd: Path | None = None, encoding: str = "utf-8"
 ) -> subprocess.CompletedProcess[str]:
     """Run a verb in a process of its own and return what it printed and how it ended.
 
@@ -60,6 +65,6 @@ def started(
         text=True,
         encoding=encoding,
         env=os.environ | {"PYTHONIOENCODING": encoding},
-        cwd=cwd,
+        cwd=cwd or chinese_sample(),
         check=False,
     )

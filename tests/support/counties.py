@@ -19,6 +19,7 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Package
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
+from tests.support.chinese_sample import chinese_sample
 from tests.support.copies import lay
 
 ROOT = Path(__file__).parents[2]
@@ -57,7 +58,7 @@ def line_of(finding: Finding) -> str:
 def county_at(folder: Path, *overlays: Path) -> Path:
     """Return ``folder`` as a county root: the repository's promises, the base, the overlays over it."""
     for part in ("schemas", "site_config/profiles"):
-        lay(ROOT / part, folder / part)
+        lay(chinese_sample() / part, folder / part)
     for overlay in (BASE, *overlays):
         lay(overlay, folder, without=PROMISE)
     for mark in folder.rglob(f"*{GONE}"):
@@ -143,7 +144,7 @@ def verdict_on(root: Path, as_of: date = AS_OF) -> Verdict:
 @cache
 def sample_config() -> CountyConfig:
     """Return the sample county's configuration, which is loaded once: it has about a hundred schemas."""
-    return load_config(ROOT)
+    return load_config(chinese_sample())
 
 
 @cache

@@ -7,6 +7,7 @@ from collections.abc import Collection
 from datetime import date
 from pathlib import Path
 
+from tests.support.chinese_sample import chinese_sample
 from tests.support.copies import lay
 from tests.support.counties import changed, lean, sample_config
 
@@ -23,7 +24,7 @@ def copy_sample(target: Path, *villages: str, items: Collection[str] = ()) -> Pa
     """
     target.mkdir(parents=True, exist_ok=True)
     for part in PARTS:
-        source = ROOT / part
+        source = chinese_sample() / part
         if source.is_dir():
             lay(source, target / part)
         else:

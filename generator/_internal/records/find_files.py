@@ -137,6 +137,8 @@ def walk_county(config: CountyConfig, memory: object = None) -> County:
     stand_ins: list[str] = []
     settings = config.settings
     for entry in _entries(settings.content, config, findings):
+        if entry.name == "README.md" and entry.is_file():
+            continue
         if not entry.is_dir(follow_symlinks=False):
             findings.append(_unexpected(entry.path, config))
         elif entry.name == COUNTY:

@@ -15,7 +15,6 @@ from generator._internal.messages import _
 from generator._internal.messages.languages import SOURCE
 from generator._internal.model.finding import SetupError
 from generator._internal.scaffold.english_files import in_language
-from generator._internal.scaffold.sample_english import with_english_village
 from generator._internal.scaffold.sample_years import with_earlier_years
 from generator._internal.system.program_files import files_below
 
@@ -94,9 +93,7 @@ def sample_files(folder: Path | None = None) -> dict[str, bytes]:
             _("the copy of cunwu bundled in a county's repository has no sample data; use the full wheel")
         )
     files = {name: path.read_bytes() for name, path in files_below(folder, _SAMPLE).items()}
-    files = with_english_village(with_earlier_years(files))
-    # The English edition doubles a build, so it is off where the records are built in place, as by the tests.
-    return files | {_SETTINGS: files.get(_SETTINGS, b"").replace(b"\n# languages:", b"\nlanguages:")}
+    return with_earlier_years(files)
 
 
 def template_text(name: str, language: str = SOURCE) -> str:

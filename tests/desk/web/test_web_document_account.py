@@ -15,11 +15,11 @@ from generator._internal.importer.documents.recognise_document import recognise_
 from generator._internal.importer.excel_output.document_template import document_template_bytes
 from generator._internal.model.period import read_stem
 from generator._internal.records.document_yaml import fields_of, rows_of
+from tests.support.chinese_sample import chinese_sample
 from tests.support.desk.clerks import Clerk, git_county, hand_in, work_of
 from tests.support.desk.documents import DOCUMENTS, begun, filled, shown_fields
 from tests.support.importer.statements import BALANCE, INCOME
 from tests.support.importer.word_files import table, word_file
-from tests.support.sample import ROOT
 
 NOTICE = word_file(
     "值班通知", "值班如下：", table("姓名|日子", "甲某|周一"), "青石村村民委员会", "2026年11月5日"
@@ -86,7 +86,7 @@ def test_each_statement_of_a_workbook_is_handed_in_for_its_quarter(clerk: Clerk)
 
 @pytest.mark.usefixtures("sweep")
 def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form():
-    catalogue, lost = load_config(ROOT).catalogue, []
+    catalogue, lost = load_config(chinese_sample()).catalogue, []
     for path in DOCUMENTS:
         item = catalogue.governing(path.parts[-2], read_stem(path.stem)[0])
         assert item is not None

@@ -20,6 +20,7 @@ from generator._internal.model.period import read_stem
 from generator._internal.records.document_yaml import document_text, fields_of
 from generator._internal.records.stored_files import record_stem
 from generator._internal.tables.cell_findings import CellFinding
+from tests.support.chinese_sample import chinese_sample
 from tests.support.desk.clerks import (
     Clerk,
     enrolled,
@@ -32,7 +33,7 @@ from tests.support.desk.clerks import (
     work_of,
 )
 from tests.support.desk.documents import DOCUMENTS, begun, filled, framed, shown_fields
-from tests.support.sample import AS_OF, ROOT
+from tests.support.sample import AS_OF
 
 NOTICE = {
     "标题": "冬季用火安全提醒",
@@ -119,7 +120,7 @@ def test_a_public_document_opens_in_its_form_and_comes_back_unchanged(clerk: Cle
 
 
 def test_no_document_of_the_sample_is_changed_by_being_kept_again():
-    catalogue = load_config(ROOT).catalogue
+    catalogue = load_config(chinese_sample()).catalogue
     assert len(DOCUMENTS) > 30
     for path in DOCUMENTS:
         item = catalogue.governing(path.parts[-2], read_stem(path.stem)[0])
@@ -131,7 +132,9 @@ def test_no_document_of_the_sample_is_changed_by_being_kept_again():
 def test_every_document_item_is_offered_with_a_field_for_each_column(clerk: Clerk):
     home = clerk.get("/").html
     documents = [
-        found[-1] for found in load_config(ROOT).catalogue.versions.values() if found[-1].is_document
+        found[-1]
+        for found in load_config(chinese_sample()).catalogue.versions.values()
+        if found[-1].is_document
     ]
     assert len(documents) == 28
     for item in documents:
@@ -201,7 +204,7 @@ def test_rows_close_up_and_articles_are_numbered(clerk: Clerk):
     ],
 )
 def test_any_text_is_read_back_as_it_was_written(text: str):
-    item = load_config(ROOT).catalogue.governing("notice", read_stem("2026-11-20")[0])
+    item = load_config(chinese_sample()).catalogue.governing("notice", read_stem("2026-11-20")[0])
     assert item is not None
 
     assert fields_of(item, document_text(item, {"标题": text}).content) == {"标题": text}
@@ -312,7 +315,7 @@ def test_minutes_that_were_read_are_shown_as_their_public_page(clerk: Clerk):
 
 
 def test_a_form_folds_what_is_neither_filled_nor_required_nor_wrong():
-    item = load_config(ROOT).catalogue.versions["meeting"][-1]
+    item = load_config(chinese_sample()).catalogue.versions["meeting"][-1]
     error = Finding("cell-required", Place(""), "没有填", "", Severity.ERROR)
     findings = [CellFinding(error, "", cell) for cell in ("通知日", "落实.0.完成日")]
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 from html import unescape
 
+from tests.support.chinese_sample import chinese_sample
 from tests.support.desk.clerks import Clerk, Page, work_of
-from tests.support.sample import ROOT
 
 DOCUMENTS = sorted(
     path
-    for path in (ROOT / "content").glob("*/*/*/*.yaml")
+    for path in (chinese_sample() / "content").glob("*/*/*/*.yaml")
     if not path.name.endswith((".sealed.yaml", "village.yaml"))
 )
 

@@ -9,12 +9,12 @@ from xml.etree import ElementTree
 
 from generator._internal.config.settings import load_settings
 from generator._internal.model.site import File
-from tests.support.sample import ROOT
+from tests.support.chinese_sample import chinese_sample
 
 ATOM = "{http://www.w3.org/2005/Atom}"
 BASE = "{http://www.w3.org/XML/1998/namespace}base"
 ONCE = {"id", "title", "updated", "subtitle", "published", "summary"}
-HOST = f"{load_settings(ROOT).site_url.rstrip('/') or 'https://host.invalid'}/"
+HOST = f"{load_settings(chinese_sample()).site_url.rstrip('/') or 'https://host.invalid'}/"
 
 
 def held_to_the_rules(file: File, host: str = HOST) -> list[ElementTree.Element]:

@@ -70,11 +70,11 @@ corrections:
     day: "2026-10-19"
     message: "Correct Willow's September ledger\n\nCorrection-Reason: Two digits were swapped; checked against the invoice"
     changes:
-      - {now: "Repairs,,2300.00", was: "Repairs,,3200.00"}
-      - {now: ",111886.00,", was: ",110986.00,"}
+      - {now: "Repairs and upkeep,,2300", was: "Repairs and upkeep,,3200"}
+      - {now: ",111886,", was: ",110986,"}
   - file: content/riverside/willow/finance_summary/2026Q3.csv
     day: "2026-10-19"
     message: "Correct Willow's quarterly statement\n\nCorrection-Reason: Two digits were swapped; checked against the invoice"
     changes:
-      - {now: "Repairs,2300.00", was: "Repairs,3200.00"}
-      - {now: ",111886.00", was: ",110986.00"}
+      - {now: "Repairs and upkeep,2300", was: "Repairs and upkeep,3200"}
+      - {now: ",111886", was: ",110986"}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from decimal import Decimal
 
 from generator._internal.reports.village_summaries import HeadlineRate
@@ -9,13 +10,19 @@ from generator._internal.site.answers.documents import change_remarks
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.entitlement.calculator import current_standards
 from generator._internal.site.parts.number_text import exact_amount
+from generator._internal.site.parts.page_language import is_in_page_language
 from generator._internal.site.village_data import VillageData
 
 _MOST_RATES = 3
 
 
+def leading_rates(rates: Iterable[HeadlineRate]) -> list[HeadlineRate]:
+    """Return the few rates that a page shows. Those named in the page's language come first."""
+    return sorted(rates, key=lambda rate: not is_in_page_language(rate.name))[:_MOST_RATES]
+
+
 def headline_rates(office: VillageData) -> list[HeadlineRate]:
-    """Return the first schemes of the county's current standards; none if they need a warning."""
+    """Return the schemes of the county's current standards; none if they need a warning."""
     schemes: dict[HeadlineRate, list[tuple[Decimal, str]]] = {}
     if office.village.kind == "county":
         for resource in current_standards(office):
@@ -44,5 +51,5 @@ def headline_rates(office: VillageData) -> list[HeadlineRate]:
             has_higher=min(rates)[0] < max(rates)[0],
             paid=rates[0][1] if len({paid for _rate, paid in rates}) == 1 else "",
         )
-        for scheme, rates in list(schemes.items())[:_MOST_RATES]
+        for scheme, rates in schemes.items()
     ]

@@ -26,6 +26,7 @@ from generator._internal.site.parts.number_text import (
     plain_yuan,
     qualified,
 )
+from generator._internal.site.parts.page_language import is_in_page_language
 from generator._internal.site.village_data import VillageData
 
 SHARES = "shares"
@@ -125,7 +126,9 @@ def standards_cards(
     usual = {
         name for one in village_data.config.catalogue.versions.values() for name in one[-1].schemes.values()
     }
-    records.sort(key=lambda record: record.get(table.schema.name_of("lead") or "") not in usual)
+    lead = table.schema.name_of("lead") or ""
+    records.sort(key=lambda record: record.get(lead) not in usual)
+    records.sort(key=lambda record: not is_in_page_language(str(record.get(lead) or "")))
     for kind, (heading, label, wrong) in _wording(resource, rule, records, name, own_name).items():
         chosen = [record for record in records if _kind_of(resource, rule, record) == kind]
         if chosen:

@@ -151,7 +151,7 @@ def kind_view(village_data: VillageData, kind: MoneyKind) -> KindView:
 
 def _other_words(kind: MoneyKind, year: KindYear) -> Iterator[str]:
     """Yield the note that names the village's own words for the category."""
-    words = sorted(year.labels[kind] - {kind.category})
+    words = sorted(year.labels[kind] - {kind.category, kind.name})
     if words and not kind.is_misplaced:
         yield _("This includes entries that the ledger files under “{words}”.").format(
             words=_(", ").join(map(translate_term, words))

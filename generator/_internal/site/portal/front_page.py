@@ -15,7 +15,9 @@ from generator._internal.model.site import Page
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.cached_parts import LazyPage, Remember, by_township, made_of
+from generator._internal.site.entitlement.headline_rates import leading_rates
 from generator._internal.site.parts.links import ListLink, MenuEntry
+from generator._internal.site.parts.page_language import is_in_page_language
 from generator._internal.site.parts.pagination import is_paged, township_titles, villages_of
 from generator._internal.site.parts.pinyin import letter_of, order_of, typed
 from generator._internal.site.portal.village_news import latest_news, newest_lines, progress_note
@@ -29,10 +31,13 @@ def front_news(summaries: Sequence[VillageSummary], titles: TitlesOf, remember: 
         remember(f"news {folder}", villages, partial(_township_news, titles))
         for folder, villages in by_township(villages_of(summaries)).items()
     ]
-    # The village with the most to show comes last, and so leads; the others fill its gaps.
-    tours = sorted((tour for own in found for tour in own["tours"]), key=lambda tour: tour[:2])
+    # The village in the page's language with the most to show comes last, and so leads. The others fill its
+    # gaps.
+    tours = [tour for own in found for tour in own["tours"]]
+    tours.sort(key=lambda tour: (is_in_page_language(tour[2]["name"]), *tour[:2]))
+    rates = [rate for one in summaries if one.kind == "county" for rate in one.details.rates]
     return {
-        "rates": [rate for one in summaries if one.kind == "county" for rate in one.details.rates],
+        "rates": leading_rates(rates),
         "posted": newest_lines(line for own in found for line in own["posted"]),
         "corrected": newest_lines(line for own in found for line in own["corrected"]),
         "progress": {url: note for own in found for url, note in own["progress"].items()},

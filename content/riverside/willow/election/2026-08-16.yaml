@@ -1,7 +1,7 @@
-name: Village committee election
-election_date: 2026-08-16
+title: Village committee election
+date: 2026-08-16
 registered_voters: 612
-voted: 540
+turnout: 540
 candidates:
   - {name: Zhou Jia, post: Chair, sex: female, votes: 342, result: elected}
   - {name: Wu Yi, post: Chair, sex: male, votes: 187, result: not elected}
