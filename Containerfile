@@ -17,6 +17,7 @@ RUN python -m venv /opt/cunwu \
 COPY pyproject.toml setup.py README.md LICENSE mkdocs.yml ./
 COPY requirements/installer.lock requirements/installer.lock
 COPY requirements/bucket.lock requirements/bucket.lock
+COPY cunwu cunwu
 COPY generator generator
 COPY docs docs
 COPY schemas schemas

@@ -28,7 +28,7 @@ SHIPPED = (
     "requirements/bucket.lock",
     "requirements/run.lock",
 )
-SOURCES = (*SHIPPED, "generator", "setup.py", "pyproject.toml", "README.md", "LICENSE")
+SOURCES = (*SHIPPED, "cunwu", "generator", "setup.py", "pyproject.toml", "README.md", "LICENSE")
 # 1980-01-01, the earliest time that a ZIP file can hold.
 NO_TIME = "315532800"
 

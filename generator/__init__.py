@@ -1,6 +1,6 @@
 """cunwu (村务): villages' records become checked, published sites.
 
-Programs use ``generator.api``. What lies in ``generator._internal`` may change with any commit.
+Programs use ``cunwu`` or ``generator.api``. What is in ``generator._internal`` may change with any commit.
 """
 
 from __future__ import annotations

@@ -1,9 +1,8 @@
 """Python API: a county's records as typed tables, checked and built from a program or a notebook.
 
-    from datetime import date
-    from generator.api import open_county
+    import cunwu
 
-    county = open_county("my-county")
+    county = cunwu.open_county("my-county")
     for table in county.tables("finance"):
         print(table.village.name, table.period, sum(row["expense"] or 0 for row in table))
 
@@ -118,7 +117,7 @@ class CountyRecords:
         """Every village and office, by its slug."""
         return {village.slug: village for village in self._county.villages}
 
-    def tables(self, item: str = "", *, village: str = "", period: str = "") -> Iterator[RecordTable]:
+    def tables(self, item: str = "", village: str = "", period: str = "") -> Iterator[RecordTable]:
         """Yield the tables of an item (``finance`` or ``财务收支``), of one village, of one period.
 
         What is left out means all. Raises KeyError for an unknown item or village, and PeriodError. Gives a
@@ -128,7 +127,7 @@ class CountyRecords:
             table._warn_if_unreliable()
             yield table
 
-    def table(self, item: str, *, village: str, period: str) -> RecordTable:
+    def table(self, item: str, village: str, period: str) -> RecordTable:
         """Return one table, held back or not; raises LookupError when it is not there, or is several."""
         found = list(self._select(item, village, period))
         if len(found) != 1:

@@ -13,6 +13,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
+from generator._internal.messages.languages import ENGLISH
 from generator._internal.system.crash import exit_crashed
 from generator._internal.system.verbose import VERBOSE, log_step
 
@@ -273,9 +274,7 @@ class LazyGroup(click.Group):
     ) -> tuple[str | None, click.Command | None, list[str]]:
         """Suggest a similar verb for a mistyped one; click itself knows only the commands that are loaded."""
         if args[0] not in VERBS and not args[0].startswith("-") and not ctx.resilient_parsing:
-            from difflib import get_close_matches
-
-            for verb in get_close_matches(args[0], VERBS, 1):
+            for verb in _similar_verbs(args[0]):
                 unknown = _("No such command {name!r}.").format(name=args[0])
                 ctx.fail(unknown + " " + _("Did you mean {possibility}?").format(possibility=repr(verb)))
         return super().resolve_command(ctx, args)
@@ -303,6 +302,19 @@ class LazyGroup(click.Group):
                 for verb, (_module, purpose) in group.items():
                     # Not write_dl: it breaks lines at blanks, which here are those inside the examples.
                     formatter.write(f"  {verb:<16}{translate_message(purpose)}\n")
+
+
+def _similar_verbs(typed: str) -> list[str]:
+    """Return the one verb whose English description begins with ``typed``, or else the nearest spelling."""
+    from difflib import get_close_matches
+
+    from generator._internal.config.translations import MESSAGES, shipped_translations
+
+    _header, english = shipped_translations(ENGLISH, MESSAGES)
+    described = [
+        verb for verb, purpose in VERBS.items() if english[purpose][0].lower().startswith(f"{typed} ")
+    ]
+    return described if len(described) == 1 else get_close_matches(typed, VERBS, 1)
 
 
 def _switch_verbose(context: click.Context, _option: click.Parameter, is_set: bool) -> None:

@@ -176,7 +176,16 @@ def _install(library: Path, version: str) -> None:
         source = Path(built) / "source"
         # Built from a copy: setuptools leaves its own folders beside what it builds.
         shipped = ("content", "content_private", "schemas", "site_config", "mkdocs.yml", "requirements")
-        copied = ("generator", "docs", "pyproject.toml", "setup.py", "README.md", "LICENSE", *shipped)
+        copied = (
+            "cunwu",
+            "generator",
+            "docs",
+            "pyproject.toml",
+            "setup.py",
+            "README.md",
+            "LICENSE",
+            *shipped,
+        )
         for name in copied:
             origin = ROOT / name
             copy = shutil.copytree if origin.is_dir() else shutil.copy2

@@ -198,3 +198,17 @@ def test_a_document_s_lists_answer_to_english_names(county: CountyRecords):
     parts = next(county.tables("election", village="qingshi")).parts
 
     assert parts["candidates"][0]["votes"] == parts["候选人"][0]["得票"]
+
+
+def test_the_cunwu_package_offers_the_same_objects():
+    import cunwu
+    from generator import api
+
+    assert [getattr(cunwu, name) for name in cunwu.__all__] == [getattr(api, name) for name in api.__all__]
+
+
+def test_a_row_contains_the_english_names_of_its_columns():
+    row = next(iter(open_county(ROOT).table("finance", "qingshi", "2026-09")))
+
+    assert "income" in row
+    assert "votes" not in row

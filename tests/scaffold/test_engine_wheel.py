@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import io
+import subprocess
+import sys
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -68,6 +70,15 @@ def test_the_guard_of_another_version_which_knows_no_member_finds_no_error(wheel
     ]
 
     assert refused == []
+
+
+def test_cunwu_can_be_imported_from_it(wheel: CarriedWheel, tmp_path: Path):
+    ZipFile(io.BytesIO(wheel.content)).extractall(tmp_path)
+    command = [sys.executable, "-c", "import cunwu; print(cunwu.open_county.__name__, cunwu.__file__)"]
+
+    output = subprocess.check_output(command, cwd=tmp_path, text=True)
+
+    assert output == f"open_county {tmp_path / 'cunwu/__init__.py'}\n"
 
 
 def test_a_plain_upgrade_brings_no_wheel(tmp_path: Path):

@@ -27,6 +27,7 @@ from generator._internal.importer.recognise.last_balances import (
     carried_over,
 )
 from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.sheet_words import reword_findings
 from generator._internal.importer.write.borrowed_openings import hold_borrowed_openings
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.keep_parties import keep_parties
@@ -77,6 +78,7 @@ def import_tables(
         report.packages = {village: run.stored_package(village) for village in villages}
     if options.writes:
         write_tables(report, config)
+    reword_findings(report)
     return report
 
 

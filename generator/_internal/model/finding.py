@@ -24,12 +24,14 @@ class Place:
     """A position in a content file: path below the root, line as a spreadsheet counts it, column name.
 
     ``label`` is printed instead of the line where a reader finds the spot otherwise: by sheet and cell.
+    ``heading`` is printed instead of the column where the file has its own name for it.
     """
 
     file: str
     line: int | None = None
     column: str | None = None
     label: str = field(default="", repr=False)
+    heading: str = field(default="", compare=False, repr=False)
 
     @property
     def sort_key(self) -> tuple[str, int, str]:

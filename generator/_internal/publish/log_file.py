@@ -12,6 +12,7 @@ from dataclasses import replace
 from datetime import date, datetime
 from pathlib import Path
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.git.init_repository import author_options
 from generator._internal.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, logged_name
 from generator._internal.git.purge.purge_record import ALLOWED, read_purge_record, verify_record
@@ -345,7 +346,7 @@ def commit_lines(
     git_text(root, "add", "--", _FILES)
     if try_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
         body = "".join(f"\n{name}: {value}" for name, value in (trailers or {}).items() if value)
-        subject = _("Register publication {number}").format(number=number)
+        subject = commit_subject(root, _("Register publication {number}")).format(number=number)
         message = f"{subject}{mark}\n\n{ENTRY_TRAILER}{number}{body}{seal and _SEAL + seal}"
         git_text(
             root,

@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from pathlib import Path
 
-from generator._internal.model.site import ANSWERS, file_name
+from generator._internal.model.site import ANSWERS, ENGLISH_COPY, file_name
 from generator._internal.publish.serving_rules import LIST_ROBOTS, temporary_pages_pattern
 from generator._internal.publish.storage.precompress import original_of
 from generator._internal.publish.storage.release_folders import files_below
@@ -48,7 +48,7 @@ def files_with_persons(site: Path, lists: Sequence[str]) -> Iterator[Path]:
             on_display |= {path, f"{folders[-4]}/data/{file_name(folders[-3], folders[-2])}"}
     for path in paths:
         original = original_of(path, all_paths) or path
-        file_stem = original.rpartition(".")[0]
+        file_stem = original.rpartition(".")[0].removesuffix(ENGLISH_COPY)
         # The downloads of a document's tables end in a serial number, such as "-2".
         unnumbered = re.sub("-[0-9]+$", "", file_stem)
         if {original, file_stem, unnumbered} & on_display:

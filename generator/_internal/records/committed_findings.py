@@ -109,8 +109,13 @@ def _worded(reading: TableReading, asked: CellFinding, records: Sequence[Record]
     if finding.code in _WRONG_TOTALS:
         if name := _name_without_money(reading, place):
             return Finding.of("row-no-money", place, name=name)
-        gap = abs(Decimal(str(facts["stated"])) - Decimal(str(facts["counted"])))
-        return Finding.of("total-wrong", place, gap=f"{gap:,f}")
+        stated = Decimal(str(facts["stated"]))
+        computed = Decimal(str(facts["counted"]))
+        gap = f"{abs(stated - computed):,f}"
+        form = f",.{len(gap.partition('.')[2])}f"
+        return Finding.of(
+            "total-wrong", place, gap=gap, stated=format(stated, form), computed=format(computed, form)
+        )
     if finding.code == "sheet-row-doubt" and (cell := parse_cell_name(asked.cell)):
         lines = _lines_to_write(reading, cell, records)
         return row_doubt(place, str(facts["what"]), lines, ANSWERS[str(facts["answer"])])

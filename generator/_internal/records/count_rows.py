@@ -173,8 +173,11 @@ def _wrong_totals(entries: Sequence[_Entry], head: TableSchema, parts: _Parts) -
                 sums[scope][kind] += int(entry.votes)
     for total, own_scopes in totals:
         possible = (figure for scope in own_scopes for figure in _possible_totals(sums[scope]))
-        if gap := min(abs(int(total.votes) - figure) for figure in possible):
-            yield YamlProblem("total-wrong", total.row.line, {"gap": str(gap)})
+        stated = int(total.votes)
+        gap, computed = min((abs(stated - figure), figure) for figure in possible)
+        if gap:
+            facts = {"gap": str(gap), "stated": str(stated), "computed": str(computed)}
+            yield YamlProblem("total-wrong", total.row.line, facts)
 
 
 def _kind_in_total(label: str, head: TableSchema, parts: _Parts) -> str:

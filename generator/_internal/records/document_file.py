@@ -41,6 +41,7 @@ _BESIDE_THE_VALUES = (
     "row-unmerged",
     "comment-unclosed",
     "total-wrong",
+    "list-misspelt",
     "winner-unmatched",
     "candidate-repeated",
     "candidate-or-count",

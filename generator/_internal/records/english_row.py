@@ -11,7 +11,7 @@ from generator._internal.model.table import Table
 
 
 class AliasedDict(dict[str, Any]):
-    """A dict in which ``[]`` and ``get`` also accept aliases. The aliases are not among its keys."""
+    """A dict in which ``[]``, ``get`` and ``in`` also accept aliases. Iteration omits the aliases."""
 
     def __init__(
         self, items: Iterable[tuple[str, Any]] = (), aliases: Mapping[str, str] | None = None
@@ -21,9 +21,14 @@ class AliasedDict(dict[str, Any]):
 
     def __missing__(self, alias: str) -> Any:
         key = self._aliases.get(alias)
-        if key is None or key not in self:
+        if key is None or not super().__contains__(key):
             raise KeyError(alias)
         return self[key]
+
+    def __contains__(self, key: object) -> bool:
+        if super().__contains__(key):
+            return True
+        return isinstance(key, str) and super().__contains__(self._aliases.get(key))
 
     def get(self, key: str, default: Any = None, /) -> Any:
         """Return the value for a key or an alias, or else ``default``."""

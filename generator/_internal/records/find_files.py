@@ -12,6 +12,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, mask_digits, printable
 from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
@@ -338,13 +339,28 @@ def _split_item_files(
     return records, commitments, parties
 
 
+def _unknown_item(folder: Path, config: CountyConfig) -> Finding:
+    """Return the finding for a folder that is not an item's, with the nearest name if one is close."""
+    from difflib import get_close_matches
+
+    finding = Finding.of("item-unknown", Place(config.display_path(folder)), item=folder.name)
+    typed = folder.name.lower()
+    names = config.catalogue.versions
+    longer = [name for name in names if typed in name.split("_")]
+    near = get_close_matches(typed, names, 1, cutoff=0.7) or get_close_matches(typed, longer, 1, cutoff=0)
+    if not near:
+        return finding
+    question = _("Did you mean {possibility}?").format(possibility=f"{near[0]}/")
+    return replace(finding, hint=question + " " + finding.hint)
+
+
 def _item_files(
     folder: Path, config: CountyConfig, is_private: bool, findings: list[Finding], folders: FolderEntries
 ) -> Iterator[SourceFile]:
     item = folder.name
     versions = config.catalogue.versions.get(item)
     if versions is None:
-        findings.append(Finding.of("item-unknown", Place(config.display_path(folder)), item=item))
+        findings.append(_unknown_item(folder, config))
         return
     display_path = config.display_path(folder)
     entries = _entries(folder, config, findings, folders)

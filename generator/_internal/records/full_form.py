@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from generator._internal.config.yaml_result import Lines, YamlText
+from generator._internal.config.yaml_result import Lines, YamlProblem, YamlText
 from generator._internal.formats.cells.article_numbers import is_article
 from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.model.english_names import english_name
@@ -59,6 +59,8 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
         rest = entries.for_head | rest
         doubts += entries.doubts
         doubts = [one for one in doubts if one.code != "yaml-folded" or one.line not in entries.unfolded]
+    if lists.get(main):
+        doubts += _misspelt_list(document, main, head, parts[main])
     top = _head(rest, document, head, parts)
     unwritten = [name for name, rows in lists.items() if not rows]
     for name in unwritten:
@@ -85,6 +87,21 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
     for path in quoted:
         lines.pop(path, None)
     return replace(document, value=top.cells | values, lines=lines, doubts=tuple(doubts))
+
+
+def _misspelt_list(
+    document: YamlText, name: str, head: TableSchema, schema: TableSchema
+) -> Iterator[YamlProblem]:
+    """Yield an error for a typo of the list's English name, which would be read as a chapter or a post."""
+    if any(names_list(key, name, head) for key in document.value):
+        return
+    known = english_name(name)
+    for key in filter(str.isascii, document.value):
+        # The reader of tables is slow to load, and few documents get this far.
+        from generator._internal.tables.columns.extra_columns import is_one_off
+
+        if key.isalpha() and is_one_off(key.lower(), known) and not field_for(key, schema):
+            yield YamlProblem("list-misspelt", document.line_of(key), {"key": key, "known": known})
 
 
 def _unwrapped(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:

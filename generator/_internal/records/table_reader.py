@@ -117,11 +117,13 @@ class TableReader:
 
         The placeholder is used for every cell of a list of persons, and for a long number in any table.
         """
-        return HIDDEN if self.hides_values or is_long_number(text) else quoted(text)
+        return translate_message(HIDDEN) if self.hides_values or is_long_number(text) else quoted(text)
 
     def heading(self, text: str) -> str:
         """Return a heading for quoting in a finding. In a list of persons it is hidden: it may be a name."""
-        return HIDDEN if self.hides_values or is_long_number(text) else quoted_heading(text)
+        return (
+            translate_message(HIDDEN) if self.hides_values or is_long_number(text) else quoted_heading(text)
+        )
 
     def _read_cells(
         self,
@@ -211,7 +213,7 @@ class TableReader:
         )
 
     def _quotable(self, field: Field, text: str) -> str:
-        return HIDDEN if field.privacy else self.shown(text)
+        return translate_message(HIDDEN) if field.privacy else self.shown(text)
 
     def _missing_keys(self, table: Table, file: str, findings: Sequence[Finding]) -> Iterator[Finding]:
         """Yield a finding for each row without a key, when no key column is required."""

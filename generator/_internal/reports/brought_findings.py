@@ -24,7 +24,9 @@ from generator._internal.model.publication_log import SET_UP, SET_UP_PATHS
 from generator._internal.model.reading import Reading
 from generator._internal.records.find_files import walk_county
 from generator._internal.reports.county_check import ReadRecords, check_county
+from generator._internal.reports.finding_text import by_file
 from generator._internal.reports.frictionless_check import validate_county
+from generator._internal.reports.source_lines import SourceLines
 from generator._internal.system.relative_paths import is_below
 
 _MERGE = ("-c", "user.name=cunwu", "-c", "user.email=role@desk.invalid", "merge", "--no-commit", "--ff")
@@ -90,6 +92,9 @@ def brought_findings(
     except SetupError as error:
         place = Place(error.file or SET_UP, error.line, error.key or None)
         return Brought([Finding.of("setup-broken", place, problem=error.problem)])
+    if found:
+        sources = SourceLines(load_config(proposal.merged))
+        found = [one for file, own in by_file(found) for one in sources.in_own_words(file, own)]
     if not proposal.base or not found:
         return Brought(found, readings)
     with _checkout(proposal.root, proposal.base) as before:

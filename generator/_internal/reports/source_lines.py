@@ -5,27 +5,31 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.schema_files import schema_files
-from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.quoting import is_long_number
 from generator._internal.formats.cells.text_file import has_too_many_rows
 from generator._internal.formats.csv_text import rows_as_written, split_table
 from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.messages.languages import ENGLISH
+from generator._internal.messages.translate import user_language
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import TableSchema
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.misplaced_lists import SETTINGS, PublicFolders
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.records.stored_files import format_of
+from generator._internal.reports.record_words import heading_fields, record_words
 
 # Each quoted file is scanned once more, and nobody reads on beyond so many.
 _MOST_FILES = 20
 # Letters shown of the cell, and of each side of it.
 _REACH = 32
+# A larger file is not read again only to find its headings.
+_MOST_BYTES = 1_000_000
 
 
 class SourceLines:
@@ -35,7 +39,6 @@ class SourceLines:
         self._config = config
         self._read = read
         self._count = 0
-        self._headed: dict[Place, Place] = {}
         vocabularies = filter(Path.is_file, config.root.glob("schemas/vocabulary/*.yaml"))
         setup = (config.root / SETTINGS, *schema_files(config.root), *vocabularies)
         self._folders = PublicFolders((config.display_path(path), path.read_bytes()) for path in setup)
@@ -49,13 +52,26 @@ class SourceLines:
             return {}
         text = self._public_text(file)
         if format_of(file) == "csv":
-            return _table_lines(text, places, Vocabulary(subject.schema), self._headed)
+            return _table_lines(text, places, subject.schema)
         lines = dict(enumerate(text.split("\n"), 1))
         return {one: _document_line(lines.get(one.line or 0, ""), one) for one in places}
 
-    def as_headed(self, finding: Finding) -> Finding:
-        """Return a finding that ``of`` has quoted, with its column named as an English table heads it."""
-        return replace(finding, place=self._headed.get(finding.place, finding.place))
+    def in_own_words(self, file: str, findings: Sequence[Finding]) -> Sequence[Finding]:
+        """Return the findings of one file, with columns and choices named as an English file names them."""
+        path = (self._config.root / file).resolve()
+        if not path.is_file() or path.stat().st_size > _MOST_BYTES:
+            return findings
+        content = self._read(path)
+        text = decode_or_none(content) or ""
+        language = user_language()
+        # A file without any known heading still gets English advice, unless it or its reader is Chinese.
+        is_english = text.isascii() and language is not None and language.code == ENGLISH
+        if not is_english and not re.search("[A-Za-z]{2}", text):
+            return findings
+        words = record_words(text, parse_record_path(file, self._config).holding(content))
+        if words.is_empty and not is_english:
+            return findings
+        return list(map(words.reword, findings))
 
     def _public_text(self, file: str) -> str:
         path = (self._config.root / file).resolve()
@@ -71,11 +87,9 @@ class SourceLines:
         return decode_or_none(content) or ""
 
 
-def _table_lines(
-    text: str, places: Sequence[Place], vocabulary: Vocabulary, headed: dict[Place, Place]
-) -> dict[Place, list[str]]:
+def _table_lines(text: str, places: Sequence[Place], schema: TableSchema) -> dict[Place, list[str]]:
     separator, rows, heading = split_table(text) or (",", [], -1)
-    fields = list(map(vocabulary.field_called, rows[heading])) if heading >= 0 else []
+    fields = heading_fields(rows[heading], schema) if heading >= 0 else []
     if not any(fields):  # it may be anything, also a list of persons
         return {}
     names = [field.name if field else label for field, label in zip(fields, rows[heading], strict=True)]
@@ -89,9 +103,6 @@ def _table_lines(
             spans = dict(zip(names, (one.span(1) for one in cell.finditer(line + separator)), strict=False))
             column = place.column or ""
             quoted[place] = _marked(line, place, spans.get(column) if names.count(column) == 1 else None)
-            if column in names and (label := rows[heading][names.index(column)].strip()).isascii():
-                headed[place] = replace(place, column=label)
-                quoted[headed[place]] = quoted[place]
     return quoted
 
 
@@ -99,7 +110,8 @@ def _document_line(line: str, place: Place) -> list[str]:
     if not line.strip() or any(map(is_long_number, line.split(","))):
         return []
     line = line.rstrip()
-    value = re.search(rf"\b{re.escape(place.column)}: *([^,}}]*)", line) if place.column else None
+    key = place.heading or place.column
+    value = re.search(rf"\b{re.escape(key)}: *([^,}}]*)", line) if key else None
     return _marked(line, place, value.span(1) if value else None)
 
 

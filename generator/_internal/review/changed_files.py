@@ -21,9 +21,9 @@ class ChangedFile(NamedTuple):
     new: str
 
 
-def changed_files(config: CountyConfig, base: str) -> list[ChangedFile]:
+def changed_files(config: CountyConfig, base: str, *, in_hook: bool = False) -> list[ChangedFile]:
     """Return the content files that differ between the commit ``base`` and the staging area."""
-    listed = list(_listed_by_git(config, base))
+    listed = list(_listed_by_git(config, base, in_hook=in_hook))
     moved_villages = {
         old.removesuffix(_VILLAGE_FILE): new.removesuffix(_VILLAGE_FILE)
         for old, new in listed
@@ -54,10 +54,10 @@ def changed_files(config: CountyConfig, base: str) -> list[ChangedFile]:
     return sorted(files, key=lambda file: file.new or file.old)
 
 
-def _listed_by_git(config: CountyConfig, base: str) -> Iterator[ChangedFile]:
+def _listed_by_git(config: CountyConfig, base: str, *, in_hook: bool) -> Iterator[ChangedFile]:
     options = ("--cached", "--name-status", "--relative", "-M", "-z")
     content = config.display_path(config.settings.content)
-    output = run_git(config.root, "diff", *options, base, "--", f":(literal){content}")
+    output = run_git(config.root, "diff", *options, base, "--", f":(literal){content}", in_hook=in_hook)
     fields = iter(os.fsdecode(output).split("\0")[:-1])
     for status, path in zip(fields, fields, strict=True):
         if status.startswith("R"):

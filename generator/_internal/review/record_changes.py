@@ -103,17 +103,19 @@ class RequestHistory:
         kind = CorrectionKind.CHANGED if change.file.new else CorrectionKind.REMOVED
         bare = Correction(subject.path, subject, date.min, "", "", "", "", kind, change.changes, date.min)
         stated = with_commits(bare, versions, self._reader.read)
-        if stated.is_unexplained and village and (notes := self._registered_reasons(subject, village)):
+        if stated.is_unexplained and village and (notes := self.registered_reasons(subject, village)):
             return _("; ").join(dict.fromkeys(filter(None, (stated.reason, *notes)))), False
         return stated.reason, stated.is_unexplained
 
-    def _registered_reasons(self, subject: RecordPath, village: Village) -> list[str]:
+    def registered_reasons(self, subject: RecordPath, village: Village) -> list[str]:
         """Return the notes of the record's corrections that the request adds to publications.csv."""
         path = self._config.display_path(self._config.settings.content / village.folder / REGISTER)
-        if path not in self._versions:
+        old = self._content(self._base, path)
+        new = self._content("", path)
+        if old == new:
             return []
         register = parse_record_path(path, self._config)
-        changes = compare_versions(self._content(self._base, path), self._content("", path), register)
+        changes = compare_versions(old, new, register)
         added = {row.line for table in changes.tables for row in table.difference.added}
         wanted = (subject.name, subject.stem, RegisterKind.CORRECTED)
         return [

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.config.code_owners import code_owners
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import People
 from generator._internal.config.settings import BASIC_ITEMS
@@ -211,7 +212,11 @@ def create_private_repository(folder: Path, language: str = SOURCE) -> None:
     with _undone_on_failure(folder):
         write_repository_files(folder, files)
         init_repository(folder)
-        init_repository(folder, tuple(files), _("Create the repository of the private lists"))
+        init_repository(
+            folder,
+            tuple(files),
+            commit_subject(folder, _("Create the repository of the private lists"), language),
+        )
 
 
 def _fill_template(name: str, values: Mapping[str, str], language: str) -> bytes:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.config.site_address import NO_ADDRESS, SERVED_AT, find_address, is_address
 from generator._internal.git.init_repository import commit_new_files
 from generator._internal.git.run_git import run_git
@@ -29,7 +30,9 @@ def commit_address(root: Path, address: str, branch: str) -> None:
     main = f"refs/heads/{branch}"
     require_own_commits(root, "origin", main)
     write_atomic(root / SERVED_AT, f"site_url: {address}\n".encode())
-    commit_new_files(root, [root / SERVED_AT], _("Record the site's address") + skip_mark(root))
+    commit_new_files(
+        root, [root / SERVED_AT], commit_subject(root, _("Record the site's address")) + skip_mark(root)
+    )
     try:
         # Before the build: the manifest names the commit, and a later rebase would replace it.
         push_lines(root, "origin", main)

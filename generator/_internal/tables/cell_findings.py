@@ -16,7 +16,7 @@ from generator._internal.formats.cells.quoting import (
     typed,
 )
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.messages import N_, stored_word
+from generator._internal.messages import N_, stored_word, translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
@@ -120,7 +120,7 @@ class FindingFactory:
     def shown(self, text: str) -> str:
         """Return ``text`` for use in a message, or a placeholder if it may be personal data."""
         if self.hides_all or is_long_number(text) or self.hides(text):
-            return HIDDEN
+            return translate_message(HIDDEN)
         return quoted(text)
 
     def village(self, text: str) -> str:
@@ -138,7 +138,7 @@ class FindingFactory:
         """
         may_be_name = self.hides_all and not (is_heading(text, schema) or is_person_heading(text))
         if may_be_name or is_long_number(text) or self.hides(text):
-            return HIDDEN
+            return translate_message(HIDDEN)
         return quoted_heading(text)
 
 

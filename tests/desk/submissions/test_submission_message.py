@@ -72,3 +72,14 @@ def test_two_lists_that_grew_apart_hold_the_lines_of_both(
     base: bytes, ours: bytes, theirs: bytes, both: bytes
 ):
     assert both_appended(base, ours, theirs) == both
+
+
+def test_an_english_county_gets_an_english_subject_above_the_same_trailers(tmp_path):
+    (tmp_path / "site_config").mkdir()
+    (tmp_path / "site_config/county.yaml").write_text("language: en\n")
+    sheets = (SubmittedTableEntry("content/dong/xi/finance/2026-10.csv", "西村 财务收支 2026年10月"),) * 2
+
+    message = parse_message(format_message(message_subject("待审核", sheets, tmp_path), sheets, {}))
+
+    assert message.subject == "Awaiting review: xi/finance/2026-10.csv and 1 more"
+    assert message.sheets == sheets

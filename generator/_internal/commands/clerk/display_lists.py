@@ -13,6 +13,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.config.county_config import CountyConfig, mask_digits, printable
 from generator._internal.git.init_repository import commit_changed_files, unstage
 from generator._internal.git.remote.remotes import repository_root
@@ -125,7 +126,7 @@ def _commit_private(paths: Sequence[Path], config: CountyConfig) -> None:
     top = repository_root(private) if private is not None and private.is_dir() else None
     if top is not None and top != repository_root(config.root):
         own = [path.resolve() for path in paths if path.resolve().is_relative_to(top)]
-        commit_changed_files(top, own, _("Add a list"))
+        commit_changed_files(top, own, commit_subject(config.root, _("Add a list")))
 
 
 def _move_out(path: Path, config: CountyConfig) -> Iterator[str]:

@@ -250,10 +250,11 @@ def print_report(report: BuildReport, seconds: float, root: Path | None = None) 
     from generator._internal.reports.finding_text import by_file, line_with_file
     from generator._internal.reports.source_lines import SourceLines
 
-    sources = SourceLines(load_county(root)[0]) if root and report.errors else None
-    for file, findings in by_file((*report.errors, *report.reminders)):
-        quoted = sources.of(file, findings) if sources else {}
-        for finding in map(sources.as_headed, findings) if sources else findings:
+    sources = SourceLines(load_county(root)[0]) if root and (report.errors or report.reminders) else None
+    for file, found in by_file((*report.errors, *report.reminders)):
+        findings = sources.in_own_words(file, found) if sources else found
+        quoted = sources.of(file, findings) if sources and report.errors else {}
+        for finding in findings:
             for line in ("  " + line_with_file(finding), *quoted.get(finding.place, ())):
                 warn(line)
     summary = finding_counts(len(report.errors), report.warnings)

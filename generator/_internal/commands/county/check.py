@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
@@ -164,7 +164,7 @@ def check(
         root, paths, as_of, workers, fixes=fixes, validates=validates, reads_back=form == "text"
     )
     sources = None
-    if findings and form == "text":
+    if findings and form != "json":
         from generator._internal.reports.source_lines import SourceLines
 
         sources = SourceLines(config)
@@ -424,20 +424,30 @@ def report_parts(
     sources: SourceLines | None = None,
 ) -> Iterator[str]:
     """Yield the report in the format that is asked for."""
+    files = _files_of(findings, sources)
+    worded = (finding for _file, found in files for finding in found) if sources else findings
     if form in REPORTS:
-        yield REPORTS[form](findings, _("Village affairs disclosure check"), summary)
+        yield REPORTS[form](list(worded), _("Village affairs disclosure check"), summary)
     elif form == "json":
         yield from _json_parts(findings)
     elif form == "github":
-        yield from (f"{annotation(finding)}\n" for finding in findings)
+        yield from (f"{annotation(finding)}\n" for finding in worded)
     else:
         limit = None if shows_all else SHOWN_ALIKE
         rest = _("{count} more of the same kind not listed [{code}]; list them all with --all")
-        for file, found in findings.by_file() if isinstance(findings, FindingStore) else by_file(findings):
+        for file, found in files:
             quoted = sources.of(file, found) if sources else None
-            lines = finding_lines(map(sources.as_headed, found) if sources else found, rest, limit, quoted)
+            lines = finding_lines(found, rest, limit, quoted)
             yield "".join(f"{line}\n" for line in (file, *lines))
         yield f"{summary}\n"
+
+
+def _files_of(
+    findings: Collection[Finding], sources: SourceLines | None
+) -> Iterator[tuple[str, Sequence[Finding]]]:
+    """Yield each file with its findings, in the file's own words if ``sources`` can read it."""
+    for file, found in findings.by_file() if isinstance(findings, FindingStore) else by_file(findings):
+        yield file, sources.in_own_words(file, found) if sources else found
 
 
 def _json_parts(findings: Iterable[Finding]) -> Iterator[str]:
@@ -482,7 +492,7 @@ def annotation(finding: Finding) -> str:
     location = f"file={_escaped(finding.place.file, ':,')}"
     if finding.place.line:
         location += f",line={finding.place.line}"
-    column = for_user(translate_term(finding.place.column or ""))
+    column = finding.place.heading or for_user(translate_term(finding.place.column or ""))
     title = _escaped(f"{column} {finding.code}".strip(), ":,")
     text = _escaped(for_user(finding.message + _(". ") + finding.hint))
     return f"::{finding.severity} {location},title={title}::{text}"

@@ -14,11 +14,13 @@ import click
 from generator._internal.commands.common_options import DateParam
 from generator._internal.commands.county.new_village import villages_option
 from generator._internal.commands.terminal import say, warn
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import is_name, with_administrator
 from generator._internal.config.site_address import NO_ADDRESS, is_address
+from generator._internal.config.staff_language import language_in
 from generator._internal.config.yaml_edit import with_values
 from generator._internal.formats.cells.quoting import typed
 from generator._internal.git.hooks.install_diff_driver import driver_commands
@@ -173,7 +175,9 @@ def init(
     if answers is None:
         commit = create_sample_repository(folder, files, driver_commands(folder))
     else:
-        message = _("Create the public repository of {county}").format(county=answers.name)
+        message = commit_subject(
+            folder, _("Create the public repository of {county}"), language_in(files[SETTINGS])
+        ).format(county=answers.name)
         commit = create_repository(folder, files, message, driver_commands(folder))
     config = load_config(folder)
     county = walk_county(config)

@@ -11,9 +11,11 @@ import click
 from generator._internal.commands.arguments import resolve_township
 from generator._internal.commands.common_options import root_option
 from generator._internal.commands.terminal import say
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.git.init_repository import commit_new_files
 from generator._internal.messages import N_, _, ngettext
+from generator._internal.messages.translate import lazy_messages
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.programs.server_user import require_owner
 from generator._internal.records.find_files import County, walk_county
@@ -100,14 +102,10 @@ def new_village(
         say(note)
     # Scripts commit a single village themselves, and git fails where nothing is left to commit.
     if paths and (village_list is not None if commits is None else commits):
-        _commit(
-            root,
-            paths,
-            name
-            or ngettext(
-                " {count} village or community", " {count} villages and communities", len(plan.villages)
-            ).format(count=len(plan.villages)),
-        )
+        with lazy_messages():
+            count = len(plan.villages)
+            villages = ngettext(" {count} village or community", " {count} villages and communities", count)
+        _commit(root, paths, name or commit_subject(root, villages.format(count=count)))
     elif paths:
         say(
             _(
@@ -154,8 +152,9 @@ def _write(plan: VillagePlan, config: CountyConfig, county: County, first_day: d
 
 
 def _commit(root: Path, paths: list[Path], what: str) -> None:
+    subject = commit_subject(root, _("Create {villages}")).format(villages=what)
     try:
-        commit = commit_new_files(root, paths, _("Create {villages}").format(villages=what))
+        commit = commit_new_files(root, paths, " ".join(subject.split()))
     except SetupError as error:
         text = _("The files are written but not committed. Run git add and git commit yourself. {problem}")
         raise SetupError(text.format(problem=error.problem)) from None

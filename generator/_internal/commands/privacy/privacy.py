@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import click
@@ -111,15 +113,22 @@ def scan(
     if has_errors(reported):
         raise SystemExit(1)
     if staged and then_check:
-        _check_scanned_records(path.resolve())
+        with _only_advising():
+            from generator._internal.commands.county.check import report_staged
+
+            report_staged(path.resolve(), is_scanned=True)
+    if message is not None:
+        with _only_advising():
+            from generator._internal.commands.privacy.reason_reminder import remind_of_reason
+
+            remind_of_reason(path.resolve(), message)
 
 
-def _check_scanned_records(root: Path) -> None:
-    """Report on the staged records; neither their errors nor a failure of the check stops the commit."""
+@contextmanager
+def _only_advising() -> Iterator[None]:
+    """Print a failure of the block instead of raising it: only the privacy scan may stop a commit."""
     try:
-        from generator._internal.commands.county.check import report_staged
-
-        report_staged(root, is_scanned=True)
+        yield
     except Exception as error:
         if problem := problem_text(error):
             warn(problem)

@@ -152,7 +152,7 @@ class Approval:
             verb = _("Withdraw publication")
             author = request.role
             trailers |= {NUMBER: request.name or request.about[0], WITHDRAWN: request.reason, HANDLED: author}
-        text = format_message(message_subject(verb, effects.sheets), effects.sheets, trailers)
+        text = format_message(message_subject(verb, effects.sheets, roots.root), effects.sheets, trailers)
         reject_personal_data(roots, {}, text, moment.date())
         plans = {root.folder: MergePlan(root, tips.get(root.folder, ""), "") for root in roots.all()}
         for path, content in effects.files.items():
@@ -380,7 +380,11 @@ class Approval:
         }
         entries = stored.message.sheets
         return format_message(
-            message_subject(RegisterKind.CORRECTED if is_correction else RegisterKind.PUBLISHED, entries),
+            message_subject(
+                RegisterKind.CORRECTED if is_correction else RegisterKind.PUBLISHED,
+                entries,
+                self._record_roots.root,
+            ),
             entries,
             trailers,
         )

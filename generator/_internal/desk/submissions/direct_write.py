@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from generator._internal.config.catalogue.county_words import FILE as SETTINGS
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.desk.submissions.journal import move_or_refuse, note_files, write_files
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
@@ -26,6 +27,7 @@ def write_directly(
             raise GitRefusedError(_("{path} is not in this county's folder").format(path=path.name))
     loose = {path: content for path, content in real.items() if record_roots.of(path).repository is None}
     note_files(record_roots, loose)
+    subject = commit_subject(record_roots.root, subject)
     moved = []
     # As the journal expects: the main repository last, and files after all refs.
     for root in reversed(record_roots.all()):

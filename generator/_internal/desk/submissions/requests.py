@@ -125,7 +125,10 @@ def store_request(
     roots, sheets = contents.record_roots, effects.sheets
     trailers = request_trailers(request) | {REASON: request.reason}
     text = format_message(
-        message_subject(_("Awaiting review"), sheets), sheets, trailers, [one.name for one in earlier]
+        message_subject(_("Awaiting review"), sheets, roots.root),
+        sheets,
+        trailers,
+        [one.name for one in earlier],
     )
     reject_personal_data(roots, {}, text, request.moment.date())
     repository = roots.main_repository

@@ -116,7 +116,12 @@ class Revert:
         """Archive the submission's branches; in the main repository, add a commit with the reason."""
         number, message = stored.number, stored.message
         lines = {NUMBER: number, **message.lasting, REASON: message.get(REASON), **trailers}
-        text = format_message(message_subject(verb, message.sheets), message.sheets, lines, message.instead)
+        text = format_message(
+            message_subject(verb, message.sheets, self._record_roots.root),
+            message.sheets,
+            lines,
+            message.instead,
+        )
         reject_personal_data(self._record_roots, {}, text, author.moment.date())
         for record_root in reversed(self._record_roots.all()):
             repository = record_root.repository

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.config.people import (
     EVERYWHERE,
     FILE,
@@ -85,7 +86,8 @@ class ReviewerLists:
                     "ask the administrator to add it by hand"
                 ).format(file=FILE)
             )
-        text = f"{_('Register a reviewer')}：{person.role}\n\n{_('Name')}: {person.name}\n"
+        subject = commit_subject(self._record_roots.root, _("Register a reviewer: {role}"))
+        text = f"{subject.format(role=person.role)}\n\n{_('Name')}: {person.name}\n"
         text += f"{_('Admit')}: {consent}\n" if consent else ""
         reject_personal_data(self._record_roots, {FILE: after}, text, author.moment.date())
         contents = {files[0]: after, files[1]: with_signer(signers, person.name, request.public)}
@@ -103,8 +105,9 @@ class ReviewerLists:
                     "Ask the administrator to delete it by hand"
                 ).format(file=FILE)
             )
-        title = _("Retire a reviewer's key")
-        text = f"{title}：{person.role}\n\n{_('Name')}: {person.name}\n{_('Reason')}: {reason}\n"
+        subject = commit_subject(self._record_roots.root, _("Retire a reviewer's key: {role}"))
+        title = subject.format(role=person.role)
+        text = f"{title}\n\n{_('Name')}: {person.name}\n{_('Reason')}: {reason}\n"
         return repository.commit(base, {file: after}, text, author, parents=(base,))
 
     def advance(self, commit_on: Callable[[str], str]) -> None:

@@ -6,9 +6,13 @@ import csv
 import io
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from pathlib import Path
 
+from generator._internal.config.commit_subjects import commit_subject
+from generator._internal.config.staff_language import staff_language
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import join_texts, translate_term
+from generator._internal.messages.languages import ENGLISH
 from generator._internal.messages.translate import lazy_messages
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import RegisterKind
@@ -118,8 +122,13 @@ def _translatable(title: str) -> str:
         return join_texts(" ", map(translate_term, title.split(" ")))
 
 
-def message_subject(verb: str, sheets: Sequence[SubmittedTableEntry]) -> str:
-    """Return the first line of a message: what is done with which tables."""
+def message_subject(verb: str, sheets: Sequence[SubmittedTableEntry], root: Path | None = None) -> str:
+    """Return the first line of a message in the county at ``root``: what is done with which tables."""
+    if root is not None and staff_language(root) == ENGLISH:
+        # The stored title is Chinese, so the table is named by its village, item and file.
+        table = "/".join(sheets[0].path.split("/")[-3:])
+        others = f" and {len(sheets) - 1} more" if len(sheets) > 1 else ""
+        return f"{commit_subject(root, verb)}: {table}{others}"
     more = f" 等 {len(sheets)} 份" if len(sheets) > 1 else ""
     return f"{verb}：{sheets[0].title}{more}"
 

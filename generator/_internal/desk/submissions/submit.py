@@ -13,6 +13,7 @@ from datetime import datetime
 from pathlib import Path
 
 from generator._internal.checks.succession import outside_text
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.desk.submissions.contacts import CONTACTS, STEM, require_only_contacts
 from generator._internal.desk.submissions.privacy_check import (
     reason_of,
@@ -197,7 +198,9 @@ def _submit(
         return unresolved
     sheets = list(entries.values())
     trailers = {PREPARED: author.role, ALSO_PREPARED: csv_line(roles), REASON: reason}
-    text = format_message(message_subject(_("Awaiting review"), sheets), sheets, trailers, replaced)
+    text = format_message(
+        message_subject(_("Awaiting review"), sheets, record_roots.root), sheets, trailers, replaced
+    )
     mappings = _mapping_files(record_roots, new_submission.beside) | parties
     return _scan_and_commit(record_roots, contents_store, incoming, mappings, text, author)
 
@@ -523,7 +526,11 @@ def commit_new_village(record_roots: RecordRoots, village: Village) -> None:
     blobs = repository.blobs([f"HEAD:{path.relative_to(repository.repo_root).as_posix()}" for path in paths])
     if new := [path for path, blob in zip(paths, blobs, strict=True) if not blob]:
         try:
-            commit_new_files(repository.repo_root, new, _("Create {villages}").format(villages=village.name))
+            commit_new_files(
+                repository.repo_root,
+                new,
+                commit_subject(record_roots.root, _("Create {villages}")).format(villages=village.name),
+            )
         except SetupError as error:
             text = _(
                 "{village} has never been committed, and could not be committed now. "

@@ -13,6 +13,7 @@ from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.desk.submissions.journal import move_or_refuse
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.desk.submissions.replay import commits_of_submission, replay
@@ -89,6 +90,7 @@ class Purge:
         """
         repository, main = self._repository, record_roots.main_repository
         head = repository.tip("HEAD")
+        subject = commit_subject(record_roots.root, _("Send back"))
         unsent = self.unsent() if repository is main else []
         new_head, saved = with_kept(repository, self._theirs, unsent)
         moves: list[Move] = [(repository.branch(), new_head, head)]
@@ -101,9 +103,11 @@ class Purge:
                 moves += self._emptied(main, ref, tip, self._theirs, moment)
                 for other in record_roots.repositories()[1:]:
                     if in_other := other.find(ref):
-                        move_or_refuse(other, list(_without_list(other, ref, in_other, "HEAD", moment)))
+                        move_or_refuse(
+                            other, list(_without_list(other, ref, in_other, "HEAD", moment, subject))
+                        )
             else:
-                moves += _without_list(repository, ref, tip, self._theirs, moment)
+                moves += _without_list(repository, ref, tip, self._theirs, moment, subject)
                 if in_main := main.find(ref) if ref.startswith(WAITING) else None:
                     move_or_refuse(main, list(self._emptied(main, ref, in_main, f"{in_main}^", moment)))
         move_or_refuse(repository, moves)
@@ -175,15 +179,20 @@ class Purge:
             PREPARED: message.get(PREPARED),
             RETURNED: reason,
         }
-        text = format_message(message_subject(_("Send back"), sheets), sheets, trailers)
+        text = format_message(message_subject(_("Send back"), sheets, main.repo_root), sheets, trailers)
         commit = main.tip(base)
         # Two commits, as every returned submission has.
-        for lines in (format_message(message_subject(_("Awaiting review"), sheets), sheets, {}), text):
+        for lines in (
+            format_message(message_subject(_("Awaiting review"), sheets, main.repo_root), sheets, {}),
+            text,
+        ):
             commit = main.commit(commit, {}, lines, CommitAuthor(_("Desk"), moment), parents=(commit,))
         yield done_ref("returned", number), commit, main.find(done_ref("returned", number)) or ""
 
 
-def _without_list(lists: Repository, ref: str, tip: str, base: str, moment: datetime) -> Iterator[Move]:
+def _without_list(
+    lists: Repository, ref: str, tip: str, base: str, moment: datetime, subject: str
+) -> Iterator[Move]:
     """Yield the moves that drop a submission's list.
 
     A waiting one is archived as an empty commit, so that the server's copy is deleted and not adopted.
@@ -192,9 +201,7 @@ def _without_list(lists: Repository, ref: str, tip: str, base: str, moment: date
     if ref.startswith(WAITING):
         archived = done_ref("returned", BRANCH + ref.removeprefix(WAITING_FOLDER))
         parent = lists.tip(base)
-        commit = lists.commit(
-            parent, {}, _("Send back") + "\n", CommitAuthor(_("Desk"), moment), parents=(parent,)
-        )
+        commit = lists.commit(parent, {}, f"{subject}\n", CommitAuthor(_("Desk"), moment), parents=(parent,))
         yield archived, commit, lists.find(archived) or ""
 
 

@@ -8,8 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime
+from pathlib import Path
 
 from generator._internal.config.catalogue.county_words import FILE as SETTINGS
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.desk.submissions.journal import move_or_refuse
 from generator._internal.desk.submissions.record_roots import RecordRoots
@@ -91,7 +93,11 @@ def hand_back(record_roots: RecordRoots, dropped: Sequence[CommitMessage], momen
             for entry in commits_of_submission(main, tip, 2 if ref.startswith(DONE) else 1):
                 moved = replay(main, entry, moved)
         moves.append((ref, moved, main.find(ref) or ""))
-    plans = [(other, *_restore_lists(other, dropped, moment)) for other in others if other.find("HEAD")]
+    plans = [
+        (other, *_restore_lists(other, dropped, moment, record_roots.root))
+        for other in others
+        if other.find("HEAD")
+    ]
     for repository, _old, its_moves in (*plans, (main, head, moves)):
         if its_moves:
             move_or_refuse(repository, its_moves)
@@ -105,7 +111,7 @@ def _approved_by(commit: CommitMessage) -> str:
 
 
 def _restore_lists(
-    repository: Repository, dropped: Sequence[CommitMessage], moment: datetime
+    repository: Repository, dropped: Sequence[CommitMessage], moment: datetime, root: Path
 ) -> tuple[str, list[Move]]:
     """Return the tip of the lists' branch, and the moves that undo the part of ``dropped`` in it.
 
@@ -130,7 +136,7 @@ def _restore_lists(
             again = replay(repository, submitted, submitted.parents[0], f"重审: {twin.commit}\n")
             moves.append((f"{WAITING}{number}", again, repository.find(f"{WAITING}{number}") or ""))
     if files:
-        text = _("Take back lists that were not published") + "\n"
+        text = commit_subject(root, _("Take back lists that were not published")) + "\n"
         author = CommitAuthor(_("Desk"), moment)
         moves.append(
             (repository.branch(), repository.commit(head, files, text, author, parents=(head,)), head)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import people_in
 from generator._internal.config.permissions import load_rules
@@ -124,7 +125,9 @@ class RemoteMerge:
             return theirs, list(repository.changes(base, theirs))
         files = self._merge_changes(record_root, base, ours, theirs, yields=yields)
         moment = max(entry.moment for entry in list_notes(repository.repo_root, "--no-walk", ours, theirs))
-        text = f"{pgettext('commit subject', 'Merged')}：{_('the published records of two computers')}\n"
+        text = (
+            commit_subject(self._record_roots.root, _("Merge the published records of two computers")) + "\n"
+        )
         author = CommitAuthor(pgettext("commit subject", "Merged"), moment)
         return repository.commit(ours, files, text, author, parents=(ours, theirs)), list(files)
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from pathlib import Path
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.purge.erased_history import git_folder, prune, site_refs
 from generator._internal.git.purge.filter_repo import rewrite
@@ -226,5 +227,7 @@ def _digests(root: Path, blobs: frozenset[str], patterns: ValuePatterns) -> tupl
 def _commit(root: Path, names: list[str]) -> None:
     # The county's own hooks and settings must not keep the record out: the history is rewritten already.
     run_git(root, "add", "--force", "--", *names)
-    message = _("Purge personal information from the history, recorded in {name}").format(name=names[0])
+    message = commit_subject(
+        root, _("Purge personal information from the history, recorded in {name}")
+    ).format(name=names[0])
     run_git(root, *_NO_HOOKS, "commit", "--quiet", "--no-verify", "--message", message, "--", *names)

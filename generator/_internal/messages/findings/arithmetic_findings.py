@@ -129,7 +129,7 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
     "reversal-untold": Wording(
         N_("{column} is {amount}, and {told_in} does not say which entry it reverses"),
         N_(
-            "For a reversal or refund, name the original voucher, for example “冲销记-001：办公用纸退货”; if the sign is a typo, correct it"
+            "For a reversal or refund, name the original voucher, for example “Reversal of voucher 001: paper returned”; if the sign is a typo, correct it"
         ),
         "warning",
         example="finance/2026-02.csv 第 6 行「支出」 | amount=-100.00 | column=支出 | told_in=摘要、备注",

@@ -128,7 +128,7 @@ COLUMN_CONTENTS: dict[str, Wording] = {
             "If the amounts are all income or all expenses, select that under “Match columns”; if they are mixed, write the expenses as negative numbers"
         ),
         in_sheet=N_(
-            "Change the heading to “收入” or “支出”; if there are both, write the expenses as negative numbers"
+            "Change the heading to “income” or “expense”; if there are both, write the expenses as negative numbers"
         ),
         example="表.xlsx 第 2 行 | heading=金额 | typed=金额",
     ),
@@ -214,7 +214,7 @@ HEADINGS: dict[str, Wording] = {
     "sheet-subsidies-mixed": Wording(
         N_("This list has two or more subsidies in separate columns"),
         N_(
-            "Each subsidy needs its own list. Put each one on a separate worksheet, with the subsidy's name in the title, and rename this column “金额” (amount)"
+            "Each subsidy needs its own list. Put each one on a separate worksheet, with the subsidy's name in the title, and rename this column “amount”"
         ),
         example="表.xlsx 第 2 行",
     ),

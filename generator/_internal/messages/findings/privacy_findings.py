@@ -5,7 +5,7 @@ from __future__ import annotations
 from generator._internal.messages.translate import N_, Wording, _, join_texts, pgettext, translate_message
 
 _COLUMN = N_(
-    "Delete this column; to distinguish people with the same name, use the household head's reference number"
+    "Delete the number, or the whole column if it holds only such numbers; to distinguish people with the same name, use the household head's reference number"
 )
 _NUMBER = N_("Delete it; a published table does not need it")
 _CONFIRM = N_(
@@ -38,11 +38,16 @@ KINDS: dict[str, Wording] = {
     "passport": Wording(N_("Contains a passport or other document number"), _COLUMN),
     "social-card": Wording(N_("Contains a social security card number"), _COLUMN),
     "bank-card": Wording(
-        N_("Contains a bank card number"), N_("Delete this column; for payments, give only the amounts")
+        N_("Contains a bank card number"),
+        N_(
+            "Delete the number, or the whole column if it holds only such numbers; for payments, give only the amounts"
+        ),
     ),
     "account": Wording(
         N_("Contains a passbook, all-in-one card or other account number"),
-        N_("Delete this column; for payments, give only the amounts"),
+        N_(
+            "Delete the number, or the whole column if it holds only such numbers; for payments, give only the amounts"
+        ),
     ),
     "mobile": Wording(
         N_("Contains a mobile number"),
@@ -64,7 +69,9 @@ KINDS: dict[str, Wording] = {
     "plate": Wording(N_("Contains a licence plate number"), _NUMBER),
     "masked-id": Wording(
         N_("Contains an ID number that is only partly masked"),
-        N_("Delete this column; even when partly masked, it can identify a person"),
+        N_(
+            "Delete the number, or the whole column if it holds only such numbers; even when partly masked, it can identify a person"
+        ),
     ),
     "masked-thin": Wording(N_("Too little of the number is masked"), _NUMBER),
     "masked-mixed": Wording(

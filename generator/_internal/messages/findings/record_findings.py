@@ -397,8 +397,10 @@ RECORDS: dict[str, Wording] = {
     ),
     "total-wrong": Wording(
         N_("This figure differs by {gap} from the value calculated from the rows"),
-        N_("Check for a missing row, a wrong amount, or a total that was not updated"),
-        example="finance/2026-02.csv 第 7 行「收入」 | gap=100.00",
+        N_(
+            "The file has {stated}, and the rows give {computed}. Check for a missing row, a wrong amount, or a total that was not updated"
+        ),
+        example="finance/2026-02.csv 第 7 行「收入」 | gap=100.00 | stated=1,900.00 | computed=1,800.00",
     ),
     "accounts-mixed": Wording(
         N_(
@@ -481,7 +483,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "expenses-negative": Wording(
         N_("Every expense is negative, so the balance would grow with each payment"),
-        N_("Remove the minus signs; if they are all refunds or reversals, add a column “余额”"),
+        N_("Remove the minus signs; if they are all refunds or reversals, add a “balance” column"),
         example="finance/2026-02.csv 第 1 行「支出」",
     ),
     "date-ambiguous": Wording(
@@ -750,8 +752,13 @@ RECORDS: dict[str, Wording] = {
     ),
     "key-unknown": Wording(
         N_("“{key}” is not recognised"),
-        N_("Check the spelling. The allowed values are: {known}"),
+        N_("Check the spelling. Expected: {known}"),
         example="election/2026-02-08.yaml 第 8 行「应先」 | key=应先 | known=应选",
+    ),
+    "list-misspelt": Wording(
+        N_("“{key}” is not recognised"),
+        N_("Rename it to “{known}”"),
+        example="village_rules/2026.yaml 第 2 行 | key=artcles | known=articles",
     ),
     "key-absent": Wording(
         N_("None of the entries in “{part}” has “{key}”"),
@@ -908,7 +915,7 @@ RECORDS: dict[str, Wording] = {
         N_(
             "The statement's figure of {stated} yuan includes accounts that are missing from the ledger for {period}; the accounts in the ledger total {booked} yuan"
         ),
-        N_("Add a row “上月结转” (brought forward) to the ledger for each of these accounts"),
+        N_("Add an “Opening balance” row to the ledger for each of these accounts"),
         "warning",
         example="finance_summary/2026-01.csv | stated=12,250.00 | period=2026年1月 | booked=10,250.00",
     ),

@@ -11,6 +11,7 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.config.config_reader import load_section
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.init_repository import hash_option
@@ -130,7 +131,10 @@ def settle_log(state: ServerState, given_log: LogFile) -> None:
             for name in filter(files.get, files):
                 write_atomic(Path(folder, name), files[name])
             message = (
-                _("Register publication {number}").format(number=given_log.log.count(b"\n")) + f" {SKIP_CI}"
+                commit_subject(state.work, _("Register publication {number}")).format(
+                    number=given_log.log.count(b"\n")
+                )
+                + f" {SKIP_CI}"
             )
             commit_folder(state.repository, Path(folder), message, parent=tip_of(state.repository))
     open_work(state)

@@ -13,6 +13,7 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.git.purge.erased_history import prune
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.catch_up import CONTINUES
@@ -75,7 +76,8 @@ def restore_backup(
         private = open_work(state)
         state = read_state(state.repository)
         if metadata["lists_tip"]:
-            yield from _restore_lists(state.lists, stage / parts.LISTS, metadata["lists_tip"])
+            subject = commit_subject(state.work, _("Restore the lists from a backup"))
+            yield from _restore_lists(state.lists, stage / parts.LISTS, metadata["lists_tip"], subject)
             yield from _restore_waiting(state, stage)
         if private is not None and (stage / parts.LOOSE_LISTS).is_dir():
             shutil.copytree(stage / parts.LOOSE_LISTS, private, dirs_exist_ok=True)
@@ -142,7 +144,7 @@ def _restore_records(repository: Path, bundle: Path, metadata: dict[str, Any]) -
         )
 
 
-def _restore_lists(lists: Path, folder: Path, saved_tip: str) -> Iterator[str]:
+def _restore_lists(lists: Path, folder: Path, saved_tip: str, subject: str) -> Iterator[str]:
     trailer = f"{CONTINUES}: {saved_tip}"
     tip = tip_of(lists)
     if tip:
@@ -154,7 +156,7 @@ def _restore_lists(lists: Path, folder: Path, saved_tip: str) -> Iterator[str]:
             "The pushed lists were missing changes that are in the backup, "
             "so the backup's lists replaced them. Run cunwu sync again in that clone"
         )
-    commit_folder(lists, folder, f"{_('Restore the lists from a backup')}\n\n{trailer}", parent="")
+    commit_folder(lists, folder, f"{subject}\n\n{trailer}", parent="")
     if tip:
         prune(lists)
 

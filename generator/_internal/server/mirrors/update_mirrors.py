@@ -7,6 +7,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
 
+from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.git.remote.copy_to_branch import branch_head, has_held
 from generator._internal.messages import _, ngettext
 from generator._internal.model.finding import SetupError
@@ -133,7 +134,7 @@ class MirrorUpdater:
         forgets = self._forgets_history(mirror)
         lists = () if forgets else files_with_persons(release, self._lists.names)
         omitted = frozenset(path.relative_to(release).as_posix() for path in lists)
-        subject = _("Publication no. {number}").format(number=self._line)
+        subject = commit_subject(self._root, _("Publication no. {number}")).format(number=self._line)
         copy = put_on_branch(
             self._root, release, mirror.branch, mirror.remote, subject, forgets=forgets, omitted=omitted
         )

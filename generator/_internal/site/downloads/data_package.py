@@ -31,9 +31,9 @@ from generator._internal.site.public_table import (
 from generator._internal.site.village_data import VillageData
 
 _TOTALS_COLUMNS = TOTALS_HEADER.decode("utf-8-sig").strip().split(",")
-_ROWS = "条数"
-_ALL = "全部"
-_GROUP = "分组合计"
+ROW_COUNT = "条数"
+ALL_ROWS = "全部"
+GROUP_TOTAL = "分组合计"
 _TOTALS_FIELDS = {
     "fields": [
         {"name": name, "type": kind}
@@ -50,12 +50,13 @@ _SCHEMA_JSON: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}
 class PackageEntry:
     """One resource of a Data Package: its properties (``described``), and its ``schema`` as JSON.
 
-    ``schema_name`` is the same for all resources with that schema.
+    ``schema_name`` is the same for all resources with that schema. ``part`` names a document's list.
     """
 
     described: Mapping[str, object]
     schema: str
     schema_name: str
+    part: str = ""
 
 
 @frozen
@@ -63,7 +64,8 @@ class ResourceFiles:
     """The downloadable files of one resource.
 
     ``download`` is the path that its page links to, ``digest`` the SHA-256 of that file. ``copy`` is the same
-    CSV with a byte order mark, for spreadsheets; None if there is no such copy.
+    CSV with a byte order mark, for spreadsheets; None if there is no such copy. ``english`` has the
+    copies with English headings, each with its entry's ``part``.
     """
 
     files: tuple[File, ...]
@@ -71,6 +73,7 @@ class ResourceFiles:
     download: str
     digest: str
     copy: File | None = None
+    english: tuple[tuple[str, File], ...] = ()
 
 
 def publish_resource(village_data: VillageData, resource: Resource) -> ResourceFiles:
@@ -93,10 +96,10 @@ def publish_resource(village_data: VillageData, resource: Resource) -> ResourceF
     elif table.is_completed or table.unstated or table.written is not None:
         has_bom = content.startswith(UTF8_BOM)
         content = csv_for_spreadsheets(csv_bytes(table)) if has_bom else csv_bytes(table)
-    file = _file_with_digest(f"{folder}{name}.csv", content)
+    file = file_with_digest(f"{folder}{name}.csv", content)
     entry = _entry(resource.item, name, file, resource.title, table)
     readable = csv_for_spreadsheets(content)
-    copy = _file_with_digest(f"{folder}{name}{COPY_SUFFIX}", readable) if readable != content else None
+    copy = file_with_digest(f"{folder}{name}{COPY_SUFFIX}", readable) if readable != content else None
     return ResourceFiles((file,), (entry,), file.path, file.sha256, copy)
 
 
@@ -117,15 +120,13 @@ def download_link(
 
 
 def _publish_list(resource: Resource, folder: str, name: str, closed_totals: Totals | None) -> ResourceFiles:
-    file = _file_with_digest(f"{folder}{name}.csv", _totals_csv(closed_totals or totals_of_closed(resource)))
+    file = file_with_digest(f"{folder}{name}.csv", _totals_csv(closed_totals or totals_of_closed(resource)))
     entry = PackageEntry(
         _resource_properties(name, file, resource.title), _TOTALS_SCHEMA, "schema-list-totals"
     )
     if closed_totals is None or resource.commitment is None:
         return ResourceFiles((file,), (entry,), file.path, file.sha256)
-    commitment = _file_with_digest(
-        f"{folder}{name}{COMMITMENT_SUFFIX}", commitment_bytes(resource.commitment)
-    )
+    commitment = file_with_digest(f"{folder}{name}{COMMITMENT_SUFFIX}", commitment_bytes(resource.commitment))
     return ResourceFiles((file, commitment), (entry,), commitment.path, commitment.sha256)
 
 
@@ -137,11 +138,12 @@ def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFil
         if table.is_blank:
             continue
         part_name = f"{name}-{number}" if part else name
-        file = _file_with_digest(f"{folder}{part_name}.csv", csv_bytes(table))
+        file = file_with_digest(f"{folder}{part_name}.csv", csv_bytes(table))
         title = f"{resource.title} {table.schema.title or part}".strip()
         files.append(file)
-        entries.append(_entry(resource.item, part_name, file, title, table, number))
-    original = _file_with_digest(f"{folder}{name}.yaml", _document_bytes(resource))
+        entry = _entry(resource.item, part_name, file, title, table, number)
+        entries.append(replace(entry, part=part))
+    original = file_with_digest(f"{folder}{name}.yaml", _document_bytes(resource))
     if original.content:
         files.append(original)
     return ResourceFiles(
@@ -179,10 +181,10 @@ def word_files(village_data: VillageData) -> list[File]:
     }
     catalogue = village_data.config.catalogue
     lines = [line for line in package.words if line[:3] in shown and is_usable(line, catalogue)]
-    return [_file_with_digest(f"{village_data.url}data/{WORDS}", with_words(None, lines))] if lines else []
+    return [file_with_digest(f"{village_data.url}data/{WORDS}", with_words(None, lines))] if lines else []
 
 
-def _file_with_digest(path: str, content: bytes) -> File:
+def file_with_digest(path: str, content: bytes) -> File:
     return File(path, content, hashlib.sha256(content).hexdigest())
 
 
@@ -291,7 +293,7 @@ def package_file(
     schemas = (f'"{entry.schema_name}.json"' if has_schema_files else entry.schema for entry in entries)
     lines = (entry_line(entry.described, schema) for entry, schema in zip(entries, schemas, strict=True))
     text = package_text(package, lines)
-    return _file_with_digest(f"{village_data.url}data/datapackage.json", text.encode("utf-8"))
+    return file_with_digest(f"{village_data.url}data/datapackage.json", text.encode("utf-8"))
 
 
 def entries_of(published: Iterable[ResourceFiles]) -> list[PackageEntry]:
@@ -305,6 +307,6 @@ def _totals_csv(totals: Totals) -> bytes:
 
     A list of persons is offered only as these totals, because a downloaded file cannot expire.
     """
-    sums = ((harmless(name), _ALL, f"{total:f}") for name, total in totals.sums.items())
-    groups = ((_GROUP, harmless(group), f"{total:f}") for group, total in totals.groups.items())
-    return TOTALS_HEADER + format_csv([(_ROWS, _ALL, totals.rows), *sums, *groups]).encode()
+    sums = ((harmless(name), ALL_ROWS, f"{total:f}") for name, total in totals.sums.items())
+    groups = ((GROUP_TOTAL, harmless(group), f"{total:f}") for group, total in totals.groups.items())
+    return TOTALS_HEADER + format_csv([(ROW_COUNT, ALL_ROWS, totals.rows), *sums, *groups]).encode()

@@ -19,7 +19,7 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import quoted_heading, typed
 from generator._internal.formats.cells.title_dates import find_dates, times_of
 from generator._internal.formats.cells.units import MEASURES, money_factor, unit_of_heading
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.item import Field
 from generator._internal.tables.answers import Answers
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding, FindingFactory, SkippedCells
@@ -166,7 +166,7 @@ class BlockDraft:
         # The heading of a numeric column is not a person's name, so it may be quoted.
         reporter = replace(self.reporter, hides_all=False) if self.cells.figures(label) else self.reporter
         if reporter.heading(label.text, self.vocabulary.schema) == HIDDEN:
-            return HIDDEN
+            return translate_message(HIDDEN)
         return quoted_heading(label.written)
 
     def is_of_other_period(self, label: HeadingLabel) -> bool:

@@ -97,7 +97,7 @@ def _is_for_filing(name: str) -> bool:
 def _is_slip_for(word: str, texts: Sequence[str], field: Field) -> bool:
     """Return whether the heading ``word`` is probably a typo of ``field``, judging also by its cells."""
     english = (folded(alias) for alias in field.aliases if alias.isascii() and len(alias) >= _FEWEST_LETTERS)
-    if _is_for_filing(word) or not any(_is_one_off(word, name) for name in (field.name, *english)):
+    if _is_for_filing(word) or not any(is_one_off(word, name) for name in (field.name, *english)):
         return False
     if is_free_text(field):
         # A free-text field accepts any cells, so only the heading is evidence. Two-character words that share
@@ -110,7 +110,7 @@ def _is_slip_for(word: str, texts: Sequence[str], field: Field) -> bool:
     return any(isinstance(read_cell(text_cell(text), field, ParseOptions()), str) for text in set(texts))
 
 
-def _is_one_off(word: str, name: str) -> bool:
+def is_one_off(word: str, name: str) -> bool:
     """Return whether two words differ by one wrong, missing or extra character, or one transposition.
 
     Unless ``word`` is ASCII, a character that is added or missing at the very end does not count.

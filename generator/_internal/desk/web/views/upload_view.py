@@ -229,7 +229,7 @@ def finding_view(cell_finding: CellFinding, tab: Tab | None) -> FindingView:
     ocr_cells = tab.grid.seen if tab is not None and tab.grid is not None else {}
     return FindingView(
         cell_finding.cell,
-        finding.place.column or "",
+        finding.place.heading or finding.place.column or "",
         finding.desk_message,
         finding.desk_hint,
         finding.is_error,

@@ -1,0 +1,78 @@
+"""Collects the headings, keys and choices of a committed file, for the wording of its findings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.csv_text import split_table
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.records.document_keys import field_for, main_list, names_list, outer_field
+from generator._internal.records.record_path import RecordPath
+from generator._internal.records.stored_files import format_of
+from generator._internal.reports.file_words import FileWords
+
+
+def record_words(text: str, subject: RecordPath) -> FileWords:
+    """Return the spellings in ``text``, the content of the file ``subject``."""
+    parts = subject.item.parts if subject.item else {}
+    words = FileWords(subject.schema, parts)
+    if format_of(subject.path) == "csv":
+        _add_table(words, text, parts.get(main_list(parts), subject.schema))
+    elif format_of(subject.path) == "yaml":
+        _add_document(words, text, subject.schema, parts)
+    return words
+
+
+def heading_fields(headings: Sequence[str], schema: TableSchema) -> list[Field | None]:
+    """Return the field that each of a table's headings names."""
+    vocabulary = Vocabulary(schema)
+    return [
+        vocabulary.field_called(heading) or vocabulary.field_called(vocabulary.in_chinese(heading))
+        for heading in headings
+    ]
+
+
+def _add_table(words: FileWords, text: str, schema: TableSchema) -> None:
+    _separator, rows, header = split_table(text) or (",", [], -1)
+    if header < 0:
+        return
+    for index, field in enumerate(heading_fields(rows[header], schema)):
+        if field:
+            words.add_heading(field.name, rows[header][index])
+            words.add_cells(field, (row[index] for row in rows[header + 1 :] if index < len(row)))
+
+
+def _add_document(words: FileWords, text: str, head: TableSchema, parts: Mapping[str, TableSchema]) -> None:
+    document = read_yaml(text, ()).value
+    if not isinstance(document, dict):
+        return
+    for key, value in document.items():
+        part = next((name for name in parts if names_list(key, name, head)), "")
+        if part and not isinstance(value, str):
+            words.add_heading(part, key)
+        else:
+            _add_key(words, outer_field(key, head, parts), key, value)
+        schema = parts.get(part or main_list(parts), head)
+        for inner_key, cell in _nested_keys(value):
+            _add_key(words, field_for(inner_key, schema, cell), inner_key, cell)
+
+
+def _add_key(words: FileWords, field: Field | None, key: str, value: object) -> None:
+    if field and isinstance(value, str):
+        words.add_heading(field.name, key)
+        words.add_cells(field, [value])
+
+
+def _nested_keys(value: object) -> Iterator[tuple[str, str]]:
+    """Yield each key at any depth of ``value`` that has a single value, with that value."""
+    if isinstance(value, list):
+        for entry in value:
+            yield from _nested_keys(entry)
+    elif isinstance(value, dict):
+        for key, content in value.items():
+            if isinstance(content, str):
+                yield key, content
+            else:
+                yield from _nested_keys(content)

@@ -1,0 +1,3 @@
+adopted: 2026-01-25
+artcles:
+  - Do not dump rubbish.
