@@ -20,19 +20,23 @@ import click
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.write_output import write_files
+from generator._internal.commands.both_languages import say_in_both_languages
 from generator._internal.commands.common_options import effective_date, show_progress
 from generator._internal.commands.county.build import print_report
 from generator._internal.config.settings import load_settings
+from generator._internal.config.translations import printing_in
 from generator._internal.git.dated_commits import DatedCommit, import_commits
 from generator._internal.git.queries import uncommitted_paths
 from generator._internal.git.run_git import try_git
+from generator._internal.messages.languages import ENGLISH, SOURCE
+from generator._internal.messages.translate import _, lazy_messages
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import File
 from generator._internal.scaffold.sample_history import replay_sample
 from generator._internal.scaffold.sample_years import EXTENDED_REGISTER, with_earlier_years
 from generator._internal.scaffold.template_files import sample_files
 from generator._internal.system.disk_errors import problem_text
-from generator._internal.system.loopback_server import serving_audit_site, serving_folder
+from generator._internal.system.loopback_server import serving_audit_site, serving_folder, with_address
 from generator._internal.system.program_files import files_below
 
 SET_UP = ("schemas", "site_config", "mkdocs.yml", ".gitignore")
@@ -76,7 +80,10 @@ def build(county: Path, paths: BuildPaths) -> bool:
         notify=lambda text: click.echo(text, err=True),
         today=effective_date(None, None),
     )
-    print_report(report, time.monotonic() - started)
+    seconds = time.monotonic() - started
+    for code in (SOURCE, ENGLISH):
+        with printing_in(county, code):
+            print_report(report, seconds)
     return not (report.failures or report.errors)
 
 
@@ -93,9 +100,13 @@ def main() -> None:
     is_sound = build(county, paths)
     if port is None:
         sys.exit(0 if is_sound else 1)
-    with serving_folder(port, paths.site) as address, serving_audit_site(paths.audit, click.echo):
-        click.echo(f"公开的网站在 {address} ，按 Ctrl+C 结束")
-        click.echo(f"Open {address} (in English: {address}en/). The first address is the audit site's.")
+    with (
+        lazy_messages(),
+        serving_folder(port, paths.site) as address,
+        serving_audit_site(paths.audit, say_in_both_languages),
+    ):
+        invitation = _("Open {address} in a browser; press Ctrl+C to stop")
+        say_in_both_languages(with_address(invitation, address, paths.site))
         threading.Event().wait()
 
 

@@ -62,8 +62,8 @@ class AuditWithWorklist(AuditStep, Protocol):
 
     def write_worklist(
         self, config: CountyConfig, county: County, context: PortalContext, flags: FlagCache, lists_head: str
-    ) -> tuple[str, WriteResult]:
-        """Return the content of the worklist's front page, and write its other pages to disk."""
+    ) -> tuple[list[str], WriteResult]:
+        """Return the worklist's front page in each edition, and write its other pages to disk."""
 
 
 def run_build(

@@ -49,7 +49,7 @@ def load_languages(root: Path, codes: Sequence[str]) -> tuple[Language, ...]:
     """
     languages: list[Language] = []
     for code in codes:
-        language = _source() if code == SOURCE else load_language(root, code)
+        language = source_language() if code == SOURCE else load_language(root, code)
         if languages:
             main = languages[0]
             language = replace(
@@ -176,7 +176,8 @@ def name_and_direction(code: str, header: Mapping[str, str]) -> tuple[str, bool]
     return native, (direction or locale.text_direction) == "rtl"
 
 
-def _source() -> Language:
+def source_language() -> Language:
+    """Return simplified Chinese as one of the languages of a site."""
     return Language(SOURCE, N_("简体"), {}, {})
 
 

@@ -12,6 +12,7 @@ from operator import itemgetter
 from types import MappingProxyType
 from typing import NamedTuple, cast
 
+from generator._internal.messages.translate import current_language
 from generator._internal.model.village import Village
 from generator._internal.system.packed_text import digest_of, pack_text, unpack_text
 
@@ -166,12 +167,29 @@ class SummaryDetails(NamedTuple):
     # If ``books`` are neutral, the same books with the sums of version 0.4, for custom templates.
     released_books: Sequence[NewestBooks] = ()
     kinds: Sequence[KindFigures] = ()
+    # The fields that hold finished sentences, again for the audit site's English edition if there is one.
+    english_late: Sequence[LateRecord] = ()
+    english_newest: Mapping[str, Sequence[str]] = MappingProxyType({})
+    english_flagged: Sequence[FlaggedCorrection] = ()
+
+    def translated(self) -> SummaryDetails:
+        """Return the details as the current edition of the audit site shows them."""
+        if current_language() is None:
+            return self
+        # A village that could not be rebuilt may have a summary from before English was added.
+        return self._replace(
+            late=self.english_late or self.late,
+            newest=self.english_newest or self.newest,
+            flagged=self.english_flagged or self.flagged,
+        )
 
 
 _LISTS = {
     "kinds": KindFigures,
     "late": LateRecord,
     "flagged": FlaggedCorrection,
+    "english_late": LateRecord,
+    "english_flagged": FlaggedCorrection,
     "news": CorrectionNews,
     "per_household": HouseholdFigure,
     "books": NewestBooks,

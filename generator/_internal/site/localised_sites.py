@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 
 from generator._internal.messages import translate_message, use_language
 from generator._internal.messages.languages import SOURCE, Language
-from generator._internal.model.site import Edition, NavEntry, Page, Site
+from generator._internal.model.site import Edition, File, NavEntry, Page, Site
+from generator._internal.site.cached_parts import CachedPageGroup, LazyPage
 
 # The 404 page is served at any address, so it exists in the main language only.
 UNTRANSLATED_PAGES = ("404.html",)
@@ -76,6 +78,23 @@ def with_language_prefix(page: Page, home: str, prefix: str) -> Page:
     """Return a page of the site at ``home`` with a language's ``prefix`` before its addresses."""
     section = prefix + page.section if page.section or not home else ""
     return replace(page, url=prefix + page.url, section=section)
+
+
+def prefixed_group(page_group: CachedPageGroup, prefix: str) -> CachedPageGroup:
+    """Return ``page_group`` with a language's ``prefix`` before its name and all its paths."""
+
+    def make() -> Iterator[LazyPage | File]:
+        for output in page_group.make():
+            if isinstance(output, File):
+                yield replace(output, path=f"{prefix}{output.path}")
+            elif output[0] not in UNTRANSLATED_PAGES:
+                yield f"{prefix}{output[0]}", partial(_prefixed_page, output[1], prefix)
+
+    return replace(page_group, name=f"{prefix}{page_group.name}", make=make)
+
+
+def _prefixed_page(make: Callable[[], Page], prefix: str) -> Page:
+    return with_language_prefix(make(), "", prefix)
 
 
 def _prefixed_entry(entry: NavEntry, prefix: str) -> NavEntry:

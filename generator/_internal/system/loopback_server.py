@@ -10,6 +10,8 @@ from http.server import BaseHTTPRequestHandler, SimpleHTTPRequestHandler, Thread
 from pathlib import Path
 
 from generator._internal.messages import _
+from generator._internal.messages.languages import ENGLISH
+from generator._internal.messages.translate import translated_as, user_language
 from generator._internal.model.finding import SetupError
 
 
@@ -41,8 +43,17 @@ def serving_folder(port: int, folder: Path) -> AbstractContextManager[str]:
 def serving_audit_site(folder: Path, say: Callable[[str], None]) -> Iterator[None]:
     """Serve a demonstration's audit site, without a password, on a port of its own, and say where."""
     with serving_folder(0, folder) as address:
-        say(_("The audit site, which is not public, is at {address}").format(address=address))
+        say(with_address(_("The audit site, which is not public, is at {address}"), address, folder))
         yield
+
+
+def with_address(message: str, address: str, folder: Path) -> str:
+    """Fill in a site's ``address``. The translated message leads to the English edition in ``folder``."""
+    text = message.format(address=address)
+    reader = user_language()
+    if (reader and reader.code != ENGLISH) or not (folder / ENGLISH).is_dir():
+        return text
+    return translated_as(text, message.format(address=f"{address}{ENGLISH}/"))
 
 
 class _SitePage(SimpleHTTPRequestHandler):

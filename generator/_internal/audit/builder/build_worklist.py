@@ -16,20 +16,21 @@ from generator._internal.builder.portal.portal_context import PortalContext
 from generator._internal.builder.write_output import WriteResult, is_unchanged
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.history.log_cache import has_log
+from generator._internal.messages.languages import ENGLISH
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import County
 from generator._internal.system.cache_database import CacheDatabase
 from generator._internal.system.packed_text import digest_of
 
 _WORKLIST = "_worklist"
-_FRONT = "front of worklist"
+_FRONT = "front pages of worklist"
 _SEED = "seed of lots"
 
 
 def write_worklist(
     config: CountyConfig, county: County, context: PortalContext, flags: FlagCache, lists_head: str
-) -> tuple[str, WriteResult]:
-    """Return the worklist's first page, with which the audit site opens, and write all its others.
+) -> tuple[list[str], WriteResult]:
+    """Return the worklist's first page in each edition of the audit site, and write all its others.
 
     ``lists_head`` is the commit of the private content folder, "" where it has none of its own.
     """
@@ -43,23 +44,26 @@ def write_worklist(
     )
     inputs = digest_of(inputs, *(f"{one.folder} {one.slug} {one.name} {one.kind}" for one in county.villages))
     former = sites.get(_WORKLIST)
-    front = cache.get(_FRONT, inputs)
-    if front is not None and former.source_digest == inputs and is_unchanged(context.audit, former.stats):
-        return front.decode(), WriteResult({}, 0, 0)
+    fronts = cache.get_json(_FRONT, inputs)
+    if fronts is not None and former.source_digest == inputs and is_unchanged(context.audit, former.stats):
+        return list(fronts), WriteResult({}, 0, 0)
     # A build that changes no flag loads neither the red flags nor the templates.
-    from generator._internal.audit.builder.worklist_groups import WorklistGroups
+    from generator._internal.audit.builder.worklist_groups import groups_by_edition
     from generator._internal.audit.site.worklist_addresses import FOLDER
 
     if not former.stats:
         # Without a record nothing would remove the pages of flags that are gone.
         shutil.rmtree(context.audit / FOLDER, ignore_errors=True)
-    groups = WorklistGroups(config, county, context, flags, seed)
+        shutil.rmtree(context.audit / ENGLISH / FOLDER, ignore_errors=True)
+    editions = groups_by_edition(config, county, context, flags, seed)
+    groups = [group for edition in editions for group in edition.all()]
     target = SiteTarget(_WORKLIST, context.audit, sites)
-    written = write_changed_groups(target, groups.all(), BuiltSite(inputs, context.as_of), {})
-    content = groups.front()
-    cache.replace_all(_FRONT, inputs, content.encode())
-    groups.keep()
-    return content, written
+    written = write_changed_groups(target, groups, BuiltSite(inputs, context.as_of), {})
+    fronts = [edition.front() for edition in editions]
+    cache.replace_json(_FRONT, inputs, fronts)
+    for edition in editions:
+        edition.keep()
+    return fronts, written
 
 
 def _seed(config: CountyConfig, day: date, lists_head: str, cache: CacheDatabase) -> str:

@@ -8,6 +8,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING
 
 from generator._internal.audit.builder.build_worklist import write_worklist
+from generator._internal.messages import translate_term
 from generator._internal.model.frozen import frozen
 
 if TYPE_CHECKING:
@@ -62,7 +63,7 @@ class CountyAudit:
         from generator._internal.audit.site.audit_site import audit_plan
         from generator._internal.privacy.allowlist import load_allowances
 
-        titles = {item.name: item.title for item in config.catalogue.latest()}
+        titles = {item.name: translate_term(item.title) for item in config.catalogue.latest()}
         allowed = load_allowances(config.root).entries
         plan = audit_plan(townships, summaries, as_of, renderer, titles, allowed, remember, worklist)
         return plan.site, plan.parts

@@ -2,60 +2,85 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
 
 from generator._internal.audit.flags.flag_log import FlagState, file_store
 from generator._internal.audit.site.audit_site import worklist_site
 from generator._internal.audit.site.question_views import MOST_ROWS
-from generator._internal.audit.site.worklist import ExaminedVillage, Question, gather_worklist
-from generator._internal.audit.site.worklist_addresses import Addresses, Selection
+from generator._internal.audit.site.worklist import ExaminedVillage, Question, Worklist, gather_worklist
+from generator._internal.audit.site.worklist_addresses import Addresses, Selection, TranslatedAddresses
 from generator._internal.audit.site.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
 from generator._internal.builder.flag_cache import FlagCache
 from generator._internal.builder.portal.page_groups import LazyFile, PageGroup
 from generator._internal.builder.portal.portal_context import PortalContext
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages.translate import lazy_messages, use_language
 from generator._internal.model.receipt import Stored
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
 from generator._internal.records.receipt_store import look_up, receipt_stat
+from generator._internal.site.audit_editions import AuditEdition, audit_editions
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.public_receipts import receipt_file
 from generator._internal.site.renderer import Renderer
 from generator._internal.system.packed_text import digest_of
 
 
+def groups_by_edition(
+    config: CountyConfig, county: County, context: PortalContext, flags: FlagCache, seed: str
+) -> list[WorklistGroups]:
+    """Gather the worklist from the cached flags once, and return its groups in each edition."""
+    digests = flags.digests()
+    loaded = ((one.slug, flags.load(one.slug)) for one in county.villages if one.slug in digests)
+    examined = {slug: found for slug, found in loaded if isinstance(found, ExaminedVillage)}
+    with lazy_messages():
+        worklist = gather_worklist(config, county, examined, context.as_of, seed)
+    return [WorklistGroups(config, context, worklist, digests, edition) for edition in audit_editions(config)]
+
+
 class WorklistGroups:
-    """Makes the lazy page groups of the worklist from the cached flags."""
+    """Makes the lazy page groups of one edition of the worklist; ``digests`` cover each village's flags."""
 
     def __init__(
-        self, config: CountyConfig, county: County, context: PortalContext, flags: FlagCache, seed: str
+        self,
+        config: CountyConfig,
+        context: PortalContext,
+        worklist: Worklist,
+        digests: Mapping[str, str],
+        edition: AuditEdition,
     ) -> None:
         self._config = config
         self._setup = context.setup
-        self._digests = flags.digests()
-        loaded = ((one.slug, flags.load(one.slug)) for one in county.villages if one.slug in self._digests)
-        examined = {slug: found for slug, found in loaded if isinstance(found, ExaminedVillage)}
-        self._worklist = gather_worklist(config, county, examined, context.as_of, seed)
-        self._to = Addresses()
-        self._site = worklist_site()
+        self._digests = digests
+        self._worklist = worklist
+        self._language = edition.language
+        self._prefix = edition.prefix
+        self._to = TranslatedAddresses() if edition.prefix else Addresses()
         renderer = Renderer(config.root / "site_config" / "theme", context.cache)
-        self._pages = WorklistPages(self._worklist, self._to, renderer)
+        with use_language(self._language):
+            self._site = edition.localised(worklist_site())
+            self._pages = WorklistPages(worklist, self._to, renderer)
         self._page_renderer = PageRenderer(config.root, config.settings, context.cache, context.setup)
         self._keys = {id(question): digest_of(repr(question)) for question in self._worklist.questions}
 
     def front(self) -> str:
         """Return the content of the first page."""
-        return self._pages.listing(Selection()).content
+        with use_language(self._language):
+            return self._pages.listing(Selection()).content
 
     def keep(self) -> None:
         """Cache the rendered page frames for later builds."""
         self._page_renderer.keep()
 
-    def all(self) -> Iterator[PageGroup]:
-        """Yield every group."""
+    def all(self) -> list[PageGroup]:
+        """Return every group."""
+        with use_language(self._language):
+            return list(self._groups())
+
+    def _groups(self) -> Iterator[PageGroup]:
         worklist = self._worklist
         pages = self._pages
         to = self._to
@@ -74,7 +99,7 @@ class WorklistGroups:
         numbers = range(1, len(pages.coverage_rows) + 1)
         coverage = (self._lazy(to.coverage(number), partial(pages.coverage, number)) for number in numbers)
         yield self._group("coverage", pages.coverage_rows, lambda: coverage)
-        assets = [(to.asset(name), partial(asset_content, name)) for name in (STYLES, SCRIPT)]
+        assets = [(self._prefix + to.asset(name), partial(asset_content, name)) for name in (STYLES, SCRIPT)]
         yield self._group("assets", (), lambda: assets)
 
     def _lists(self, scope: Selection, shared: str) -> PageGroup:
@@ -104,6 +129,8 @@ class WorklistGroups:
 
         def make() -> Iterator[LazyFile]:
             yield self._lazy(self._to.village(slug), partial(self._pages.village, village))
+            if self._prefix:
+                return
             # Copies, since the audit site is served apart from the public one.
             for stored in (look_up(worklist.store, sha256) for sha256 in receipts):
                 if stored.is_sound:
@@ -124,7 +151,13 @@ class WorklistGroups:
         return "".join(self._keys[id(question)] for question in questions)
 
     def _group(self, name: str, inputs: object, make: Callable[[], Iterable[LazyFile]]) -> PageGroup:
-        return PageGroup(name, digest_of(self._setup, repr(inputs)), make)
+        return PageGroup(self._prefix + name, digest_of(self._setup, repr(inputs)), make)
 
     def _lazy(self, url: str, make: Callable[[], Page], section: str = "") -> LazyFile:
-        return url, lambda: self._page_renderer.print(self._site, replace(make(), section=section))
+        return self._prefix + url, partial(self._rendered, make, section)
+
+    def _rendered(self, make: Callable[[], Page], section: str) -> bytes:
+        with use_language(self._language):
+            page = make()
+            page = replace(page, url=self._prefix + page.url, section=self._prefix + section)
+            return self._page_renderer.print(self._site, page)

@@ -48,7 +48,9 @@ def timeliness_board(
         place=place,
         as_of=as_of,
         rows=[_village_row(summary, names) for summary in villages],
-        late=[_late_row(summary, entry) for summary in villages for entry in summary.details.late],
+        late=[
+            _late_row(summary, entry) for summary in villages for entry in summary.details.translated().late
+        ],
         unpublished=[(one.name, items) for one in villages if (items := unpublished_items(one))],
     )
     title = _("Timeliness (internal)")
@@ -64,7 +66,7 @@ def items_board(
     rows = []
     for summary in villages:
         cells = []
-        newest = summary.details.newest
+        newest = summary.details.translated().newest
         for item in items:
             period, state = newest.get(item, ("", ""))
             cells.append((titles.get(item, item), f"{period} {states[state]}" if state else ""))

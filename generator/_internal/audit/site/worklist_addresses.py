@@ -86,3 +86,13 @@ class Addresses:
     def asset(self, name: str) -> str:
         """Return the address of the style sheet or the script."""
         return f"{FOLDER}{name}"
+
+
+class TranslatedAddresses(Addresses):
+    """The addresses within a language's folder. Receipts and attachments exist once, above that folder."""
+
+    def receipt(self, slug: str, stored: Stored) -> str:
+        return "../" + super().receipt(slug, stored)
+
+    def answer_file(self, slug: str, stored: Stored) -> str:
+        return "../" + super().answer_file(slug, stored)

@@ -48,12 +48,12 @@ def write_portal(
     context: PortalContext,
     sites: BuiltSites,
     cache: CacheDatabase,
-    worklist: str | None = "",
+    worklists: Sequence[str] | None = (),
 ) -> WriteResult:
     """Write the portal, the theme's assets and the audit site, each only where its inputs changed.
 
     The villages' sites must be written already: the portal's search reads their titles from there.
-    ``worklist`` is the content with which the audit site opens; with None that site is left as it is.
+    ``worklists`` has the content that opens each edition of the audit site; None leaves that site as it is.
     """
     failed = [village for village in county.villages if village.slug in context.unbuilt]
     summaries = _summaries_digest(county, villages, failed, context)
@@ -63,13 +63,13 @@ def write_portal(
     pages = digest_of(summaries, roots, day) if config.settings.has_downloads else summaries
     inputs = {
         PORTAL: digest_of(pages, roots, json.dumps(context.facts())),
-        AUDIT: digest_of(summaries, day, worklist or ""),
+        AUDIT: digest_of(summaries, day, *(worklists or ())),
     }
 
     folders = {PORTAL: context.site, AUDIT: context.audit}
     intact = {name for name, folder in folders.items() if is_unchanged(folder, sites.get(name).stats)}
     stale = [name for name in folders if name not in intact or sites.get(name).source_digest != inputs[name]]
-    if worklist is None and AUDIT in stale:
+    if worklists is None and AUDIT in stale:
         stale.remove(AUDIT)
     if not stale:
         return WriteResult({}, 0, 0)
@@ -95,7 +95,7 @@ def write_portal(
             groups, downloads = renderer.portal()
             results.append(write_changed_groups(target, groups, built, downloads, manifest))
         else:
-            results.append(write_changed_groups(target, renderer.board(worklist or ""), built, {}))
+            results.append(write_changed_groups(target, renderer.board(worklists or ()), built, {}))
     renderer.keep()
     aggregates.save(is_all=len(stale) == len(folders))
     return WriteResult(

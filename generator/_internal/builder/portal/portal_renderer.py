@@ -16,8 +16,10 @@ from generator._internal.messages.languages import Language
 from generator._internal.model.site import TITLES, File, Page, Site, page_path
 from generator._internal.model.village import Township, Village
 from generator._internal.reports.village_summaries import VillageSummary, digest_of_villages
+from generator._internal.site.audit_editions import AuditEdition, audit_editions
 from generator._internal.site.cached_parts import CachedPageGroup, LazyPage, Remember
-from generator._internal.site.mkdocs.assets import linked_files, public_files, theme_files
+from generator._internal.site.localised_sites import prefixed_group
+from generator._internal.site.mkdocs.assets import language_files, linked_files, public_files, theme_files
 from generator._internal.site.mkdocs.manual import reading_pages
 from generator._internal.site.mkdocs.own_pages import NOTES_STYLE, own_pages
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
@@ -72,20 +74,36 @@ class PortalRenderer:
         download_digests = {f"{DOWNLOADS}{file.name}": file.sha256 for file in downloads.files}
         return [*groups, self._static_group("assets", self._public)], download_digests
 
-    def board(self, worklist: str = "") -> list[PageGroup]:
-        """Return the audit site's page groups; its front page begins with the content ``worklist``."""
+    def board(self, worklists: Sequence[str] = ()) -> list[PageGroup]:
+        """Return the audit site's page groups; each edition opens with its entry in ``worklists``."""
+        editions = audit_editions(self._config)
+        groups = []
+        for edition, worklist in zip(editions, worklists or [""] * len(editions), strict=True):
+            groups += self._audit_groups(edition, worklist)
+        return [*groups, self._static_group("assets", partial(self._audit_assets, editions))]
+
+    def _audit_groups(self, edition: AuditEdition, worklist: str) -> list[PageGroup]:
         context = self._context
-        site, page_groups = context.audit_step.plan(
-            self._config,
-            self._townships,
-            self._summaries,
-            context.as_of,
-            self._renderer,
-            self._remember,
-            worklist,
-        )
-        groups = [self._group(page_group, site, None) for page_group in page_groups]
-        return [*groups, self._static_group("assets", lambda: self._assets)]
+        with use_language(edition.language):
+            site, page_groups = context.audit_step.plan(
+                self._config,
+                self._townships,
+                self._summaries,
+                context.as_of,
+                self._renderer,
+                self._remember,
+                worklist,
+            )
+        site = edition.localised(site)
+        if edition.prefix:
+            page_groups = [prefixed_group(page_group, edition.prefix) for page_group in page_groups]
+        return [self._group(page_group, site, edition.language) for page_group in page_groups]
+
+    def _audit_assets(self, editions: Sequence[AuditEdition]) -> tuple[File, ...]:
+        languages = [edition.language for edition in editions if edition.language]
+        if not languages:
+            return self._assets
+        return (*self._assets, *language_files(self._page_renderer, languages))
 
     def keep(self) -> None:
         """Cache the rendered page frames for later builds."""

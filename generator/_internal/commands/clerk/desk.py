@@ -6,15 +6,18 @@ import os
 import sys
 import threading
 import webbrowser
+from dataclasses import replace
 from pathlib import Path
 
 import click
 
+from generator._internal.commands.both_languages import say_in_both_languages
 from generator._internal.commands.clerk.county_desk import checked_address, serve_county_desk
 from generator._internal.commands.common_options import china_now, root_option
 from generator._internal.commands.terminal import TERMINAL, say
 from generator._internal.messages import N_, _
 from generator._internal.messages.languages import ASKED
+from generator._internal.messages.translate import lazy_messages
 
 
 @click.command()
@@ -102,7 +105,7 @@ def desk(
     from generator._internal.desk.web.background import start_clean_up
 
     # The desk shows what hooks answer, and its pages are in the county's language.
-    os.environ.pop(ASKED, None)
+    chosen_language = os.environ.pop(ASKED, None)
     if demo:
         from generator._internal.desk.hosting.demonstration import PASSWORD, open_demonstration
 
@@ -113,11 +116,19 @@ def desk(
                     "it accepts only --home, --port and --no-browser"
                 )
             )
-        with open_demonstration(home or _user_folder() / "demo", port, china_now, TERMINAL) as shown:
+        console = TERMINAL if chosen_language else replace(TERMINAL, say=say_in_both_languages)
+        folder = home or _user_folder() / "demo"
+        with lazy_messages(), open_demonstration(folder, port, china_now, console) as shown:
             if not no_browser:
                 threading.Timer(2, webbrowser.open, [f"{shown.address}/"]).start()
             serve_county_desk(
-                shown.root, shown.home, shown.port, shown.address, shown.site, demo_password=PASSWORD
+                shown.root,
+                shown.home,
+                shown.port,
+                shown.address,
+                shown.site,
+                demo_password=PASSWORD,
+                console=console,
             )
         return
     home = home or _user_folder()

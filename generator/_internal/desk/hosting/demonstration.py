@@ -42,7 +42,7 @@ from generator._internal.scaffold.template_files import shipped_folder
 from generator._internal.server.desk_service import DeskPaths
 from generator._internal.system.console import Console
 from generator._internal.system.file_lock import LockTimeoutError, file_lock
-from generator._internal.system.loopback_server import serving_audit_site, serving_folder
+from generator._internal.system.loopback_server import serving_audit_site, serving_folder, with_address
 
 PASSWORD = "yanshi-kouling"  # noqa: S105 (the sign-in page shows it)
 _PLACES = {
@@ -117,7 +117,7 @@ def _serve(
         serving_audit_site(BuildPaths.below(work).audit, console.say),
     ):
         _make_accounts(root, paths.home, address, clock)
-        console.say(_("The public site is at {address}").format(address=settings.site_url))
+        console.say(with_address(_("The public site is at {address}"), settings.site_url, target / CURRENT))
         console.say(
             _(
                 "The demonstration accounts are on the sign-in page, one click each; "
