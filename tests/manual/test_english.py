@@ -32,11 +32,10 @@ def documented_keys(chapter: str) -> list[str]:
     return sorted(key for cell in cells for key in named(cell) if not key.startswith("{"))
 
 
-def test_only_the_chapters_on_the_desk_and_the_server_are_untranslated():
+def test_only_the_chapters_on_the_server_are_untranslated():
     chinese = {name for name in CHAPTERS if is_chinese(source_of(name))}
 
     assert {name for name in chinese if f"{name}.en" not in CHAPTERS} == {
-        "desk",
         "operators",
         "backup",
         "server",

@@ -33,6 +33,7 @@ SECTIONS = {
         "clerks",
         "clerks.en",
         "desk",
+        "desk.en",
         "auditors",
         "auditors.en",
         "operators",
