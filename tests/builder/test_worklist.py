@@ -65,3 +65,31 @@ def test_the_audit_site_follows_answers_days_and_rows_and_the_public_side_knows_
     assert "其中 1 件是以前问过" in front(root)
     assert re.search("没有列出、还没有办结的</h2>\n<p[^>]*><a[^>]*>青石村", front(root))
     assert f"#{flag.id}-1".encode() not in b"".join(tree(root / "site-audit").values())
+
+
+def test_the_english_edition_comes_and_goes_with_the_setting_and_has_no_broken_link(tmp_path: Path):
+    root = small_county(tmp_path / "county")
+    settings = root / "site_config/county.yaml"
+    chinese_settings = settings.read_text("utf-8")
+    settings.write_text(f"{chinese_settings}\nlanguage: en\n", "utf-8")
+    build(root)
+    pages = {path: path.read_text("utf-8") for path in (root / "site-audit/en").rglob("*.html")}
+    village = pages[root / "site-audit/en/flags/village-qingshi.html"]
+    targets = {
+        path.parent / link
+        for path, page in pages.items()
+        for link in re.findall(r'(?:href|src)="([^"#:]+)["#]', page)
+    }
+
+    assert re.search(r'href="(\./)?en/" hreflang="en"', front(root))
+    assert 'href="../../flags/village-qingshi.html" hreflang="zh-Hans"' in village
+    assert f"{RECEIPT}.jpg" in village
+    assert "October 2026, line" in village
+    assert [path for path, page in pages.items() if re.search("2026年|没有", page)] == []
+    assert [target for target in targets if not target.exists()] == []
+    assert not (root / "site/en").exists()
+
+    settings.write_text(chinese_settings, "utf-8")
+    build(root)
+    assert [path for path in tree(root / "site-audit") if path.startswith("en/")] == []
+    assert "hreflang" not in front(root)

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from generator._internal.messages import N_, _
 from generator._internal.messages.languages import ASKED, ENGLISH, EXTRA_FACTS, SOURCE, SOURCE_CODES, Language
 from generator._internal.messages.shipped_catalogue import CHINESE_CATALOGUE, LOCALE, read_shipped
-from generator._internal.messages.translate import user_reads
+from generator._internal.messages.translate import LazyText, for_user, reader_reads, user_reads
 from generator._internal.model.finding import HaltError, SetupError
 
 if TYPE_CHECKING:
@@ -96,6 +96,14 @@ def load_user_language(root: Path, code: str) -> Language:
 def printing_in(root: Path, code: str) -> AbstractContextManager[None]:
     """Within the block, print in the language that a user asks for; raises HaltError if there is none."""
     return nullcontext() if code in SOURCE_CODES else user_reads(load_user_language(root, code))
+
+
+def in_english(text: str) -> str:
+    """Return a lazy message in the package's English, whatever the user reads; other text is unchanged."""
+    if not isinstance(text, LazyText):
+        return text
+    with reader_reads(load_language(LOCALE, ENGLISH)):
+        return for_user(text)
 
 
 def language_of_page(root: Path, page: bytes) -> Language | None:

@@ -124,6 +124,8 @@ def desk_term(name: str) -> str:
     plain = {
         stored_word("主体", "Entity"): NP_("at the desk", "Entity"),
         stored_word("公开主体", "Disclosed by"): NP_("at the desk", "Disclosed by"),
+        # No schema has this column, so the schemas' terms do not translate it.
+        stored_word("审批人", "Approver"): N_("Approver"),
     }
     term = translate_term(name)
     return translate_message(plain[term]) if term in plain else term

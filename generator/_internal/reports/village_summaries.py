@@ -88,6 +88,8 @@ class HouseholdFigure(NamedTuple):
     amount: str
     since: str
     period: str
+    # The period as a file's name has it, from which other languages make its title.
+    stem: str = ""
 
 
 class KindFigures(NamedTuple):

@@ -13,11 +13,14 @@ from jinja2 import Environment
 from generator._internal.config.settings import load_settings
 from generator._internal.config.translations import load_language
 from generator._internal.desk.web.background import start_warm_up
-from generator._internal.desk.web.submitting.stored_notes import translatable_note
 from generator._internal.desk.web.template_wording import add_wording
+from generator._internal.desk.web.views.diff_view import change_counts
+from generator._internal.importer.staging.table_csv import difference
+from generator._internal.messages.stored_notes import translatable_note
 from generator._internal.messages.translate import for_user, reader_reads, user_reads
 from generator._internal.model.finding import SetupError
 from generator._internal.model.period import Period
+from tests.support.counties import sample_config
 from tests.support.desk.accounts import ADDRESS, PASSWORD, Desk, Person
 from tests.support.desk.clerks import OPENING, Page, git, hand_in, ledger, one_village, waiting, work_of
 from tests.support.sample import ROOT
@@ -165,3 +168,22 @@ def test_a_stored_note_is_translated_whole_or_not_at_all(note, is_translated):
     assert lazy == note
     assert ("原表" not in shown) is is_translated
     assert re.findall(r"\d", shown) == re.findall(r"\d", note)
+
+
+def test_the_board_names_the_problem_of_a_draft_in_the_language_of_each_reader(desk):
+    clerk = desk.person("clerk")
+    clerk.get(work_of(clerk.put_in("wrong.csv", ledger(OPENING, ROWS[1].replace("10-09", "13-09")))))
+
+    assert "is not a date" in in_english(clerk).board().text
+    clerk.get("/language/zh-Hans")
+    assert "不是日期" in clerk.board().text
+
+
+def test_one_added_row_is_counted_in_the_singular():
+    schema = sample_config().catalogue.versions["finance"][-1].schema
+    row = ("1",) * len(schema.fields)
+
+    with reader_reads(load_language(ROOT, "en")):
+        counts = [for_user(text) for text in change_counts(difference(schema, [], [row]))]
+
+    assert counts == ["1 row added"]

@@ -379,7 +379,7 @@ class FlagLog:
             for rule in raised[name]:
                 unasked.setdefault(rule, []).append(name)
         gone = [
-            GoneFlag(name, steps, is_unsure, (standing or {}).get(name, ""), "".join(unfit))
+            GoneFlag(name, steps, is_unsure, (standing or {}).get(name, ""), join_texts("", unfit))
             for name, steps in self.steps.items()
             if name not in raised
         ]

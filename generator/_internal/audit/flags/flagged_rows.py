@@ -19,6 +19,7 @@ from generator._internal.diff.redaction import HIDDEN, redact_text
 from generator._internal.diff.text_table import normalise_number
 from generator._internal.formats.cells.simplified import forms_of
 from generator._internal.messages import translate_message
+from generator._internal.messages.masked_messages import masked_message
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.model.item import Field
 from generator._internal.model.receipt import ROLE
@@ -181,9 +182,9 @@ def without_names_of(rows: Iterable[Row], message: str) -> str:
             fields = row.table.schema.fields
             cells = [(field.name, row.text(field.name)) for field in fields if field.type == "string"]
             for index, hit in named_hits(cells):
-                message = message.replace(cells[index][1][hit.start : hit.end], hit.mask)
+                message = masked_message(message, cells[index][1][hit.start : hit.end], hit.mask)
             if row.resource.item.is_private and len(name := row.role("person")) > 1:
-                message = message.replace(name, "某某")
+                message = masked_message(message, name, "某某")
     return message
 
 
@@ -216,7 +217,10 @@ def _officers_names(books: Books) -> re.Pattern[str] | None:
 
 def without_leaks(text: str) -> str:
     """Return a sentence without identifiers, and without names that it ties to an illness or to welfare."""
+    translatable = text
     for hit in reversed(_detected(text)):
         if hit.mask or hit.is_error:
-            text = text[: hit.start] + (hit.mask or translate_message(HIDDEN)) + text[hit.end :]
-    return text
+            mask = hit.mask or translate_message(HIDDEN)
+            translatable = masked_message(translatable, text[hit.start : hit.end], mask)
+            text = text[: hit.start] + mask + text[hit.end :]
+    return translatable if translatable == text else text

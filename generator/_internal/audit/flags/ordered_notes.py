@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, join_texts, translate_message, translate_term
+from generator._internal.messages.translate import in_current_language
 from generator._internal.model.flag import Flag, NotCompared
 
 
@@ -14,15 +15,17 @@ def ordered_notes(notes: Sequence[NotCompared]) -> dict[str, list[str]]:
     found: dict[str, dict[str, None]] = {}
     for note in sorted((one for one in notes if not one.lacks), key=lambda one: -(one.amount or 0)):
         form = _("{amount} yuan involved: {reason}") if note.amount else "{reason}"
-        sentence = form.format(amount=note.amount and money(note.amount), reason=note.reason)
+        sentence = form.format(
+            amount=note.amount and money(note.amount), reason=in_current_language(note.reason)
+        )
         found.setdefault(sentence, {})[note.name] = None
     if lacking := dict.fromkeys(one.lacks for one in notes if one.lacks):
-        found[
-            said_of_lacking(
-                join_texts(N_(", "), (translate_term(translate_message(str(one))) for one in lacking))
-            )
-        ] = {}
+        found[said_of_lacking(join_texts(N_(", "), map(_name_of_lacking, lacking)))] = {}
     return {sentence: list(names) for sentence, names in found.items()}
+
+
+def _name_of_lacking(records: str) -> str:
+    return translate_term(translate_message(str(in_current_language(records))))
 
 
 def said_of_lacking(records: str) -> str:

@@ -26,12 +26,15 @@ from generator._internal.audit.site.worklist_views import (
     RowView,
     StepView,
 )
+from generator._internal.messages.stored_notes import translatable_note
 from generator._internal.messages.translate import (
     N_,
     NP_,
     _,
+    current_language,
     desk_term,
     in_current_language,
+    lazy_messages,
     ngettext,
     translate_message,
 )
@@ -104,10 +107,11 @@ class QuestionViews:
             innocent=translate_message(rule.innocent),
             rows=links,
             state=status.state.value,
-            state_title=status.reopening or translate_message(STATE_LABELS[status.state]),
+            state_title=in_current_language(status.reopening)
+            or translate_message(STATE_LABELS[status.state]),
             age=self._age(question),
             is_overdue=_is_overdue(status.state, status.age(self._worklist.as_of)),
-            note=status.note,
+            note=in_current_language(status.note),
             last=self._step(village.slug, status.steps[-1]) if is_replied else None,
             button=self._to.button(question),
             lead=next(filter(None, (row.lead for row in rows)), ""),
@@ -133,11 +137,10 @@ class QuestionViews:
         return [row for row in question.flag.rows if row.village in self._worklist.villages]
 
     def _row_title(self, question: Question, row: FlaggedRow) -> str:
-        table = (
-            row.title
-            if row.village == question.village.slug
-            else self._worklist.names[row.village] + row.title
-        )
+        table = in_current_language(row.title)
+        if row.village != question.village.slug:
+            gap = " " if current_language() else ""
+            table = self._worklist.names[row.village] + gap + table
         return _("{table}, line {line}").format(table=table, line=row.line) if row.line else table
 
     def _age(self, question: Question) -> str:
@@ -202,11 +205,14 @@ class QuestionViews:
 
     def _gone(self, slug: str, gone: GoneFlag) -> GoneView:
         days = FlagStatus(gone.state, gone.asked_on).age(self._worklist.as_of)
+        matter = in_current_language(translatable_note(gone.matter))
+        with lazy_messages():
+            sentence = gone.sentence
         return GoneView(
             gone.id,
             Link(self._worklist.names[slug], self._to.gone(slug, gone)),
-            gone.sentence,
-            gone.as_asked,
+            in_current_language(sentence),
+            gone.as_asked.replace(gone.matter, matter),
             [self._step(slug, step) for step in gone.steps],
             self._to.gone_button(slug, gone),
             heading=_("Asked earlier but no longer listed"),

@@ -81,7 +81,9 @@ def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
     matter = _matter(worklist, question, unclosed)
     days = question.status.age(worklist.as_of)
     if question.status.reopening:
-        reason = _("{matter}: {state}.").format(matter=matter, state=question.status.reopening)
+        reason = _("{matter}: {state}.").format(
+            matter=matter, state=in_current_language(question.status.reopening)
+        )
     elif question.state is FlagState.OPEN:
         reason = _("{matter}. The question has not been asked yet.").format(matter=matter)
     elif question.state is FlagState.UNKNOWN:

@@ -45,7 +45,7 @@ class AdmissionRequest:
 def read_request(code: str) -> AdmissionRequest:
     """Return the request that ``code`` stands for; raises GitRefusedError for a damaged one."""
     refusal = GitRefusedError(
-        _("The request code is incomplete or mistyped. Ask the person to press “复制” and send it again.")
+        _("The request code is incomplete or mistyped. Ask the person to press “Copy” and send it again.")
     )
     word = "".join(code.split())
     try:

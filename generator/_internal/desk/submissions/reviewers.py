@@ -23,6 +23,7 @@ from generator._internal.desk.submissions.reviewer_lists import ReviewerLists
 from generator._internal.desk.submissions.submission import Reviewer
 from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository, damaged_key_error
 from generator._internal.messages import _
+from generator._internal.messages.translate import ngettext
 from generator._internal.programs.locked_keys import (
     DamagedKeyError,
     UnlockedKey,
@@ -67,7 +68,11 @@ class FailedAttempts:
                 )
             )
         return GitRefusedError(
-            _("Wrong passphrase; not signed. You can try {count} more times").format(count=left)
+            ngettext(
+                "Wrong passphrase; not signed. You can try {count} more time",
+                "Wrong passphrase; not signed. You can try {count} more times",
+                left,
+            ).format(count=left)
         )
 
     def right(self, name: str) -> None:

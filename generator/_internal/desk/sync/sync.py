@@ -38,6 +38,7 @@ from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
 from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.git.run_git import git_lines
 from generator._internal.messages import N_, _, translate_message
+from generator._internal.messages.translate import ngettext
 from generator._internal.model.finding import HaltError
 from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.server.sync.carry_along import CarryAlong, lists_address
@@ -110,7 +111,11 @@ class Sync:
         output = [line for clone in reversed(clones) for line in _send(clone, take_in)]
         report.append(_("sent to the county"))
         if waiting := refs_below(self._record_roots.main_repository.repo_root, WAITING_FOLDER):
-            report.append(_("{count} still waits for review").format(count=len(waiting)))
+            report.append(
+                ngettext(
+                    "{count} still waits for review", "{count} still wait for review", len(waiting)
+                ).format(count=len(waiting))
+            )
         report += dict.fromkeys(private_sync.notes)
         if has_new_commits or private_sync.server_output:
             self._note_publishing([*private_sync.server_output, *output])
@@ -240,7 +245,11 @@ class Sync:
                 count = self._remote_merge.take(record_root, theirs, is_trusted=False)
             except GitRefusedError as refusal:
                 raise GitRefusedError(_("; ").join((*report, str(refusal)))) from None
-            report.append(_("Main branch: {count} new commits").format(count=count))
+            report.append(
+                ngettext("Main branch: {count} new commit", "Main branch: {count} new commits", count).format(
+                    count=count
+                )
+            )
         self._delete_refs(
             repository, f"refs/remotes/{_BUNDLE_REMOTE}/", f"refs/remotes/cunwu-{_BUNDLE_REMOTE}/"
         )
@@ -278,7 +287,16 @@ class Sync:
         count = 0 if theirs is None else self._remote_merge.take(clone.record_root, theirs, is_trusted=True)
         adopted = self.adopt(clone.repository, clone.remote)
         report = [adopted] if adopted and clone.folder == self._record_roots.main_repository.repo_root else []
-        return [*report, _("Main branch: {count} new commits").format(count=count)] if count else report
+        return (
+            [
+                *report,
+                ngettext("Main branch: {count} new commit", "Main branch: {count} new commits", count).format(
+                    count=count
+                ),
+            ]
+            if count
+            else report
+        )
 
     def _adopt_submissions(self, repository: Repository, source: str, *, is_trusted: bool) -> str:
         """Create branches for the new submissions of ``source``, and return a message with their count."""
@@ -320,7 +338,14 @@ class Sync:
                 count += repository.move([(local_ref, commit, "")], source)
         self._delete_merged(repository, waiting)
         if count or not is_trusted:
-            report.insert(0, _("Received {count} submissions awaiting review").format(count=count))
+            report.insert(
+                0,
+                ngettext(
+                    "Received {count} submission awaiting review",
+                    "Received {count} submissions awaiting review",
+                    count,
+                ).format(count=count),
+            )
         return _("; ").join(report)
 
     def _delete_merged(self, repository: Repository, waiting: Mapping[str, str]) -> None:

@@ -64,6 +64,7 @@ from generator._internal.importer.recognise.table_identity import (
 )
 from generator._internal.importer.recognise.value_aliases import spellings_for, suggested_words
 from generator._internal.messages import _
+from generator._internal.messages.translate import translate_term, translated_as
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
@@ -265,7 +266,13 @@ def _book_of(
         book |= group_as_entity(plan, item.schema, answers.titles, label)
     plan.findings += [
         reporter.finding(
-            "sheet-column-filled", None, location, under=name, column=name, source=_("Title"), value=word
+            "sheet-column-filled",
+            None,
+            location,
+            under=name,
+            column=name,
+            source=_("Title"),
+            value=translated_as(word, translate_term(word)),
         )
         for name, word in book.items()
         for location in [location for location, column in plan.added.items() if column.name == name][:1]

@@ -136,7 +136,7 @@ def _list_totals(village_data: VillageData) -> Iterator[HouseholdFigure]:
         for resource in village_data.checked_village.package.resources
         if resource.item.is_private and not resource.is_held_back and resource.period.kind != "day"
     ]
-    by_scheme: dict[tuple[str, str], list[Resource]] = {}
+    by_scheme: dict[tuple[str, str, str], list[Resource]] = {}
     for resource in lists:
         by_scheme.setdefault((resource.item.name, resource.slug), []).append(resource)
     for resources in by_scheme.values():
@@ -156,7 +156,7 @@ def _list_totals(village_data: VillageData) -> Iterator[HouseholdFigure]:
 
 
 def _household_figure(figure: str, entity: str, period: Period, amount: Decimal) -> HouseholdFigure:
-    return HouseholdFigure(figure, entity, str(amount), period.start.isoformat(), period.title)
+    return HouseholdFigure(figure, entity, str(amount), period.start.isoformat(), period.title, period.text)
 
 
 def households_digest(summaries: Sequence[VillageSummary]) -> str:
@@ -196,13 +196,14 @@ def comparison_groups(summaries: Sequence[VillageSummary]) -> list[ComparisonGro
             key = (summary.kind, size_class(households), total.figure, total.entity)
             amount = per_household(Decimal(total.amount), households)
             periods = amounts_by_group.setdefault(key, {})
-            periods.setdefault((total.since, total.period), []).append((summary.name, amount))
+            periods.setdefault((total.since, total.period, total.stem), []).append((summary.name, amount))
     groups = []
     for (kind, size, figure, entity), periods in sorted(amounts_by_group.items()):
         enough = [period for period in sorted(periods) if len(periods[period]) >= LEAST]
         most = max(len(values) for values in periods.values())
         period = enough[-1] if enough else max(p for p in periods if len(periods[p]) == most)
-        groups.append(
-            ComparisonGroup(kind, size, figure, entity, period[1], tuple(periods[period]), period[0])
-        )
+        since, title, stem = period
+        if stem:
+            title = Period.parse(stem).title
+        groups.append(ComparisonGroup(kind, size, figure, entity, title, tuple(periods[period]), since))
     return groups

@@ -33,10 +33,10 @@ _STEPS = (
         N_("Fix the red cells and check the amounts"),
         N_(
             "The desk shows the totals beside your table and asks one question at a time. Red cells are "
-            "errors: fix them and press “保存并重新检查” (Save and check again). If the table's own total "
-            "or balance matches, the desk shows “已核对” (Verified). If the table has neither, "
+            "errors: fix them and press “Save and check again”. If the table's own total "
+            "or balance matches, the desk shows that it was checked. If the table has neither, "
             "the desk asks for the passbook balance or the total on the payment slip. You can continue "
-            "without it, and the desk shows “未核对” (Not verified). Your original file is not changed."
+            "without it, and the desk shows “Not verified”. Your original file is not changed."
         ),
         "2-mend.png",
         N_(
@@ -47,9 +47,9 @@ _STEPS = (
     (
         N_("Attach receipts (skip if none)"),
         N_(
-            "Press “附票据” (Attach receipt) and choose the entry. "
-            "Take a photo or choose an image or PDF, add a short description, and press “看一看，再附上” "
-            "(Look, then attach). On the next page, black out any numbers, faces and signatures, "
+            "Press “Attach receipt” and choose the entry. "
+            "Take a photo or choose an image or PDF, add a short description, and press "
+            "“Look, then attach”. On the next page, black out any numbers, faces and signatures, "
             "then tick the box and attach the receipt. Location data is removed from photos automatically."
         ),
         "3-receipt.png",
@@ -73,7 +73,7 @@ _STEPS = (
     (
         N_("Submit"),
         N_(
-            "Press “提交” (Submit), then copy the message on the page and send it to the reviewer. "
+            "Press “Submit”, then copy the message on the page and send it to the reviewer. "
             "You can leave the posting dates and place blank if they have not been decided. "
             "If you are replacing published content, give a reason for the correction; villagers will see it."
         ),
@@ -88,14 +88,14 @@ _STEPS = (
         N_(
             "The reviewer (for example, the supervisory committee) checks the totals, "
             "the original table and the receipts on a phone. They enter their own password "
-            "and press “通过” (Approve), or return the table with a reason. The preparer "
+            "and press “Approve”, or return the table with a reason. The preparer "
             "and the reviewer must have different roles. Once the table is on the website, the desk shows "
-            "“已经公开” (Published) and offers a message for the WeChat group and a notice to print."
+            "“Published” and offers a message for the WeChat group and a notice to print."
         ),
         "6-review.png",
         N_(
             "The review page: check the totals, entries, original table and receipts, enter your password, "
-            "and press “通过” (Approve)"
+            "and press “Approve”"
         ),
     ),
 )

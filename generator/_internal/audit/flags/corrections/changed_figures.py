@@ -12,7 +12,7 @@ from generator._internal.diff.table_diff import CellChange
 from generator._internal.history.corrections.changed_parties import PARTIES
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.moved_money import changed_cells
-from generator._internal.messages import _, pgettext, translate_message, translate_term
+from generator._internal.messages import _, join_texts, pgettext, translate_message, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.receipt import ROLE
 
@@ -80,4 +80,4 @@ def _change_of(cell: CellChange, item: DisclosureItem, books: CorrectedBooks) ->
         return _("{column} changed").format(column=_column_of(cell))
     texts = (redact_text(text, cell.column) for text in (cell.before, cell.after))
     old, new = (quoted(books, text, ()) or _("(empty)") for text in texts)
-    return f"{_column_of(cell)} {old} → {new}"
+    return join_texts(" ", (_column_of(cell), old, "→", new))

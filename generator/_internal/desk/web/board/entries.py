@@ -24,7 +24,8 @@ from generator._internal.desk.web.submitting.same_day_events import content_of, 
 from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.desk.web.views.ticked_reasons import translatable_reason
 from generator._internal.messages import N_, _, join_texts, pgettext, translate_message, translate_term
-from generator._internal.messages.translate import translated_as
+from generator._internal.messages.languages import ENGLISH
+from generator._internal.messages.translate import user_language
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
@@ -322,8 +323,7 @@ class EntryMaker:
     def _draft(self, upload: Upload) -> Entry:
         url = f"/works/{upload.key}"
         name = self._draft_name(upload)
-        # A draft stores only the Chinese text of its problem. Its own page has the translation.
-        problem = translated_as(upload.found.problem, _("Something still needs fixing"))
+        problem = _draft_problem(upload)
         note = _("{name}: {problem}").format(name=name, problem=problem or _("not submitted yet"))
         button = Button(_("Continue") if upload.document is None else _("Go on writing"), url)
         return Entry(
@@ -559,3 +559,12 @@ class EntryMaker:
         )
         button = Button(_("Register a posting"), f"{entry.url}#wall") if self._prepares else None
         return replace(entry, turn=Turn.CLERK, task=task, button=button)
+
+
+def _draft_problem(upload: Upload) -> str:
+    """Return a draft's first error for its reader. Drafts of earlier releases have no English text."""
+    found = upload.found
+    reader = user_language()
+    if not found.problem or reader is None or reader.code != ENGLISH:
+        return found.problem
+    return found.english_problem or _("Something still needs fixing")

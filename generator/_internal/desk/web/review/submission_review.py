@@ -25,7 +25,6 @@ from generator._internal.desk.web.stores.table_location import TablePath, parse_
 from generator._internal.desk.web.submitting.clerk_reminders import by_rule_in
 from generator._internal.desk.web.submitting.earlier_submissions import returned_before
 from generator._internal.desk.web.submitting.previews import changes_of_submission
-from generator._internal.desk.web.submitting.stored_notes import translatable_note
 from generator._internal.desk.web.views.contacts_view import contact_changes, village_of
 from generator._internal.desk.web.views.diff_view import TableChanges, table_changes
 from generator._internal.desk.web.views.submission_view import changed_paths
@@ -34,6 +33,7 @@ from generator._internal.diff.row_updates import only_adds_receipts
 from generator._internal.git.queries import NO_VERSIONS
 from generator._internal.importer.staging.preview_checks import with_staged
 from generator._internal.messages import _, translate_message
+from generator._internal.messages.stored_notes import translatable_note
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Publication, Resource
 from generator._internal.records.record_path import parse_record_path

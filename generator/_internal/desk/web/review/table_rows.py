@@ -9,6 +9,7 @@ from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.desk.submissions.submission_contents import SubmittedVersions
 from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages.translate import ngettext
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.table import Table
@@ -70,12 +71,17 @@ def rows_with_parties(
     named = fit_lines(read_party_lines(parties.ours, year) or (), keys)[0]
     stored = {line.key.number: line.parties for line in read_party_lines(parties.before or b"", year) or ()}
     before: Mapping[int, Parties] = {at: stored.get(key.number, Parties()) for at, key in enumerate(keys)}
-    text = _(
-        "{count} rows name a payee, handler or approver. Please check them among the rows; "
-        "they are not published."
+    text = ngettext(
+        "{count} row names a payee, handler or approver. "
+        "Please check them among the rows; they are not published.",
+        "{count} rows name a payee, handler or approver. "
+        "Please check them among the rows; they are not published.",
+        len(named),
     ).format(count=len(named))
     if count := sum(any(old) and old != named.get(index) for index, old in before.items()):
-        text += _("{count} rows differ from what is stored.").format(count=count)
+        text += ngettext(
+            "{count} row differs from what is stored.", "{count} rows differ from what is stored.", count
+        ).format(count=count)
     return with_parties(rows, named, before), text
 
 

@@ -21,7 +21,7 @@ from generator._internal.desk.web.county.supervisor_keys import new_key, retire_
 from generator._internal.desk.web.form_input import local_target
 from generator._internal.desk.web.problem_page import problem_page
 from generator._internal.desk.web.reader_language import flash
-from generator._internal.messages import _
+from generator._internal.messages import _, for_user
 from generator._internal.site.parts.qr_code import qr_svg
 
 account = Blueprint("account", __name__)
@@ -106,7 +106,7 @@ def _invitation_page(found: Invitation, problem: str = "") -> str:
         "invitation.html.j2",
         view=account_view(found.account, snapshot),
         secret=" ".join(re.findall("....", found.code_secret)),
-        code=qr_svg(setup, _("QR code for the authenticator")) if setup else "",
+        code=qr_svg(setup, for_user(_("QR code for the authenticator"))) if setup else "",
         least=SHORTEST,
         problem=problem,
     )

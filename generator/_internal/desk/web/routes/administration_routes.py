@@ -19,7 +19,7 @@ from generator._internal.desk.web.form_input import BadFormError, text_field
 from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_choices
-from generator._internal.messages import _
+from generator._internal.messages import _, for_user
 from generator._internal.model.period import Period
 from generator._internal.scaffold.create_repository import place_files
 from generator._internal.scaffold.init_answers import AnswerError, VillageAnswer
@@ -169,7 +169,7 @@ def _invitation_page(invitation: Invitation) -> Response:
         "invited.html.j2",
         view=account_view(account, context.whole_county()),
         link=link,
-        code=qr_svg(link, _("QR code of the invitation")),
+        code=qr_svg(link, for_user(_("QR code of the invitation"))),
         expires=invitation.expires,
         lacks_supervisor=account.role is AccountRole.CLERK and not has_supervisor,
     )

@@ -16,7 +16,7 @@ from generator._internal.desk.web.review.enrolment_form import (
     request_admission,
 )
 from generator._internal.desk.web.views.choices import place_titles
-from generator._internal.messages import _
+from generator._internal.messages import _, for_user
 from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.parts.roles import role_text
 
@@ -63,7 +63,7 @@ def _request_page(asked: AdmissionRequest, problem: str = "") -> str:
             if reviewer.has_key and not folders_without_permission(reviewer.places, asked.person.places)
         ],
         has_remote=context.office.unsent() is not None,
-        picture=qr_svg(asked.code, _("QR code of the request code")),
+        picture=qr_svg(asked.code, for_user(_("QR code of the request code"))),
         problem=problem,
         posted=request.form,
     )

@@ -12,9 +12,9 @@ from generator._internal.desk.web.records.opened_record import open_record
 from generator._internal.desk.web.review.submission_review import table_reviews
 from generator._internal.desk.web.stores.table_location import parse_table_path
 from generator._internal.desk.web.stores.uploads import KEPT_DAYS, UploadNotFoundError
-from generator._internal.desk.web.submitting.stored_notes import translatable_note
 from generator._internal.desk.web.views.receipt_views import ReceiptRow, new_receipts
 from generator._internal.desk.web.views.submission_view import original_of, submission_named
+from generator._internal.messages.stored_notes import translatable_note
 
 evidence = Blueprint("evidence", __name__)
 _PICTURE_TYPES = {b"\xff\xd8\xff": "image/jpeg", b"\x89PN": "image/png"}

@@ -37,7 +37,7 @@ from generator._internal.importer.excel_output.document_template import document
 from generator._internal.importer.excel_output.workbook_template import template_bytes
 from generator._internal.importer.staging.stored_rows import as_sheet
 from generator._internal.importer.staging.verdict import money
-from generator._internal.messages import _
+from generator._internal.messages import _, for_user
 from generator._internal.model.period import read_stem
 from generator._internal.records.standing_files import stored_records
 from generator._internal.site.parts.qr_code import qr_svg
@@ -75,7 +75,7 @@ def show() -> str:
         documents=document_choices(snapshot),
         kept_days=KEPT_DAYS,
         invitation=invitation,
-        code=qr_svg(invitation, _("QR code to scan with a phone")) if invitation else "",
+        code=qr_svg(invitation, for_user(_("QR code to scan with a phone"))) if invitation else "",
     )
 
 

@@ -23,6 +23,7 @@ from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.importer.import_row import RowDraft, numbered_column, rows_in, without_worked_out
 from generator._internal.importer.receipts.receipt_changes import key_of
 from generator._internal.messages import _
+from generator._internal.messages.translate import ngettext
 
 
 def take_up_form(context: AppContext, submission: Submission) -> Response | None:
@@ -55,9 +56,11 @@ def take_up_form(context: AppContext, submission: Submission) -> Response | None
         context.follow_ups().put(name, FollowUpKind.TAKE_UP, taken)
     if len(uploads) > 1:
         flash(
-            _("This submission has {count} rows; the others are waiting for you on the first page.").format(
-                count=len(uploads)
-            )
+            ngettext(
+                "This submission has {count} row; the others are waiting for you on the first page.",
+                "This submission has {count} rows; the others are waiting for you on the first page.",
+                len(uploads),
+            ).format(count=len(uploads))
         )
     return redirect(url_for("sheet.show", key=uploads[0].key))
 

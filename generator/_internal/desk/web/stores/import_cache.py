@@ -14,6 +14,7 @@ from datetime import date
 
 from generator._internal.checks.succession import ending_text, outside_text
 from generator._internal.config.people import folders_without_permission
+from generator._internal.config.translations import in_english
 from generator._internal.desk.submissions.submission import Submission
 from generator._internal.desk.web.stores.county_cache import CountySnapshot, FileStats, village_stats
 from generator._internal.desk.web.stores.keyed_cache import KeyedCache
@@ -139,7 +140,8 @@ class ImportedUpload:
         errors = (found.finding.desk_message for _file, found in self.findings if found.finding.is_error)
         paths = dict.fromkeys(table.target.display_path for table in self.report.placed)
         is_published = bool(paths) and all(table.state == ImportState.SAME for table in self.report.placed)
-        return ImportSummary(tuple(paths), next(errors, ""), is_published)
+        problem = next(errors, "")
+        return ImportSummary(tuple(paths), problem, is_published, in_english(problem))
 
     @property
     def has_names(self) -> bool:

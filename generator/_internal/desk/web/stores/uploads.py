@@ -50,6 +50,8 @@ class ImportSummary:
     problem: str = ""
     # Every table equals the one on record.
     is_published: bool = False
+    # Stored for every draft with a problem, whichever language its clerk reads.
+    english_problem: str = ""
 
 
 @frozen

@@ -32,6 +32,7 @@ from generator._internal.importer.receipts.attach_receipts import (
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange, key_of, origin_of
 from generator._internal.importer.staging.preview_checks import public_phone_numbers
 from generator._internal.messages import _
+from generator._internal.messages.translate import ngettext
 from generator._internal.model.receipt import Receipt
 from generator._internal.records.receipt_store import store_of
 
@@ -102,9 +103,11 @@ def show_attached(
         )
     if duplicates:
         flash(
-            _("{count} are already attached to this row and were not attached again.").format(
-                count=duplicates
-            )
+            ngettext(
+                "{count} is already attached to this row and was not attached again.",
+                "{count} are already attached to this row and were not attached again.",
+                duplicates,
+            ).format(count=duplicates)
         )
     for finding in outcome.findings:
         flash(finding.place.file + _(": ") + finding.message + _(". ") + finding.desk_hint)

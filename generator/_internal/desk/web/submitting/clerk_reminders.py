@@ -11,9 +11,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from generator._internal.desk.submissions.submission_message import BY_RULE, REMINDED
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
-from generator._internal.desk.web.submitting.stored_notes import translatable_note
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import WORDING, _, translate_message
+from generator._internal.messages.stored_notes import translatable_note
 from generator._internal.messages.translate import desk_term, translated_as
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen

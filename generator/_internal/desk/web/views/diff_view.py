@@ -11,6 +11,7 @@ from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.desk.web.stores.table_location import TablePath
 from generator._internal.importer.staging.table_csv import Row, RowsDiff, difference, parse_table_rows
 from generator._internal.messages import _, pgettext, translate_term
+from generator._internal.messages.translate import ngettext, npgettext
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.receipt import ROLE
@@ -79,9 +80,13 @@ def table_changes(
     old = parse_table_rows(before, item.schema, location.display_path) if before is not None else []
     if before is None or old is None:
         summary = (
-            _("New period, {count} rows in total")
+            ngettext("New period, {count} row in total", "New period, {count} rows in total", len(new))
             if before is None
-            else _("The earlier file cannot be read; all of it is replaced by these {count} rows")
+            else ngettext(
+                "The earlier file cannot be read; all of it is replaced by this {count} row",
+                "The earlier file cannot be read; all of it is replaced by these {count} rows",
+                len(new),
+            )
         )
         return TableChanges(
             location.title, location.display_path, summary.format(count=len(new)), (), 0, item.is_private
@@ -119,7 +124,11 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
         kind = _WHOLE if is_new else ""
         title = "" if _is_of_articles(schema) else translate_term(schema.title or list_name) + " "
         rows += [replace(row, kind=kind or row.kind, label=title + row.label) for row in listed]
-    summary = _("New; the full text follows") if is_new else _("{count} changes").format(count=len(rows))
+    summary = (
+        _("New; the full text follows")
+        if is_new
+        else ngettext("{count} change", "{count} changes", len(rows)).format(count=len(rows))
+    )
     return TableChanges(location.title, location.display_path, summary, tuple(rows), 0, False)
 
 
@@ -138,10 +147,16 @@ def describe_diff(title: str, display_path: str, item: DisclosureItem, found: Ro
 def change_counts(diff: RowsDiff) -> list[str]:
     """Return how many rows are changed, added and removed, each in words unless there are none."""
     texts = {
-        _("{count} rows changed"): diff.changed,
-        _("{count} rows added"): diff.added,
-        _("{count} rows removed"): diff.removed,
-        _("the balances or totals of {count} more rows follow"): diff.followed,
+        npgettext(
+            "at the desk", "{count} row changed", "{count} rows changed", len(diff.changed)
+        ): diff.changed,
+        npgettext("at the desk", "{count} row added", "{count} rows added", len(diff.added)): diff.added,
+        ngettext("{count} row removed", "{count} rows removed", len(diff.removed)): diff.removed,
+        ngettext(
+            "the balances or totals of {count} more row follow",
+            "the balances or totals of {count} more rows follow",
+            len(diff.followed),
+        ): diff.followed,
     }
     return [text.format(count=len(rows)) for text, rows in texts.items() if rows]
 
@@ -159,7 +174,7 @@ def _rows(
         )
         label = _label(item, names, after, with_subject=shows_lists)
         yield RowChangeView("changed", label, cells, numbers.get(after, 0))
-    for kind, rows in (("added", diff.added), ("removed", diff.removed)):
+    for kind, rows in (("added", len(diff.added)), ("removed", len(diff.removed))):
         for row in rows:
             cells = _all_cells(item, names, row, kind) if is_shown else ()
             yield RowChangeView(kind, _label(item, names, row), cells, numbers.get(row, 0))

@@ -19,6 +19,7 @@ from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.verdict import TableSums, money
 from generator._internal.messages import N_, _, join_texts, translate_term
+from generator._internal.messages.translate import ngettext
 from generator._internal.model.frozen import frozen
 from generator._internal.tables.row_data.row_records import Record
 
@@ -137,7 +138,9 @@ def headline(imported: ImportedUpload, doubt: str = "") -> str:
             difference=differences[0]
         )
     if imported.errors:
-        return _("{count} things to fix").format(count=imported.errors)
+        return ngettext("{count} thing to fix", "{count} things to fix", imported.errors).format(
+            count=imported.errors
+        )
     if not imported.tables:
         return _("Nothing to submit") if imported.report.placed else _("No table could be read yet")
     if any(account.is_asked for account in accounts):

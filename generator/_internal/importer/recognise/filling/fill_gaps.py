@@ -25,6 +25,7 @@ from generator._internal.importer.recognise.meanings.debt_sides import (
     side_of_debt,
 )
 from generator._internal.messages import _
+from generator._internal.messages.translate import translate_term, translated_as
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.system.lazy_regex import lazy_regex
@@ -280,7 +281,7 @@ class _Gaps:
         for record in records:
             record.cells[name] = word
         index = next((index for index, added in records[0].added.items() if added == name), None)
-        facts = {"column": name, "source": source, "value": word}
+        facts = {"column": name, "source": source, "value": translated_as(word, translate_term(word))}
         self.reading.findings.append(
             self.reporter.finding("sheet-column-filled", None, index, under=name, **facts)
         )

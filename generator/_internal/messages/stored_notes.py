@@ -1,6 +1,6 @@
-"""Finds the message behind a note of a submission, so that the note can be shown in the reader's language.
+"""Finds the message behind a stored note, so that the note can be shown in the reader's language.
 
-A commit stores only a note's Chinese text. Nothing is decided from the message that is found here.
+Commits and question logs store only Chinese text. Nothing is decided from the message that is found here.
 """
 
 from __future__ import annotations
@@ -9,7 +9,13 @@ import re
 from collections.abc import Iterator, Mapping
 
 from generator._internal.messages.languages import EXTRA_FACTS, Language
-from generator._internal.messages.translate import FormattedMessage, JoinedMessage, LazyMessage, user_language
+from generator._internal.messages.translate import (
+    FormattedMessage,
+    JoinedMessage,
+    LazyMessage,
+    current_language,
+    user_language,
+)
 
 _PLACEHOLDER = re.compile(r"\{(\w+)\}")
 _CHINESE = re.compile(r"[\u3001-\u9fff\uff01-\uff5e]")
@@ -22,7 +28,7 @@ def translatable_note(note: str, cells: Mapping[str, str] | None = None) -> str:
 
     The translation shows ``cells`` where the note has a column's name in braces. Cells are never translated.
     """
-    language = user_language()
+    language = current_language() or user_language()
     if language is None:
         return note
     return _NoteReader(note, language, cells or {}).read(note) or note
