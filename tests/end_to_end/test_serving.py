@@ -283,7 +283,7 @@ def test_nothing_can_be_written(server: Server, method: str):
 
 
 def test_the_audit_site_wants_a_password_and_is_kept_by_nobody(server: Server, work: Path):
-    for path in ("/", "/index.html", "/items/", "/nowhere"):
+    for path in ("/", "/index.html", "/items/", "/en/", "/nowhere"):
         refused = server.get(path, host=AUDIT)
         assert refused.status == 401, path
         assert b"<nav" not in refused.body

@@ -12,10 +12,10 @@ from generator._internal.messages.translate import _, join_texts, lazy_messages
 
 def test_a_masked_sentence_is_translated_and_cached_without_the_personal_value():
     with lazy_messages():
-        sentence = _("the reason given is “{reason}”").format(reason="张某甲 电话13812345678") + _(". ")
+        sentence = _("The reason given is “{reason}”").format(reason="张某甲 电话13812345678") + _(". ")
         masked = without_leaks(masked_message(sentence, "张某甲", "某某"))
 
-    assert in_english(masked).startswith("the reason given is “某某 ")
+    assert in_english(masked).startswith("The reason given is “某某 ")
     for secret in ("张某甲", "13812345678"):
         assert secret.encode() not in pickle.dumps(masked)
 

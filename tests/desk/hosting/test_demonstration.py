@@ -33,7 +33,7 @@ def started(home: Path) -> list[str | Path]:
 
 def addresses(said: Path) -> tuple[str, str]:
     wait_until(lambda: "填报台已经打开" in said.read_text("utf-8"), said)
-    _audit, site, desk = re.findall(r"(http://127\.0\.0\.1:\d+)/", said.read_text("utf-8"))
+    _audit, site, desk = dict.fromkeys(re.findall(r"(http://127\.0\.0\.1:\d+)/", said.read_text("utf-8")))
     return site, desk
 
 
@@ -45,6 +45,7 @@ def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(t
     with running(command if size == "whole" else small, said, cwd=ROOT):
         site, desk = addresses(said)
 
+        assert f"The public site is at {site}/" in said.read_text("utf-8")
         assert "yanshi-kouling" in Visitor(desk).get("/sign-in").text
         for name, label in ROLES.items():
             assert f"· {label}</a>" in Visitor(desk).post("/sign-in", demo=name).text

@@ -136,7 +136,7 @@ def _list_totals(village_data: VillageData) -> Iterator[HouseholdFigure]:
         for resource in village_data.checked_village.package.resources
         if resource.item.is_private and not resource.is_held_back and resource.period.kind != "day"
     ]
-    by_scheme: dict[tuple[str, str, str], list[Resource]] = {}
+    by_scheme: dict[tuple[str, str], list[Resource]] = {}
     for resource in lists:
         by_scheme.setdefault((resource.item.name, resource.slug), []).append(resource)
     for resources in by_scheme.values():
@@ -187,7 +187,9 @@ def comparison_groups(summaries: Sequence[VillageSummary]) -> list[ComparisonGro
 
     Each uses the newest period that at least ``LEAST`` villages have, or else the period that most have.
     """
-    amounts_by_group: dict[tuple[str, int, str, str], dict[tuple[str, str], list[tuple[str, Decimal]]]] = {}
+    amounts_by_group: dict[
+        tuple[str, int, str, str], dict[tuple[str, str, str], list[tuple[str, Decimal]]]
+    ] = {}
     for summary in summaries:
         if not summary.households or summary.is_closed:
             continue

@@ -107,7 +107,7 @@ class CorrectionFlag(RedFlag):
         )
         shown, said = corrected_rows(case, books)
         reason = (
-            _("the reason given is “{reason}”")
+            _("The reason given is “{reason}”")
             if correction.reason
             else pgettext("red flag", "No reason given")
         )

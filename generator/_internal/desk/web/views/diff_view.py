@@ -174,7 +174,7 @@ def _rows(
         )
         label = _label(item, names, after, with_subject=shows_lists)
         yield RowChangeView("changed", label, cells, numbers.get(after, 0))
-    for kind, rows in (("added", len(diff.added)), ("removed", len(diff.removed))):
+    for kind, rows in (("added", diff.added), ("removed", diff.removed)):
         for row in rows:
             cells = _all_cells(item, names, row, kind) if is_shown else ()
             yield RowChangeView(kind, _label(item, names, row), cells, numbers.get(row, 0))
