@@ -70,7 +70,7 @@ articles: {"1": {title: 第一条, summary: 公布}}
 """
 _FIELDS = (
     "[{name: 事项, type: string, constraints: {required: true}}, {name: 日子, type: date},"
-    " {name: 数, type: integer}]"
+    " {name: 数, type: integer}, {name: 甲, type: list}, {name: 乙, type: array}]"
 )
 _ENTITLEMENT = """  entitlement:
     {rate: 数, per_share: true, age_from: 数, age_to: 数,
@@ -88,6 +88,7 @@ disclosure:
   applies_to: [village]
   basis: {{village: []}}
   schemes: {{one: 一}}
+  suggested: {{}}
   reminders:
     - {{on: 日子, say: "{{title}}"}}
     - {{from: 日子, say: "{{title}}"}}
@@ -226,7 +227,7 @@ def test_every_property_of_a_schema_is_documented(root: Path):
     assert sorted(told("schemas", "项目")) == sorted(item | {"fields", "parts", "disclosure"})
     assert sorted(told("schemas", "文书里的清单")) == sorted(part)
     assert sorted(told("schemas", "一行说什么")) == sorted(row)
-    assert sorted(told("schemas", "列")) == sorted(column | {"constraints"})
+    assert sorted(told("schemas", "列")) == sorted((column - bounds) | {"constraints"})
     assert sorted(told("schemas", "约束")) == sorted(bounds)
     assert sorted(told("schemas", "公开")) == sorted(disclosure)
 

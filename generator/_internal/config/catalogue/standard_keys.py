@@ -21,6 +21,7 @@ _DEFAULT = "default"
 
 def read_table_keys(section: Section) -> None:
     """Accept the properties of a table that do not change how cunwu reads it; raises SetupError."""
+    section.text("$schema", "")
     # The name of the file identifies the item, whatever the publisher called the schema.
     section.text("name", "")
     # This key is for stock Frictionless. cunwu always matches columns by name.

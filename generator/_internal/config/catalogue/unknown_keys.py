@@ -12,9 +12,7 @@ from generator._internal.config.config_reader import Section
 
 # The descriptive properties of the Data Package standard that resemble a key of ours, and variants of the
 # descriptive keys that we read, such as "examples" or "title_fr".
-_DESCRIPTIVE = re.compile(
-    r"\$schema|rdfType|keywords|categoriesOrdered|examples|(?:name|title|description)[-_:@].+"
-)
+_DESCRIPTIVE = re.compile(r"rdfType|keywords|categoriesOrdered|examples|(?:name|title|description)[-_:@].+")
 _SIMILARITY = 0.75
 _SHORTEST_ABBREVIATION = 3
 
