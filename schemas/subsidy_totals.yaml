@@ -1,7 +1,7 @@
 # The totals of each subsidy: how many households or people were paid, and how much.
 #
-# The table is public, so the privacy scan refuses one that lists people. Apart from that, the checks are the
-# types and constraints below. The lists of recipients are described in subsidy.yaml.
+# The table is public, so the privacy scan refuses one that names people, or that has no count of households,
+# people or recipients. Lists of recipients are described in subsidy.yaml.
 #
 # This is a Frictionless Table Schema. README.md explains the keys that cunwu adds, and which changes are
 # logged as public corrections.

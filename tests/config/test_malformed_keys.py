@@ -92,7 +92,8 @@ def cited_items(file: Path) -> list[str]:
     """Return the items that a schema refers to, directly or not. Validating all items would be slow."""
     names = [file.stem]
     for name in names:
-        cited = re.findall(r"\bitem: (\w+)", file.with_stem(name).read_text("utf-8"))
+        without_comments = re.sub("#.*", "", file.with_stem(name).read_text("utf-8"))
+        cited = re.findall(r"\bitem: (\w+)", without_comments)
         names.extend(sorted(set(cited) - set(names)))
     return names[1:]
 
@@ -150,6 +151,22 @@ def test_a_malformed_schema_is_one_error_with_file_and_key(county: Path, depth: 
     smallest_first = sorted(county.glob("schemas/*.yaml"), key=lambda file: (file.stat().st_size, file))
 
     assert faults(smallest_first, load, depth) == []
+
+
+@pytest.mark.usefixtures("sweep")
+@pytest.mark.parametrize("depth", DEPTHS)
+def test_a_malformed_vocabulary_is_one_error_with_file_and_key(county: Path, depth: int):
+    categories = load_config(county).settings.categories
+
+    def load(file: Path) -> None:
+        paths = (f"schemas/{file.name}", f"schemas/vocabulary/{file.name}")
+        folders = PublicFolders([(SETTINGS, b""), *((path, (county / path).read_bytes()) for path in paths)])
+        folders.leak_in(f"content/dong/xi/{file.stem}/2026.csv", lambda: b"one,two\n1,2\n")
+        load_item(county / paths[0], county, categories)
+
+    files = [county / f"schemas/vocabulary/{name}.yaml" for name in ("village_rules", "finance", "subsidy")]
+
+    assert faults(files, load, depth) == []
 
 
 @pytest.mark.usefixtures("sweep")

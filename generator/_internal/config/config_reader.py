@@ -23,9 +23,9 @@ _CHINESE_QUOTES = re.compile("[“”‘’＂＇]")
 _DASH = re.compile("[-－—–−•·](?![0-9])")
 
 
-# The web app reloads the configuration often, so parsed texts are cached. Callers must not modify the values
-# that a Section returns.
-_read_yaml_cached = lru_cache(maxsize=512)(read_yaml)
+# The web app reloads the configuration often, and a commit's privacy scan reads schemas too, so parsed texts
+# are cached. Callers must not modify the values.
+read_yaml_cached = lru_cache(maxsize=512)(read_yaml)
 
 
 def load_section(path: Path, root: Path) -> Section:
@@ -61,7 +61,7 @@ def _unreadable(file_name: str) -> SetupError:
 
 def section_of(file_name: str, text: str) -> Section:
     """Return the mapping in ``text``; raises SetupError, naming the file ``file_name``, if it is broken."""
-    document = _read_yaml_cached(text)
+    document = read_yaml_cached(text)
     if document.problems:
         problem = document.problems[0]
         wording = WORDING[problem.code]
@@ -165,6 +165,8 @@ class Section:
 
     def flag(self, key: str, *, default: bool = False) -> bool:
         """Return the boolean at ``key``."""
+        if self._take(key) is None:
+            return default
         value = self.text(key, "true" if default else "false")
         if value not in ("true", "false"):
             self.report(_("Only true or false is allowed"), key)

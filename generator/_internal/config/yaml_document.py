@@ -19,6 +19,8 @@ _SCALAR = rf"{_QUOTED}|{_FIRST}{_REST}"
 _LINE = re.compile(
     rf"^( *)(?:(- )?(?:(\w{{1,100}}):(?: +({_SCALAR}))?|({_SCALAR}))? *|#[^\n]*)$", re.MULTILINE
 )
+# A line whose value is a list or mapping in brackets.
+_BRACKETS = re.compile(r"\n *(?:-|\w+:) [\[{]")
 
 
 class _Level:
@@ -73,6 +75,9 @@ def read_plain(text: str) -> tuple[dict[str, Any], Lines] | None:
     This fast path reads block mappings and lists with one key or item per line, whose values are plain or
     quoted without escapes. It returns None for any text that has a problem.
     """
+    # Every schema has brackets, so give up before matching all its lines.
+    if ("[" in text or "{" in text) and _BRACKETS.search(text):
+        return None
     # Leave tabs, unusual line breaks and forbidden characters to PyYAML.
     if not text.replace("\n", "").isprintable():
         return None

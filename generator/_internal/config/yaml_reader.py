@@ -185,7 +185,7 @@ def _construct(
         items: list[Any] = []
         while type(event := next(events)) is not yaml.SequenceEndEvent:
             child = (*path, len(items))
-            lines[child] = _line(event)
+            lines[child] = event.start_mark.line + 1
             items.append(_construct(event, events, child, lines, problems))
         return items
     mapping: dict[str, Any] = {}
@@ -199,7 +199,7 @@ def _construct(
             _construct(next(events), events, (), {}, [])
             continue
         child = (*path, key)
-        lines[child] = _line(event)
+        lines[child] = event.start_mark.line + 1
         mapping[key] = _construct(next(events), events, child, lines, problems)
     return mapping
 

@@ -488,8 +488,8 @@ def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: S
         # The example of an array or an object may be written as one, and not as the text of a cell.
         if key == "example" and not isinstance(section.plain(key), str):
             continue
-        if section.text(key, ""):
-            descriptor[key] = section.text(key)
+        if text := section.text(key, ""):
+            descriptor[key] = text
     if section.flag("optional"):
         descriptor["optional"] = True
     if constraints:

@@ -22,6 +22,8 @@ def close_leniently(section: Section, inner_keys: Collection[str]) -> None:
 
     ``inner_keys`` belong one level further down. Ignoring a misplaced ``private`` would publish names.
     """
+    if section.known_keys >= set(section.names()):
+        return
     ours = {key.lower() for key in (*section.known_keys, *inner_keys)}
     for key in section.names():
         if key not in section.known_keys and not _is_mistake(key, ours):

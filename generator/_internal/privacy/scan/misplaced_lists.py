@@ -9,12 +9,12 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from functools import cache, cached_property, lru_cache, partial
+from functools import cache, cached_property, partial
 from typing import Any
 
+from generator._internal.config.config_reader import read_yaml_cached
 from generator._internal.config.schema_files import is_schema, item_name
 from generator._internal.config.vocabulary import VOCABULARY_PATH, MergedSchema, fields_of, mapping_at
-from generator._internal.config.yaml_document import read_yaml
 from generator._internal.formats.cells.normalise_label import folded, without_brackets
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Limits, Piece, Row
@@ -193,9 +193,8 @@ class PublicFolders:
         return self._are_headings(texts, texts)
 
 
-@lru_cache(maxsize=16)
 def _mapping(content: bytes) -> Mapping[str, Any]:
-    value = read_yaml(decode_or_none(content) or "").value
+    value = read_yaml_cached(decode_or_none(content) or "").value
     return value if isinstance(value, dict) else {}
 
 
