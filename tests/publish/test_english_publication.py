@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 import pytest
@@ -107,3 +108,11 @@ def test_a_reason_in_the_register_needs_no_reminder(hooked: EnglishCounty):
     hooked.git("add", "--all")
 
     assert "reason" not in hooked.run("privacy", "scan", "--message", hooked.write("../message", "Fix"))
+
+
+def test_the_downloads_of_a_documents_lists_have_english_labels(online: EnglishCounty):
+    page = served(online, "en/qingshi/election/2026-09-20/index.html")
+    labels = re.findall(r"English headings \(CSV\): ([^<]+)", page)
+
+    assert len(labels) == 2
+    assert chinese_in("".join(labels)) == []

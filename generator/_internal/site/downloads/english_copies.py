@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from generator._internal.formats.csv_text import format_csv
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _
 from generator._internal.messages.languages import ENGLISH, Language
 from generator._internal.messages.translate import current_language
 from generator._internal.model.english_names import english_columns, english_word
@@ -46,7 +46,7 @@ def english_links(published: ResourceFiles) -> Iterator[tuple[str, str]]:
         return
     label = _("Download with English headings (CSV)")
     for part, file in published.english:
-        text = _("{title}: {text}").format(title=label, text=translate_term(part)) if part else label
+        text = _("{title}: {text}").format(title=label, text=english_word(part)) if part else label
         yield text, file.path
 
 
