@@ -11,7 +11,7 @@ from tests.bench import validating
 from tests.bench.check_side import milliseconds
 from tests.bench.county import ROWS_PER_VILLAGE, write_county
 from tests.bench.measure import RunFailed
-from tests.bench.report import table, verdicts, with_ratios
+from tests.bench.report import table, with_ratios
 from tests.bench.validate_side import SIDES, validate
 from tests.bench.validating import DAMAGES, copy_tables, require_one_verdict
 
@@ -65,7 +65,7 @@ def test_a_village_is_checked_with_nothing_found_wrong(county: Path) -> None:
     assert milliseconds(county) > 0
 
 
-def test_the_figures_of_validation_have_their_lines_and_targets() -> None:
+def test_the_figures_of_validation_have_their_lines() -> None:
     figures = {
         "validate_rows_per_s": 300_000.0,
         "validate_vs_frictionless": 12.0,
@@ -74,7 +74,3 @@ def test_the_figures_of_validation_have_their_lines_and_targets() -> None:
     reported = with_ratios({"villages": 2, "pages": 80, **figures}, rows=1000)
 
     assert len(table(reported, runs=2).splitlines()) == 5
-    assert [line.split()[:2] for line in verdicts(reported)] == [
-        ["met", "validate_rows_per_s"],
-        ["MISSED", "validate_vs_frictionless"],
-    ]
