@@ -13,6 +13,7 @@ from generator._internal.privacy.detectors.number_labels import NumberLabel, lab
         ("SATELLITE ", NumberLabel.NONE),
         ("LOCALLY ", NumberLabel.NONE),
         ("CELLPHONE ", NumberLabel.PHONE),
+        ("WORKPHONENO ", NumberLabel.PHONE),
         ("PHONES ", NumberLabel.PHONE),
         ("他家电话是", NumberLabel.PHONE),
     ],

@@ -64,6 +64,8 @@ FREE_HEADING = re.compile(
 _NEXT_TO = re.compile(r"[A-Z号码为是第:：#.\s(\[（\-/'\"]{0,6}")
 # How many characters before a number are searched for a label.
 _WINDOW_LENGTH = 24
+# A longer label inside a word is part of a compound, such as WorkPhoneNo.
+_LONGEST_ACCIDENTAL_LABEL = 4
 
 
 @lru_cache(maxsize=4096)
@@ -98,6 +100,8 @@ def label_before(text: str, start: int) -> NumberLabel:
 
 def _is_inside_word(match: re.Match[str]) -> bool:
     """Return whether a label is only the middle of a longer word, as "tel" is in "satellite"."""
+    if len(match[0]) > _LONGEST_ACCIDENTAL_LABEL:
+        return False
     widened = match.string[max(0, match.start() - 1) : match.end() + 1]
     return len(widened) == len(match[0]) + 2 and widened.isascii() and widened.isalpha()
 
