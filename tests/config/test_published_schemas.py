@@ -94,6 +94,7 @@ def test_unreadable_bounds_and_unknown_checks_are_reported_together(tmp_path: Pa
         ("type: number", "0." + "123" * 12, Decimal("0." + "123" * 12), "NaN"),
         ("type: number", "0.000000001", Decimal("1e-9"), "1.2.3"),
         ("type: number", "210.19999999999993", Decimal("210.2"), "x"),
+        ("type: number", "0.10000000000002274", Decimal("0.1"), "x"),
         ("type: number, unit: 元", "29.41", Decimal("29.41"), "29.41736205518342"),
         ("type: number, example: deep", "1", 1, "deep"),
         (CONTINENTAL, "1.234,50", "1234.50", "12.5"),

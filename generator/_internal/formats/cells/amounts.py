@@ -30,7 +30,8 @@ _THOUSANDS = lazy_regex(r"[-+]?[¥￥]?[1-9][0-9]{0,2}")
 _THREE_DIGITS = lazy_regex(r"[0-9]{3}(?:\.[0-9]{1,2})?元? *")
 # A binary float has about 16 correct digits, so a script saves 210.20 as 210.19999999999993.
 _FLOAT_NOISE = lazy_regex(r"-?[0-9]{1,10}\.(?=[0-9]{9})[0-9]{0,6}(?:0{5}|9{5})[0-9]{0,12}")
-_FLOAT_PRECISION = Decimal("1e-13")
+# Subtraction loses further digits: 1000.1 - 1000 gives 0.10000000000002274.
+_FLOAT_PRECISION = Decimal("1e-10")
 _LONG_DECIMAL = lazy_regex(rf"-?(?:0|[1-9][0-9]{{0,14}})\.[0-9]{{{MOST_DECIMALS + 1},}}")
 
 
