@@ -164,3 +164,16 @@ def test_only_a_name_or_alias_allows_a_column_of_people(
     found = PublicFolders(setup.items()).leak_in("content/dong/xi/wells/2026.csv", table.encode)
 
     assert found == (kind if is_refused else "")
+
+
+@pytest.mark.parametrize(
+    ("headings", "is_list"),
+    [("date,name,amount", False), ("name,amount", True), ("date,full name,amount", True)],
+)
+def test_a_ledger_may_call_its_description_a_name(headings: str, is_list: bool):
+    paths = [ROOT / "site_config/county.yaml"]
+    for name in ("finance.yaml", "subsidy.yaml"):
+        paths += [ROOT / "schemas" / name, ROOT / "schemas/vocabulary" / name]
+    folders = PublicFolders((path.relative_to(ROOT).as_posix(), path.read_bytes()) for path in paths)
+
+    assert folders.holds_list("content/dong/xi/finance/2026-10.csv", headings.encode) == is_list

@@ -32,6 +32,9 @@ _SHEETS = (".csv", ".tsv", ".xlsx", ".xlsm", ".xls", ".et", ".ods")
 _TABLES = (*_SHEETS, ".txt", ".docx")
 _SEPARATOR = re.compile(r'[,，;|"\t\r\n]')
 _HEAD_LINES = 20
+# English has one word for the name of a person (姓名) and of a thing (名称). Beside a public item's own
+# columns, as in a ledger headed "date,name,amount", the word does not make a table a list of persons.
+_ANY_NAME = "name"
 _REGISTER = "publications.csv"
 # Hidden files and notes that may lie beside the commitments.
 _NO_RECORDS = (".", "readme", "thumbs.db", "desktop.ini")
@@ -172,9 +175,15 @@ class PublicFolders:
             return False
         for line in lines:
             texts = set(map(_word, _SEPARATOR.split(line)))
-            if self._are_headings(texts - own, texts):
+            unknown = texts - own
+            if _ANY_NAME in unknown and self._has_more_than_amounts(texts & own):
+                unknown.remove(_ANY_NAME)
+            if self._are_headings(unknown, texts):
                 return True
         return False
+
+    def _has_more_than_amounts(self, headings: set[str]) -> bool:
+        return bool(headings.difference(*(of_amounts for _of_persons, of_amounts in self._list_headings)))
 
     def _are_headings(self, persons: set[str], amounts: set[str]) -> bool:
         return any(
