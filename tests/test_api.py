@@ -207,8 +207,8 @@ def test_the_cunwu_package_offers_the_same_objects():
     assert [getattr(cunwu, name) for name in cunwu.__all__] == [getattr(api, name) for name in api.__all__]
 
 
-def test_a_row_contains_the_english_names_of_its_columns():
-    row = next(iter(open_county(ROOT).table("finance", "qingshi", "2026-09")))
+def test_a_row_contains_the_english_names_of_its_columns(county: CountyRecords):
+    row = next(iter(county.table("finance", "qingshi", "2026-09")))
 
     assert "income" in row
     assert "votes" not in row

@@ -109,7 +109,7 @@ def test_a_comment_names_columns_and_choices_in_english_that_the_file_may_use(tm
     comment = html.unescape(asked("en", "check", str(rules), "--format", "markdown", cwd=small).stdout)
     rules.write_text(text % "Drafting", "utf-8")
 
-    assert "“Step”" in comment and "拟定草案 (Drafting)" in comment
+    assert "“stage”" in comment and ", Drafting," in comment
     assert asked("en", "check", str(rules), cwd=small).returncode == 0
 
 
@@ -121,7 +121,7 @@ def test_a_doubted_category_is_explained_and_answered_in_english(small: Path):
     doubt = asked("en", "check", str(ledger), cwd=small).stdout
     ledger.write_text(text % "Internal transfer", "utf-8")
 
-    assert "内部转账 (Internal transfer)" in doubt and '--map "类别:WORD=CATEGORY"' in doubt
+    assert "“Internal transfer”" in doubt and '--map "category:WORD=CATEGORY"' in doubt
     assert "word-doubt" not in asked("en", "check", str(ledger), cwd=small).stdout
 
 
@@ -144,4 +144,4 @@ def test_an_annotation_names_the_column_in_the_user_s_language(small: Path):
     ledger = small / "content/qingxi/qingshi/finance/2026-10.csv"
     ledger.write_text("date,description,income,expense\n2026-10-08,Rent,8OOO,\n", encoding="utf-8")
 
-    assert ",line=2,title=Income cell-type::" in asked("en", "check", "--format=github", cwd=small).stdout
+    assert ",line=2,title=income cell-type::" in asked("en", "check", "--format=github", cwd=small).stdout
