@@ -50,13 +50,14 @@ def _add_document(words: FileWords, text: str, head: TableSchema, parts: Mapping
         return
     for key, value in document.items():
         part = next((name for name in parts if names_list(key, name, head)), "")
+        # A list may have the same name as one of its columns, and most findings are about the column.
+        schema = parts.get(part or main_list(parts), head)
+        for inner_key, cell in _nested_keys(value):
+            _add_key(words, field_for(inner_key, schema, cell), inner_key, cell)
         if part and not isinstance(value, str):
             words.add_heading(part, key)
         else:
             _add_key(words, outer_field(key, head, parts), key, value)
-        schema = parts.get(part or main_list(parts), head)
-        for inner_key, cell in _nested_keys(value):
-            _add_key(words, field_for(inner_key, schema, cell), inner_key, cell)
 
 
 def _add_key(words: FileWords, field: Field | None, key: str, value: object) -> None:
