@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from generator._internal.checks.check_village import check_village
 from generator._internal.formats.cells.normalise_label import listed_word
+from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.standard_words import standard_word
 from generator._internal.site.answers.elections.election_answers import home_fact
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.shown_aspects import CountyAppearance, ShownAspects
 from tests.support.counties import ROOT, sample_config
-from tests.support.pages.drawing import SmallCounty
+from tests.support.pages.drawing import AS_OF, SmallCounty
 
 ELECTION = """type: general
 turnout: 702
@@ -59,6 +62,18 @@ def test_candidates_for_the_chair_cannot_have_more_votes_than_voters(county: Sma
     (election,) = county.book().items["election"]
 
     assert [one.code for one in election.findings if one.is_error] == ["ballots-ceiling"]
+
+
+def test_a_published_election_with_too_many_votes_stays_online_with_a_note(county: SmallCounty):
+    county.put("election/2026-04-18.yaml", ELECTION.replace("251", "400"))
+    book = county.book()
+    package = PackageReader(book.config).read_package(book.village)
+
+    checked = check_village(replace(package, shown=package.resources), book.config, AS_OF)
+
+    (election,) = checked.package.resources
+    assert "shown-error" in [one.code for one in election.findings]
+    assert [one.code for one in election.findings if one.is_error] == []
 
 
 def test_the_home_page_names_the_chair_in_the_village_s_word(county: SmallCounty):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date
@@ -24,7 +24,8 @@ from generator._internal.model.table import Table
 class CheckContext:
     """What a check needs besides its rows: statutes, today's date, thresholds in yuan and other tables.
 
-    ``others`` maps an item to its resources that are not held back, oldest first.
+    ``others`` maps an item to its resources that are not held back, oldest first. ``shown`` contains the
+    resources that have been published with their present content.
     """
 
     statutes: Statutes
@@ -32,6 +33,7 @@ class CheckContext:
     thresholds: Mapping[str, Decimal]
     workdays: Workdays
     others: Mapping[str, Sequence[Resource]] = field(default_factory=dict)
+    shown: Container[Resource] = ()
 
     @classmethod
     def of(cls, config: CountyConfig, as_of: date) -> CheckContext:

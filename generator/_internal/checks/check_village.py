@@ -63,7 +63,7 @@ def check_tables(package: Package, config: CountyConfig, as_of: date) -> Package
 
     This runs every check whose errors can keep a resource off the site.
     """
-    context = CheckContext.of(config, as_of)
+    context = replace(CheckContext.of(config, as_of), shown=package.shown)
     package, completed = check_ledgers(package)
     checked = _checked_resources(completed, context)
     held = {resource.path for resource in only_held_back(checked)}

@@ -36,6 +36,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
+from generator._internal.records.row_doubts import as_note
 
 
 @dataclass(frozen=True)
@@ -86,7 +87,9 @@ class Contest(VoteCheck):
         standard_post = resource.parts[self.results].standard_post
         single = [(row, line) for row, line in results if standard_post(row["post"]) in self.single]
         if ballots and single and resource.parts[self.seats].is_left_out:
-            yield from seat_findings(resource, ballots, single, 1)
+            # Version 0.5 did not know English posts, and an election that it published must stay online.
+            for mistake in seat_findings(resource, ballots, single, 1):
+                yield as_note(mistake) if resource in context.shown else mistake
         yield from _too_few_candidates(resource, self, context, (results, day))
         for race, entries in races.items():
             names = [row["round"] for row, _line in rounds]
