@@ -940,7 +940,7 @@ RECORDS: dict[str, Wording] = {
     "word-doubt": Wording(
         N_("This category looks like “{likely}”, which is neither income nor expense"),
         N_(
-            'If so, write “{likely}” or its English name in this cell. To keep your own term, add the line {item},{column},WORD,CATEGORY to the village\'s words.csv (header “项目,列,写法,算作”), or import with --map "{column}:WORD=CATEGORY"'
+            'If so, write “{likely}” or its English name in this cell. To keep your own term, add the line {item},{column},WORD,CATEGORY to the village\'s words.csv (header “item,column,word,standard”), or import with --map "{column}:WORD=CATEGORY"'
         ),
         at_desk=N_("Choose its category; your answer is remembered for next month"),
         in_sheet=N_("If so, write “{likely}” in this cell; if not, use a different term"),

@@ -23,6 +23,7 @@ from generator._internal.importer.recognise.answers.mapping_file import (
 from generator._internal.importer.recognise.answers.saved_answers import SavedAnswers, answers_path
 from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
 from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.model.english_names import choice_in_english, english_name
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.resource import WORDS, WordLine
 from generator._internal.model.village import Village
@@ -56,10 +57,23 @@ def is_reusable_across_periods(column: Field, item: DisclosureItem) -> bool:
     return not (column.role == "category" and (item.has_check(RunningBalance) or is_of_debts))
 
 
+def _in_schema_words(key: tuple[str, str], word: str, config: CountyConfig) -> tuple[tuple[str, str], str]:
+    """Return an answer about a spelling, with an English column name and choice replaced by the schema's."""
+    name, spelling = key
+    fields = [field for item in config.catalogue.latest() for field in item.schema.fields]
+    named = [field for field in fields if field.name == name]
+    for field in named or [field for field in fields if english_name(field.name) == name]:
+        choices = {*field.constraints.get("enum", ()), *field.words}
+        if choice := word if word in choices else choice_in_english(word, choices):
+            return (field.name, spelling), choice
+    return key, word
+
+
 class SavedMappings:
     """The confirmed column mappings; each file is loaded on first use."""
 
     def __init__(self, config: CountyConfig, new: ColumnMapping) -> None:
+        new = replace(new, values=dict(_in_schema_words(*answer, config) for answer in new.values.items()))
         self._config, self._new = config, new
         self._loaded: dict[str, dict[str, ColumnMapping]] = {}
         self.answers = SavedAnswers(config, new.values)
