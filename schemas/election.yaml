@@ -411,15 +411,15 @@ disclosure:
   # What is checked, besides the fields' types and constraints. A rule with `articles` takes its limit from
   # law/, and applies only where and when one of those articles is in force.
   laws:
-    # The voter list is published at least 20 days before the vote. In Zhejiang's villages, the candidates are
-    # announced at least 5 days before it.
+    # [warning] The voter list is published at least 20 days before the vote. In Zhejiang's villages, the
+    # candidates are announced at least 5 days before it.
     gaps:
       rules:
         - {from: 选民名单公布日, to: 选举日, articles: {village: [VC18-14, VC25-17], community: [RC25-17]}}
         - {from: 候选人公布日, to: 选举日, articles: {village: [ZJE20-18]}}
 
-    # The handover takes at most 10 days from the vote, and an objection is decided within 3 days. In
-    # Zhejiang's villages, a recall is voted on within 30 days of the petition.
+    # [warning] The handover takes at most 10 days from the vote, and an objection is decided within 3 days.
+    # In Zhejiang's villages, a recall is voted on within 30 days of the petition.
     within:
       rules:
         - {from: 选举日, to: 移交日,
@@ -428,20 +428,21 @@ disclosure:
            articles: {village: [VC25-17-objection], community: [RC25-17-objection]}}
         - {part: 罢免, from: 提出日, to: 投票日, articles: {village: [ZJE20-35]}}
 
-    # The term lasts at most five years.
+    # [warning] The term lasts at most five years.
     terms:
       rules:
         - {from: 任期起, to: 任期止,
            articles: {village: [VC18-11-term, VC25-14-term], community: [RC25-14-term]}}
 
-    # In a village, a by-election's term ends with that of the general election.
+    # [warning] In a village, a by-election's term ends with that of the general election.
     same_term:
       rules:
         - {from: 任期起, to: 任期止, where: {类型: [补选]}, item: election, other_from: 任期起,
            other_to: 任期止, other_where: {类型: [换届]}, articles: {village: [VC25-23]}}
 
-    # The election committee is formed first; then come the joint review, the list of candidates, the vote and
-    # the result. The handover does not precede the vote. The dates of each objection and recall are in order.
+    # [warning] The election committee is formed first; then come the joint review, the list of candidates,
+    # the vote and the result. The handover does not precede the vote. The dates of each objection and recall
+    # are in order.
     date_order:
       rules:
         - {dates: [选举委员会产生日, 联审日, 候选人公布日, 选举日, 结果公布日]}
@@ -449,37 +450,39 @@ disclosure:
         - {part: 名单意见, dates: [收到日, 决定日, 公布日]}
         - {part: 罢免, dates: [提出日, 投票日]}
 
-    # Notices are in order of date.
+    # [warning] Notices are in order of date.
     ascending: {rules: [{part: 公告, column: 日期}]}
 
-    # A general election fills 3 to 7 seats in a village, and 5 to 9 in an urban community.
+    # [warning] A general election fills 3 to 7 seats in a village, and 5 to 9 in an urban community.
     sizes:
       rules:
         - {number: 应选总数, where: {类型: [换届]},
            articles: {village: [VC18-6-size, VC25-8-size], community: [RC25-8-size]}}
 
-    # The seats of the first round add up to the total number of seats.
+    # [error] The seats of the first round add up to the total number of seats.
     part_totals: {rules: [{stated: 应选总数, part: 职数, of: 应选, where: {轮次: [首次投票]}}]}
 
-    # In a recall, the votes for and against, abstentions and spoilt ballots add up to the ballots returned.
+    # [error] In a recall, the votes for and against, abstentions and spoilt ballots add up to the ballots
+    # returned.
     sums:
       rules:
         - {part: 罢免, is: 收回选票, of: [同意, 反对, 弃权, 废票]}
 
-    # In a recall, no more people signed or voted than were entitled to, and ballots do not outnumber voters.
+    # [error] In a recall, no more people signed or voted than were entitled to, and ballots do not outnumber
+    # voters.
     limits:
       rules:
         - {part: 罢免, less: 联名人数, more: 有权联名}
         - {part: 罢免, less: 参加投票, more: 登记选民}
         - {part: 罢免, less: 收回选票, more: 参加投票}
 
-    # Nobody casts more than three proxy votes.
+    # [warning] Nobody casts more than three proxy votes.
     ceilings:
       rules:
         - {part: 投票, column: 一人最多受托,
            articles: {village: [VC25-18-proxies], community: [RC25-19-proxies]}}
 
-    # No candidate casts a proxy vote, and no winner is a close relative of another member.
+    # [warning] No candidate casts a proxy vote, and no winner is a close relative of another member.
     forbidden:
       rules:
         - {part: 投票, where: {候选人受托: [是]},
@@ -487,34 +490,35 @@ disclosure:
         - {part: 候选人, where: {近亲属: [与其他成员是近亲属], 结果: [当选]},
            articles: {village: [VC25-8-relatives], community: [RC25-8-relatives]}}
 
-    # A village's general election is open to all voters, not just to representatives.
+    # [warning] A village's general election is open to all voters, not just to representatives.
     deciders:
       rules:
         - {column: 选举方式, date: 选举日, where: {类型: [换届]},
            articles: {village: [VC18-11-direct, VC25-14-direct]}}
 
-    # The turnout equals those who voted, as a percentage of the registered voters.
+    # [error] The turnout equals those who voted, as a percentage of the registered voters.
     ratios: {rules: [{part: 投票, is: 参选率, of: 参加投票, base: 登记选民}]}
 
-    # The counts of voters and ballots are consistent, and each breakdown adds up. No candidate has more votes
-    # than there are valid ballots, and no post has more winners than seats. The groups' voters add up to the
-    # registered voters. (Logged.)
+    # [error] The counts of voters and ballots are consistent, and each breakdown adds up. No candidate has
+    # more votes than there are valid ballots, and no post has more winners than seats. The groups' voters add
+    # up to the registered voters. (Logged.)
     ballots: {rounds: 投票, seats: 职数, results: 候选人, elected: 当选, roll: 选民登记}
 
-    # In the first round, more than half of the registered voters voted, and each winner has the votes of more
-    # than half of those who voted. A further election needs a third of the ballots. An election by residents'
-    # representatives needs a turnout of more than two thirds.
+    # [warning] In the first round, more than half of the registered voters voted, and each winner has the
+    # votes of more than half of those who voted. A further election needs a third of the ballots. An election
+    # by residents' representatives needs a turnout of more than two thirds.
     majority: {rounds: 投票, seats: 职数, results: 候选人, first: 首次投票, again: 另行选举, elected: 当选}
 
-    # Candidates outnumber seats, the most votes win, and a runoff is between the best-placed losers. A
-    # general election elects a woman. Candidates and their relatives have left the election committee. The
-    # result is announced on the date of the vote, and a late election has an approval. `single` lists the
-    # names of the chair's post, which has one seat.
+    # [warning] Candidates outnumber seats, the most votes win, and a runoff is between the best-placed
+    # losers. A general election elects a woman. Candidates and their relatives have left the election
+    # committee. The result is announced on the date of the vote, and a late election has an approval.
+    # `single` lists the names of the chair's post, which has one seat. Too many votes or winners for that
+    # seat are an error.
     contest: {rounds: 投票, seats: 职数, results: 候选人, committee: 选举委员会, first: 首次投票,
               elected: 当选, whole: 换届, woman: 女, relative: 是, without: [不提名候选人],
               single: [主任, 村主任, 村委会主任, 村民委员会主任, 居委会主任, 居民委员会主任]}
 
-    # Enough people signed and voted, and the result agrees with the votes. In a village, a fifth of the
-    # voters or a third of the representatives must sign, more than half must vote, and more than half of
+    # [warning] Enough people signed and voted, and the result agrees with the votes. In a village, a fifth of
+    # the voters or a third of the representatives must sign, more than half must vote, and more than half of
     # those must agree.
     recall: {part: 罢免, representatives: 代表联名, passed: 罢免通过}

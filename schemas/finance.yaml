@@ -1,5 +1,6 @@
 # A village's ledger: every receipt and payment of one month, in cash or through the bank.
-# A file needs only the columns Date, Description, Income and Expense; cunwu fills in the other required ones.
+# A file needs only the columns date, description, income and expense; cunwu fills in the other required ones.
+# Write headings in lower case, with underscores for spaces: en/finance.yaml accepts only that spelling.
 #
 # This is a Frictionless Table Schema. README.md explains the keys that cunwu adds.
 #
@@ -228,14 +229,15 @@ disclosure:
 
   # What is checked, besides the fields' types and constraints.
   laws:
-    # For each entity and account, a balance is the previous one plus income minus expense.
-    # Internal transfers cancel out. (Logged, including the order of the keys.)
+    # [error] For each entity and account, a balance is the previous one plus income minus expense.
+    # Internal transfers count as neither in the totals. (Logged, including the order of the keys.)
     running_balance: {by: [主体, 账户], transfers: {类别: [内部转账]}}
 
-    # Each account opens with the previous period's closing balance. (Logged.)
+    # [error] Each account opens with the previous period's closing balance. A new or missing account is a
+    # warning. (Logged.)
     continuity: {by: [主体, 账户]}
 
-    # An opening balance is its account's first row, and an amount is on the side of its category.
+    # [warning] An opening balance is its account's first row, and an amount is on the side of its category.
     # Categories that are not listed, such as Interest, may be on either side.
     sides:
       rules:
@@ -247,7 +249,8 @@ disclosure:
             类别: [干部报酬, 误工补贴, 办公费, 水电费, 维修养护, 工程建设, 公益事业, 环境卫生,
                    会议学习, 福利慰问, 税费, 分红, 其他支出, 归还借款, 借出款]
 
-    # A negative amount is explained by "Belongs to", or by one of these words in the description or remarks.
+    # [warning] A negative amount is explained by "Belongs to", or by one of these words in the description or
+    # remarks.
     reversals:
       rules:
         - column: 收入
@@ -259,33 +262,33 @@ disclosure:
           told_in: [摘要, 备注]
           words: [冲, 退, 红字, 更正, 记错, 多记, refund, revers, correct]
 
-    # The cash balance is never below zero.
+    # [error] The cash balance is never below zero.
     not_negative:
       rules: [{column: 结余, where: {账户: [现金]}}]
 
-    # The cash balance does not exceed cash_limit, if county.yaml sets one.
+    # [warning] The cash balance does not exceed cash_limit, if site_config/county.yaml sets one.
     ceilings:
       rules: [{column: 结余, threshold: cash_limit, where: {账户: [现金]}}]
 
-    # Every date is within the file's period.
+    # [warning] Every date is within the file's period. If no date is, that is an error.
     in_period:
       rules: [{dates: [日期]}]
 
-    # Each account's entries are in order of date.
+    # [warning] Each account's entries are in order of date.
     ascending:
       rules: [{column: 日期, by: [主体, 账户]}]
 
-    # Voucher numbers have no gaps.
+    # [warning] Voucher numbers have no gaps.
     continuous:
       rules: [{column: 凭证号}]
 
-    # No two entries have the same date, description, entity, account and amount.
+    # [warning] No two entries have the same date, description, entity, account and amount.
     repeated:
       rules:
         - columns: [日期, 摘要, 主体, 账户, 支出]
         - columns: [日期, 摘要, 主体, 账户, 收入]
 
-    # Two kinds of entry need a remark. The warning quotes the rule's basis.
+    # [warning] Two kinds of entry need a remark. The warning quotes the rule's basis.
     requires:
       rules:
         # An expense of these categories above the county's large_expense says which meeting approved it,

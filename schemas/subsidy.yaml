@@ -1,6 +1,7 @@
 # One subsidy's list of recipients for one period: who was paid, for what quantity, at what rate.
 #
-# The list names people, so it is kept in content_private/ and never enters the public history. For public
+# The list names people, so it never enters the public history. It is kept in the folder that
+# `private_content` names in site_config/county.yaml, usually in a separate repository. For public
 # totals without names, see subsidy_totals.yaml. For the county's rates, see subsidy_standard.yaml.
 #
 # This is a Frictionless Table Schema. README.md explains the keys that cunwu adds, and which changes are
@@ -108,7 +109,7 @@ disclosure:
   privacy: {户主: surname}
 
   # The subsidies, by file name suffix: 2026Q3--farmland.csv. To show the names on the lists of another
-  # subsidy, add it to `subsidies` in county.yaml.
+  # subsidy, add it to `subsidies` in site_config/county.yaml.
   schemes:
     farmland: 耕地地力保护补贴  # Subsidy for protecting farmland fertility
     elderly: 高龄津贴  # Old-age allowance
@@ -145,8 +146,9 @@ disclosure:
 
   # What is checked, besides the fields' types and constraints.
   laws:
-    # Quantity times rate, rounded to 0.01, equals the amount. Rows without a quantity or rate are skipped.
+    # [error] Quantity times rate, rounded to 0.01, equals the amount. Rows without a quantity or rate are
+    # skipped.
     product: {of: [数量, 标准], is: 金额}
 
-    # If the unit is Households, no head of household appears twice in one group.
+    # [warning] If the unit is Households, no head of household appears twice in one group.
     repeated: {rules: [{columns: [组, 户主], where: {单位: [户]}}]}

@@ -192,19 +192,20 @@ disclosure:
   # What is checked, besides the fields' types and constraints. A rule with `articles` takes its limit from
   # law/, and applies only where and when one of those articles is in force.
   laws:
-    # If the record lists steps, all five are there, and their dates are in this order.
+    # [warning] If the record lists steps, all five are there, and their dates are in this order.
     stages: {part: 步骤, stage: 步骤, date: 日期, order: [征集民意, 拟定草案, 提请审核, 审议表决, 备案公布]}
 
-    # Article numbers have no gaps.
+    # [warning] Article numbers have no gaps.
     continuous: {rules: [{part: 条款, column: 条}]}
 
-    # The votes agree with the attendance, and no more attended than were entitled to. Attendance and votes
-    # reach what the law requires of the body. For example, a villagers' assembly needs more than half of the
-    # adults or two thirds of the households, and the votes of more than half of those present.
+    # [error] The votes agree with the attendance, and no more attended than were entitled to. [warning]
+    # Attendance and votes reach what the law requires of the body. For example, a villagers' assembly needs
+    # more than half of the adults or two thirds of the households, and the votes of more than half of those
+    # present.
     majority: {votes: 表决, households: 户代表}
 
-    # The rules were adopted by the villagers' assembly or, in an urban community, by the residents' assembly
-    # or its representatives.
+    # [warning] The rules were adopted by the villagers' assembly or, in an urban community, by the residents'
+    # assembly or its representatives.
     deciders:
       rules:
         - {part: 表决, column: 会议, date: 日期, articles: {village: [VC25-31], community: [RC25-30]}}

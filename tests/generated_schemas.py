@@ -11,7 +11,7 @@ from babel.messages.pofile import read_po
 
 from generator._internal import PACKAGE_FOLDER, SHIPPED_FOLDER
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.model.english_names import english_columns, english_word
+from generator._internal.model.english_names import english_columns, english_word, offered_choice
 from generator._internal.model.item import DisclosureItem, Field
 
 SUBJECTS = ("finance", "subsidy", "election", "village_rules")
@@ -84,7 +84,12 @@ def _plain_field(field: Field, name: str, item: DisclosureItem) -> dict[str, Any
         # cunwu fills in these cells, so a file need not have them.
         constraints.pop("required", None)
     if "enum" in constraints:
-        words = [*map(english_word, constraints["enum"]), *(text for text, _word in field.spellings)]
+        choices = constraints["enum"]
+        words = [
+            *map(offered_choice, choices),
+            *map(english_word, choices),
+            *(text for text, _word in field.spellings),
+        ]
         cases = (text for word in words if word.isascii() for text in (word.capitalize(), word, word.lower()))
         constraints["enum"] = list(dict.fromkeys(cases))
     if constraints:

@@ -27,10 +27,11 @@ fields:
   constraints:
     enum: [Mu, mu, People, people, Households, households, Month, month, Times, times, Machines, machines,
       Head, head, Plant, plant, Bag, bag, Units, units, Items, items, Animals, animals, Birds, birds,
-      Boxes, boxes, Ballots, ballots, Logs, logs, Tonnes, tonnes, Kg, kg, Jin, jin, Cubic metres, cubic
-        metres, M, m, Kwh, KWh, kwh, Kw, KW, kw, Boats, boats, Building, building, House, house, Pond,
-      pond, Set, set, Rooms, rooms, Days, days, Square metres, square metres, Ha, ha, Person, person,
-      Persons, persons, Household, household, Months, months, Machine, machine]
+      Boxes, boxes, Sheets, sheets, Logs, logs, Tonnes, tonnes, Kg, kg, Jin, jin, Cubic metres, cubic
+        metres, Metres, metres, Kwh, KWh, kwh, Kw, KW, kw, Boats, boats, Building, building, House, house,
+      Pond, pond, Set, set, Rooms, rooms, Days, days, Square metres, square metres, Hectares, hectares,
+      Ballots, ballots, M, m, Ha, ha, Person, person, Persons, persons, Household, household, Months,
+      months, Machine, machine]
 - name: rate
   title: Standard
   type: number

@@ -30,7 +30,7 @@ CAME, WENT = "20,,120", ",20,80"
         ("提现", WENT, (), "提现", ["内部转账"]),
         ("construction", WENT, (), "工程建设", []),
         ("Construction", WENT, ("维修养护",), "维修养护", []),
-        ("Construction", CAME, (), "Construction", []),
+        ("Construction", CAME, (), "工程建设", []),
         ("Loan", CAME, (), "Loan", []),
         ("定期存款", WENT, (), "定期存款", []),
         ("代管资金结转", CAME, (), "代管资金结转", ["上月结转"]),

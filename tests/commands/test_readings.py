@@ -223,7 +223,7 @@ def test_an_english_reading_keeps_the_words_that_the_file_must_have(county: NewC
     report = county.run("--lang", "en", "check", AUGUST)
 
     assert "52,000 + money in 8,500 − money out 0 = 60,500" in report
-    assert "finance,类别,塘口钱," in report
+    assert "finance,category,塘口钱," in report
 
 
 def test_readings_load_neither_templates_nor_mkdocs():

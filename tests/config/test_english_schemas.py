@@ -9,9 +9,10 @@ import pytest
 import yaml
 from frictionless import Resource, Schema
 
-from generator._internal.model.english_names import english_word
+from generator._internal.formats.cells.normalise_label import listed_word
+from generator._internal.model.english_names import choice_in_english, english_word
 from generator._internal.scaffold.template_files import shipped_catalogue
-from tests.generated_schemas import generated_files
+from tests.generated_schemas import SUBJECTS, generated_files
 from tests.support.counties import ROOT
 
 
@@ -56,3 +57,43 @@ def test_the_readme_s_ledger_passes_until_a_date_is_wrong():
 def test_a_subsidy_table_passes_until_a_figure_is_negative(item: str, table: str):
     assert errors_in(table, item) == []
     assert errors_in(table.replace("500", "-500"), item) == [["constraint-error", "amount"]]
+
+
+def test_the_headings_in_the_ledger_s_comment_pass():
+    (names,) = re.findall("needs only the columns (.*?);", (ROOT / "schemas/finance.yaml").read_text("utf-8"))
+    header = re.sub(", | and ", ",", names)
+
+    assert errors_in(f"{header}\n2026-10-08,Rent,800,\n", "finance") == []
+
+
+def choices_in_comments(name: str) -> list[tuple[str, str]]:
+    text = (ROOT / f"schemas/{name}.yaml").read_text("utf-8")
+    return re.findall(r"(\w+) = (.+?)(?=, \S+ = |,?\n)", text) + re.findall(r"- (\w+) +# (.+)", text)
+
+
+def test_every_english_choice_in_a_comment_is_accepted():
+    choices = [
+        (word, english, field)
+        for item in shipped_catalogue().latest()
+        for word, english in choices_in_comments(item.name)
+        for field in item.all_fields
+        if word in field.constraints.get("enum", ())
+    ]
+
+    refused = [
+        (word, english)
+        for word, english, field in choices
+        if word not in (choice_in_english(english, field.words), listed_word(english, field))
+    ]
+
+    assert choices
+    assert refused == []
+
+
+@pytest.mark.parametrize("name", SUBJECTS)
+def test_every_check_is_marked_as_an_error_or_a_warning(name: str):
+    text = (ROOT / f"schemas/{name}.yaml").read_text("utf-8")
+
+    marked = re.findall(r"# \[(?:error|warning)\] .*\n(?: +#.*\n)* +(\w+):", text)
+
+    assert marked == list(yaml.safe_load(text)["disclosure"]["laws"])

@@ -103,6 +103,6 @@ def test_english_names_look_up_a_row_s_cells_without_being_its_keys():
     assert row["expense"] == row.get("expense") == row.copy()["expense"] == Decimal(3200)
     assert pickle.loads(pickle.dumps(row))["description"] == "Canal repair"
     assert row == next(table.records())
-    assert "expense" not in row
+    assert "expense" not in list(row)
     with pytest.raises(KeyError, match="cost"):
         row["cost"]

@@ -109,3 +109,26 @@ def test_recognising_a_category_changes_nothing_that_the_log_compares(county: Sm
 
     assert [one.code for one in book.items["finance"][0].findings] == ["required-when"]
     assert aspects.of(book) == unknown
+
+
+@pytest.mark.parametrize("category", ["Rental income", "Borrowed"])
+def test_a_category_on_the_wrong_side_is_reported_but_not_logged(county: SmallCounty, category: str):
+    renderer = Renderer(county.root / "site_config/theme")
+    aspects = ShownAspects(CountyAppearance("", ""), renderer, renderer)
+    county.put("finance/2026-09.csv", LEDGER.replace("Construction", "Roofing"))
+    unknown = aspects.of(county.book())
+    county.put("finance/2026-09.csv", LEDGER.replace("Construction", category))
+
+    book = county.book()
+
+    assert [one.code for one in book.items["finance"][0].findings] == ["category-side"]
+    assert aspects.of(book) == unknown
+
+
+def test_a_dividend_received_is_investment_income_and_keeps_its_address(county: SmallCounty):
+    county.put("finance/2026-09.csv", LEDGER.replace("Operating income", "Dividend"))
+
+    urls = {page.url for page in county.site().pages if "/year/in-" in page.url}
+
+    assert county.book().items["finance"][0].table.column("类别")[1] == "投资收益"
+    assert len(urls) == 2

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
+from pathlib import Path
 
 import pytest
 
@@ -19,6 +20,9 @@ from generator._internal.site.answers.declared.counted_nouns import pieces_with_
 from generator._internal.site.answers.figures import number
 from generator._internal.site.answers.time_spans import months_text
 from generator._internal.site.parts.number_text import close_to_unit, day, in_unit, month_day, rounded_amount
+from generator._internal.site.village.period.table_warnings import word_notes
+from tests.support.english_county import ELECTION
+from tests.support.pages.drawing import SmallCounty
 from tests.support.sample import ROOT
 
 
@@ -92,3 +96,21 @@ def test_a_translation_may_name_what_a_number_counts():
 )
 def test_a_sentence_without_its_main_figure_keeps_its_conjunction(figure: str, rest: str):
     assert beside_figure("{a} came in, {b} was used and {c} is left.", figure, "") == rest
+
+
+def test_a_category_is_not_explained_by_its_own_name(tmp_path: Path):
+    county = SmallCounty(tmp_path)
+    county.put(
+        "finance/2026-09.csv", "date,description,category,income,expense\n2026-09-06,Loan,Borrowed,900,\n"
+    )
+
+    assert word_notes(county.book().items["finance"][0]) == {0: "“Borrowed” is neither income nor expense. "}
+
+
+def test_a_majority_is_one_of_those_who_voted(tmp_path: Path):
+    county = SmallCounty(tmp_path)
+    county.put("election/2026-04-18.yaml", ELECTION)
+
+    (page,) = (page.content for page in county.site().pages if page.url == "liuhe/election/2026-04-18/")
+
+    assert "702 people voted. To be elected, a candidate needs votes from more than half of them." in page

@@ -14,6 +14,8 @@ from pathlib import Path
 from generator._internal.model.item import Field, TableSchema
 
 _FILE = Path(__file__).with_suffix(".tsv")
+# The released names of these choices (Is, Ballots, M, Ha) are unclear. Files may use either name.
+_CLEARER_CHOICES = {"是": "Yes", "张": "Sheets", "米": "Metres", "公顷": "Hectares"}
 
 
 @cache
@@ -25,6 +27,11 @@ def _words() -> Mapping[str, str]:
 def english_word(word: str) -> str:
     """Return a choice as it is written in English, such as "Rental income"; unchanged if it has no name."""
     return _words().get(word, word)
+
+
+def offered_choice(word: str) -> str:
+    """Return the English name under which a choice is offered to the writer of a file."""
+    return _CLEARER_CHOICES.get(word) or english_word(word)
 
 
 @cache
@@ -68,7 +75,10 @@ def choice_in_english(text: str, choices: Iterable[str]) -> str:
     """Return the only choice whose English name is ``text``, ignoring case; else ""."""
     if not text.isascii():
         return ""
-    named = [word for word in choices if word in _words() and english_word(word).lower() == text.lower()]
+    known = (word for word in choices if word in _words())
+    named = [
+        word for word in known if text.lower() in (english_word(word).lower(), offered_choice(word).lower())
+    ]
     return named[0] if len(named) == 1 else ""
 
 

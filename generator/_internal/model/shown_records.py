@@ -37,7 +37,7 @@ NEWLY = "newly"
 # The aspect of a village that names the edition of the program's readers. Raise the edition in a release that
 # reads some files differently, so that the resulting corrections are attributed to the program.
 READER = "reader"
-READER_EDITION = "2"
+READER_EDITION = "3"
 # The aspect of a document in Markdown, plain text or CSV: a digest of everything that was read from it.
 TEXT = "text"
 # The aspect of a record whose file an error stops, so that the page shows the version before it.

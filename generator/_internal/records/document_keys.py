@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from generator._internal.formats.cells.normalise_label import folded, listed_word
-from generator._internal.model.english_names import english_name, field_in_english
+from generator._internal.model.english_names import english_name
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.records.document_values import canonical_value
 
@@ -36,7 +36,7 @@ def field_for(key: str, schema: TableSchema, value: object = "") -> Field | None
 
     named = fields_meant(key, schema)
     if not named:
-        return field_in_english(key, schema)
+        return _field_in_english(key, schema)
     text = str(value)
 
     def rank(field: Field) -> tuple[bool, ...]:
@@ -51,6 +51,30 @@ def field_for(key: str, schema: TableSchema, value: object = "") -> Field | None
     return min(named, key=rank) if named[1:] else named[0]
 
 
+def is_english_name(key: str, name: str, schema: TableSchema) -> bool:
+    """Return whether ``key`` is the English for a field or list, ignoring case, spaces and punctuation."""
+    if not key.isascii():
+        return False
+    if schema.has_exact_keys:
+        return key == english_name(name)
+    return _bare(key) == _bare(english_name(name))
+
+
+def _bare(key: str) -> str:
+    return "".join(filter(str.isalnum, key.lower()))
+
+
+def _field_in_english(key: str, schema: TableSchema) -> Field | None:
+    """Return the only field that ``key`` names in English, unless the schema keeps that key off the site."""
+    if not key.isascii() or key in schema.unshown:
+        return None
+    fields = [field for field in schema.fields if is_english_name(key, field.name, schema)]
+    if len(fields) != 1:
+        return None
+    is_unshown = key != english_name(fields[0].name) and folded(key) in map(folded, schema.unshown)
+    return None if is_unshown else fields[0]
+
+
 def role_for(key: str, schema: TableSchema) -> str | None:
     """Return the role of a key's field; None if it has no field."""
     field = field_for(key, schema)
@@ -59,7 +83,8 @@ def role_for(key: str, schema: TableSchema) -> str | None:
 
 def names_list(key: str, name: str, head: TableSchema) -> bool:
     """Return whether ``key`` is the name of the list ``name``, or one of its aliases."""
-    return key == english_name(name) or folded(key) in map(folded, (name, *head.short.keys.get(name, ())))
+    aliases = (name, *head.short.keys.get(name, ()))
+    return is_english_name(key, name, head) or folded(key) in map(folded, aliases)
 
 
 def main_list(parts: Mapping[str, TableSchema]) -> str:

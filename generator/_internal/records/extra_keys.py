@@ -57,9 +57,13 @@ def key_findings(
                 ((name, n), {key: row[key] for key in row if key not in names}) for n, row in enumerate(rows)
             ]
             common = names.intersection(*(row for row in rows if not row.keys() <= names))
-            wide = TableSchema(_with_keys(schema), unshown=(*schema.unshown, *head.schema.unshown))
+            wide = TableSchema(
+                _with_keys(schema),
+                unshown=(*schema.unshown, *head.schema.unshown),
+                has_exact_keys=schema.has_exact_keys,
+            )
             yield from _judged(strays, wide, common, document, file, head)
-    wide = TableSchema(tuple(fields), unshown=head.schema.unshown)
+    wide = TableSchema(tuple(fields), unshown=head.schema.unshown, has_exact_keys=head.schema.has_exact_keys)
     yield from _judged([((), others)], wide, present, document, file, head)
 
 
@@ -77,7 +81,9 @@ def _counted(key: str, texts: Sequence[str], schema: TableSchema, present: set[s
     if (voters or schema.name_of("votes") in present) and (
         _NAMED.search(text) or _HEADED.search(f"{key}：{text}")
     ):
-        return "候选人、轮次、姓名、得票"
+        # The figures may also be those of another list: the voting rounds, or the seats to fill.
+        lists = [field.name for field in schema.fields if field.name in ("投票", "职数")]
+        return "、".join(["候选人、轮次、姓名、得票", *lists])
     return "、".join(name for name in voters if name not in present and _PERSONS.fullmatch(text))
 
 

@@ -19,6 +19,7 @@ from generator._internal.model.item import TableSchema
 from generator._internal.records.document_keys import (
     Row,
     field_for,
+    is_english_name,
     main_list,
     names_list,
     role_for,
@@ -145,7 +146,8 @@ def _take_list(
         # Seats by post look like votes by name.
         seat_lists = [part for part in parts if parts[part].name_of("seats")]
         seat_keys = (key for key in rest for part in seat_lists if names_list(key, part, head))
-        list_keys = (*keys, *seat_keys, *parts, *map(english_name, parts))
+        english_keys = (key for key in rest for part in parts if is_english_name(key, part, head))
+        list_keys = (*keys, *seat_keys, *parts, *english_keys)
         groups = [key for key in tally_keys(rest, head, schema) if is_main and key not in list_keys]
     rows = [row for key in keys if rest[key] for row in entries.rows((key,), rest[key])]
     if groups:

@@ -30,6 +30,7 @@ from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import read_commitment, read_salt
 from generator._internal.records.csv_file import read_as_shown, read_csv
 from generator._internal.records.document_file import read_document, read_published_document
+from generator._internal.records.exact_keys import needs_exact_keys, with_exact_keys
 from generator._internal.records.find_files import VillageFiles, list_files, placed
 from generator._internal.records.link_file import link_findings
 from generator._internal.records.marks_file import mark_findings
@@ -185,7 +186,8 @@ class PackageReader:
                 continue
             content = next(_content(file) for file in files if file.display_path == one.path)
             if one.item.is_document:
-                if document := read_published_document(content, one.path, *self._readers_of(one.item)):
+                readers = self._document_readers(one.item, content, one.path)
+                if document := read_published_document(content, one.path, *readers):
                     table, parts, notes = document
                     resources[index] = replace(one, table=table, parts=parts, findings=tuple(notes))
                 continue
@@ -329,16 +331,24 @@ class PackageReader:
     ) -> tuple[Table, dict[str, Table], list[Finding]]:
         if not self._reads_tables:
             return Table.empty(item.schema), {}, []
-        head, parts = self._readers_of(item)
         if item.is_document:
+            head, parts = self._document_readers(item, content, file.display_path)
             return read_document(content, file.display_path, head, parts, file.parse_yaml)
-        table, findings = read_csv(content, file.display_path, head, village)
+        table, findings = read_csv(content, file.display_path, self._readers_of(item)[0], village)
         if any(finding.is_error for finding in findings):
             from generator._internal.records.misnamed_files import income_statement_finding
 
             if statement := income_statement_finding(file, village, self._config):
                 return self._unreadable_result(item, statement)
         return table, {}, findings
+
+    def _document_readers(
+        self, item: DisclosureItem, content: bytes, path: str
+    ) -> tuple[TableReader, dict[str, TableReader]]:
+        head, parts = self._readers_of(item)
+        if needs_exact_keys(content, path, item, self._shown):
+            return with_exact_keys(head), {name: with_exact_keys(part) for name, part in parts.items()}
+        return head, parts
 
     def _readers_of(self, item: DisclosureItem) -> tuple[TableReader, dict[str, TableReader]]:
         readers = self._readers.get(id(item))

@@ -10,21 +10,22 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import FORMATS
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource
-from generator._internal.model.shown_records import ShownState, read_aspects
+from generator._internal.model.shown_records import READER, VILLAGE, ShownState, read_aspects
 from generator._internal.records.stored_files import canonical_path, record_key
 
 
 class _Shown(NamedTuple):
     """An index of the published versions in the publication log.
 
-    ``ever`` holds (name, SHA-256) for every version that was ever published. ``newest`` holds the same for
-    each record's last published version, unless the record is now held back.
+    ``ever`` maps (name, SHA-256) of every published version to the edition of the readers that first
+    published it. ``newest`` holds that key for each record's last published version, unless the record is
+    now held back.
 
     ``last`` maps a path to the hash of its last published version. ``offline`` maps the path of a record that
     is now off the site to the hash of its file, or to None if the file was deleted.
     """
 
-    ever: set[tuple[str, str]]
+    ever: dict[tuple[str, str], str]
     newest: set[tuple[str, str]]
     last: dict[str, str]
     offline: dict[str, str | None]
@@ -45,6 +46,10 @@ class ShownFiles:
     def has(self, path: str, sha256: str) -> bool:
         """Return whether the record at ``path`` was ever published with this hash."""
         return (_name(path), sha256) in self._read().ever
+
+    def first_reader(self, path: str, sha256: str) -> str | None:
+        """Return the edition of the readers that first published this version; None if none did."""
+        return self._read().ever.get((_name(path), sha256))
 
     def last(self, resource: Resource) -> str:
         """Return the SHA-256 of the record's last published version.
@@ -71,7 +76,7 @@ class ShownFiles:
 
     def _read(self) -> _Shown:
         if not self.log.is_file():
-            return _Shown(set(), set(), {}, {})
+            return _Shown({}, set(), {}, {})
         stat = self.log.stat()
         return _shown(self.log, stat.st_size, stat.st_mtime_ns)
 
@@ -87,18 +92,22 @@ def _shown(log: Path, *_version: int) -> _Shown:
     aspects: dict[str, str | None] = {}
     last: dict[str, str] = {}
     offline: dict[str, str | None] = {}
-    ever = set()
+    ever: dict[tuple[str, str], str] = {}
+    editions: dict[str, str] = {}
     for entry in read_log(log.read_bytes())[0]:
         changed = {
             f"{folder}/{name}": text for folder, of in entry.shown.items() for name, text in of.items()
         }
+        for folder, records in entry.shown.items():
+            if village := records.get(VILLAGE):
+                editions[folder] = read_aspects(village).get(READER, "")
         digests |= entry.changes
         aspects |= changed
         for path in {*entry.changes, *changed}:
             digest = digests.get(path)
             text = aspects.get(path)
             if digest and text and read_aspects(text).get("state") != ShownState.HELD:
-                ever.add((_name(path), digest))
+                ever.setdefault((_name(path), digest), editions.get(path.rsplit("/", 2)[0], ""))
                 last[path] = digest
                 offline.pop(path, None)
             else:

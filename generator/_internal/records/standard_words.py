@@ -42,8 +42,12 @@ def standard_word(item: DisclosureItem, field: Field, word: str, side: str, line
     from generator._internal.tables.value_spellings import SPELLINGS
 
     stated = [line.standard for line in reversed(lines) if line[:3] == (item.name, field.name, word)]
+    named = choice_in_english(word, standards)
+    if named and not stated and named not in item.schema.rows.openings:
+        # An English name is the standard word itself, even on the wrong side, where a check reports it.
+        return standard_word(item, field, named, side, ())
     spelt = [standard for standard in standards if word in SPELLINGS.get(standard, ())]
-    spelt.append(choice_in_english(word, standards))
+    spelt.append(named)
     unfit = {kind for kinds in item.suggested.values() for kind in kinds if keywords and kind not in keywords}
     unfit.update(item.schema.rows.openings)
     return next((one for one in (*stated, *spelt) if one in standards and one not in unfit), word)
@@ -56,5 +60,7 @@ def english_category_lines(resource: Resource, lines: Sequence[WordLine]) -> set
     if not table.has_own_words(name):
         return set()
     mapped = {line.word for line in lines if line[:2] == (resource.item.name, name)}
+    standards = table.schema.field_named(name).words
+    english = {word for word in set(table.texts[name]) - mapped if choice_in_english(word, standards)}
     rows = zip(table.lines, table.texts[name], table.column(name), strict=True)
-    return {line for line, word, meant in rows if word not in mapped and choice_in_english(word, [meant])}
+    return {line for line, word, meant in rows if word in english and word != meant}

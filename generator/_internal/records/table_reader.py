@@ -203,7 +203,9 @@ class TableReader:
             place,
             value=self._quotable(field, text),
             expected=_expected(field),
-            example=_example(field),
+            example=_pattern_help(field, constraints["pattern"])
+            if constraint == "pattern"
+            else _example(field),
             allowed=_(", ").join(constraints.get("enum", ())),
             minimum=constraints.get("minimum", ""),
             reversal=_refund_hint(field),
@@ -315,6 +317,15 @@ def _refund_hint(field: Field) -> str:
         if field.unit == "元" and not is_ledger_side
         else ""
     )
+
+
+def _pattern_help(field: Field, pattern: str) -> str:
+    """Return an example that fits ``pattern``, and the pattern unless everyone can read the example."""
+    rule = _(" (the pattern {pattern})").format(pattern=pattern)
+    # A county that adds a pattern may leave the shipped example, which then breaks it.
+    if not field.example or not re.fullmatch(pattern, field.example):
+        return rule
+    return _example(field) if field.example.isascii() else rule + _example(field)
 
 
 def _example(field: Field) -> str:

@@ -18,7 +18,7 @@ from generator._internal.messages.translate import (
     LazyText,
     SubstitutedMessage,
 )
-from generator._internal.model.english_names import english_columns, english_names, english_word
+from generator._internal.model.english_names import english_columns, english_names, offered_choice
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.system.lazy_regex import lazy_regex
@@ -105,7 +105,7 @@ def _english_words(schema: TableSchema, parts: Mapping[str, TableSchema]) -> dic
     schemas = (*parts.values(), schema)
     fields = (field for one in schemas for field in one.fields)
     choices = (str(word) for field in fields for word in (*field.constraints.get("enum", ()), *field.words))
-    words = {word: english_word(word) for word in choices} | english_names(parts)
+    words = {word: offered_choice(word) for word in choices} | english_names(parts)
     for one in schemas:
         words |= english_columns(one)
     return {word: english for word, english in words.items() if english != word}

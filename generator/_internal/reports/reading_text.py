@@ -41,7 +41,7 @@ def reading_lines(reading: Reading) -> Iterator[str]:
     if reading.unmapped:
         advice = _(
             "To map them, add these lines to the village's words.csv (header: "
-            "“项目,列,写法,算作”), each with a standard category at its end:"
+            "“item,column,word,standard”), each with a standard category at its end:"
         )
         yield "  " + _("{first} {second}").format(first=reading.unmapped, second=advice)
         for line in reading.word_lines:

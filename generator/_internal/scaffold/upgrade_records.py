@@ -26,7 +26,7 @@ from generator._internal.model.list_commitment import commitment_of
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource, only_held_back
-from generator._internal.model.shown_records import READER, READER_EDITION, VILLAGE, read_aspects
+from generator._internal.model.shown_records import READER, VILLAGE, read_aspects
 from generator._internal.model.village import Village
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.records.commitment_file import commitment_text
@@ -132,7 +132,8 @@ def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgr
 def paths_to_review(shown: Sequence[Resource], logged: str) -> tuple[str, ...]:
     """Return the paths of the documents that an earlier version published and may have read differently."""
     aspects = {record: text for line in logged_lines(logged) for record, text in line.shown.items()}
-    if read_aspects(aspects.get(VILLAGE, "")).get(READER) == READER_EDITION:
+    # The log has had a digest of such documents since the readers' second edition.
+    if read_aspects(aspects.get(VILLAGE, "")).get(READER, "1") != "1":
         return ()
     documents = (resource for resource in shown if resource.item.is_document)
     return tuple(one.path for one in documents if format_of(one.path) != "yaml" or _has_unnumbered_entry(one))

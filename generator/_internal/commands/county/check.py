@@ -202,6 +202,7 @@ def _check_files(
     loaded = load_county(root) if below else (load_config(root), None)
     if not below:
         _require_valid_main_template(root, loaded[0])
+    _warn_of_ignored_lists(root, settings.lists_folder)
     result = check_county(
         root,
         as_of=day,
@@ -222,6 +223,19 @@ def _check_files(
     readings = [replace(reading, warnings=()) for reading in result.readings]
     lines = (*readings_report(readings), summary_line(findings, result.villages, result.rows))
     return findings, join_texts("\n", lines), loaded[0]
+
+
+def _warn_of_ignored_lists(root: Path, lists_folder: Path | None) -> None:
+    """Warn if there are lists where the sample keeps them, but the county uses another folder."""
+    folder = root / "content_private"
+    if not folder.is_dir() or (lists_folder and lists_folder.resolve().is_relative_to(folder.resolve())):
+        return
+    if any(folder.rglob("*.csv")):
+        message = _(
+            "Lists in {folder} are ignored, because private_content in site_config/county.yaml "
+            "does not name that folder"
+        )
+        warn(message.format(folder=f"{folder.name}/"))
 
 
 def _require_valid_main_template(root: Path, config: CountyConfig) -> None:

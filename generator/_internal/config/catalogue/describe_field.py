@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator._internal.messages import N_, _, translate_message, translate_term
-from generator._internal.model.english_names import english_word
+from generator._internal.model.english_names import offered_choice
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.receipt import ROLE
 
@@ -34,7 +34,7 @@ def form_comment(field: Field) -> str:
 def english_form_comment(field: Field) -> str:
     """Return the comment that an English form has beside a field, or "". Chinese examples are left out."""
     notes = [_ENGLISH_REQUIRED] if field.is_required else []
-    choices = " | ".join(map(english_word, field.constraints.get("enum", ())))
+    choices = " | ".join(map(offered_choice, field.constraints.get("enum", ())))
     if choices:
         notes.append((_ENGLISH_EXAMPLE if field.words else _ENGLISH_ALLOWED) + choices)
     elif field.example and field.example.isascii():

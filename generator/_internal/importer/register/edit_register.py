@@ -10,6 +10,7 @@ from datetime import date
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.formats.cells.damaged_text import harmless
 from generator._internal.formats.csv_text import format_csv
+from generator._internal.importer.register.english_register import in_language_of
 from generator._internal.messages import WordedError, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -82,6 +83,7 @@ def with_statement(
     newest.update(cells)
     _require_coherent(newest)
     after = format_csv([header, *([row.get(name, "") for name in header] for row in rows)]).encode()
+    after = in_language_of(before, after, catalogue.register.schema)
     _require_readable(after, file, catalogue)
     return after
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
+from generator._internal.importer.register.english_register import in_language_of
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.register_entry import register_path, with_line
 from generator._internal.records.publications_file import kept_register
@@ -30,9 +31,10 @@ def write_register_lines(tables: Sequence[ImportedTable | EmptyPeriod], config: 
     for imported in tables:
         if imported.is_registered:
             path = register_path(imported.draft, config)
-            before = kept_register(path.read_bytes(), config.catalogue) if path.is_file() else None
+            original = path.read_bytes() if path.is_file() else b""
+            before = kept_register(original, config.catalogue) if original else None
             text = with_line(before, imported.register, config.catalogue.register.schema)
             if text is None:
                 imported.is_registered = False
             else:
-                write_atomic(path, text)
+                write_atomic(path, in_language_of(original, text, config.catalogue.register.schema))

@@ -162,7 +162,9 @@ STATUTES: dict[str, Wording] = {
         example="team/2026.yaml 第 7 行 | basis=（《某省某办法》第四条） | part=成员 | size=4 | unit=人",
     ),
     "members-include": Wording(
-        N_("{part} has {size} people ({words}: {held}); the record does not show {asked}{basis}"),
+        N_(
+            "Of the {size} people under “{part}”, the record lists {held} as “{words}”; the rule asks for {asked}{basis}"
+        ),
         N_("Check whether this column is wrong; if it is correct, say when the shortfall will be made up"),
         "warning",
         example="team/2026.yaml 第 7 行「性别」 | asked=有 1 人以上 | basis=（《某省某办法》第五条） | held=0 | part=成员 | size=3 | words=女",

@@ -949,7 +949,7 @@ RECORDS: dict[str, Wording] = {
     "words-unread": Wording(
         N_("This row was not used"),
         N_(
-            "The header is {columns}, and a typical row is “finance,类别,环卫费,环境卫生”. The third value is the village's own term, and the fourth is the data dictionary term that it stands for, which cannot be the opening balance"
+            "The header is “item,column,word,standard” (or {columns}), and a typical row is “finance,category,Roofing,Construction”. The third value is the village's own term, and the fourth is the data dictionary term that it stands for, which cannot be the opening balance"
         ),
         "warning",
         example="words.csv 第 2 行 | columns=项目,列,写法,算作",

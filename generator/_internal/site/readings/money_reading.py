@@ -10,6 +10,8 @@ from generator._internal.checks.arithmetic.balances import flows_of, no_balance_
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import N_, NP_, _, join_texts, translate_term
+from generator._internal.messages.translate import SubstitutedMessage
+from generator._internal.model.english_names import english_name
 from generator._internal.model.reading import Reading
 from generator._internal.site.ledger_summary import SIDES, EntityTotals, LedgerSummary
 from generator._internal.site.money_sums import MoneySums
@@ -117,9 +119,16 @@ def _with_unmapped_words(reading: Reading, summary: LedgerSummary) -> Reading:
         names = qualified(names, [_("and {count} more").format(count=len(words) - len(listed))])
     item = summary.resource.item.ledger or summary.resource.item
     column = item.schema.name_of("category") or ""
-    lines = (format_csv([(item.name, column, word, "")]).rstrip() + _("CATEGORY") for word in listed)
+    lines = (_word_line(item.name, column, word) for word in listed)
     sentence = _(
         "These categories have not been mapped: {words}. "
         "The website shows their amounts only as money in and money out."
     ).format(words=names)
     return replace(reading, unmapped=sentence, word_lines=tuple(lines))
+
+
+def _word_line(item: str, column: str, word: str) -> str:
+    """Return a line for words.csv. Its translation has the column's English name."""
+    chinese = format_csv([(item, column, word, "")]).rstrip()
+    english = format_csv([(item, english_name(column), word, "")]).rstrip()
+    return SubstitutedMessage("", [english], chinese) + _("CATEGORY")

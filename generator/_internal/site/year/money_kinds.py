@@ -124,8 +124,15 @@ class MoneyKinds:
     def former_urls(self, kind: MoneyKind) -> list[str]:
         """Return a kind's addresses in version 0.5, which took its English name for a custom word."""
         labels = (label for (_side, label), own in self._by_label.items() if own == kind and kind.is_standard)
-        english = sorted(label for label in labels if choice_in_english(label, [kind.category]))
+        english = sorted(label for label in labels if self._is_english_name(label, kind))
         return [f"{self._url}{kind.tone}-{_address_of(label, ())}/" for label in english]
+
+    def _is_english_name(self, label: str, kind: MoneyKind) -> bool:
+        # A name may stand for another category on the opposite side, as Dividend does among the income.
+        is_mapped = any(line.word == label for line in self._words)
+        return bool(choice_in_english(label, [kind.category])) or (
+            label.isascii() and label != kind.category and not is_mapped
+        )
 
     def newest_year(self, kind: MoneyKind) -> KindYear:
         """Return the newest year with entries of ``kind``, with which its page opens."""

@@ -91,11 +91,16 @@ def unchecked_of(resource: Resource, summary: LedgerSummary | None) -> str:
 def word_notes(resource: Resource) -> dict[int, str]:
     """Return by row the sentence that tells why an own word is neither income nor expense."""
     return {
-        row: _("“{word}” counts as {standard}, which is neither income nor expense. ").format(
-            word=word, standard=translate_term(standard)
-        )
+        row: _word_note(word, translate_term(standard))
         for row, (word, standard) in words_set_apart(resource).items()
     }
+
+
+def _word_note(word: str, standard: str) -> str:
+    if word.casefold() == standard.casefold():
+        return _("“{word}” is neither income nor expense. ").format(word=word)
+    note = _("“{word}” counts as {standard}, which is neither income nor expense. ")
+    return note.format(word=word, standard=standard)
 
 
 def _note_of(resource: Resource, finding: Finding) -> str:
