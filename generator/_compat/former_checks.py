@@ -10,7 +10,7 @@ from typing import Any, NoReturn, TypeVar, get_args
 
 from generator._internal.checks import figures
 from generator._internal.checks import options as kinds
-from generator._internal.checks.arithmetic.balances import Flow, LedgerSeries, PeriodBalance, RunningBalance
+from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
 from generator._internal.checks.arithmetic.cross_table import CrossTotal
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.checks.check import Check, Rule, run_checks, setup_errors
@@ -27,6 +27,7 @@ from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
+from generator._internal.subjects.finance.balances import Flow, LedgerSeries, Series
 
 Options = Mapping[str, Any]
 ResourceCheck = Callable[[Resource, Options, CheckContext], Iterator[Finding]]
@@ -245,7 +246,7 @@ def listed(rule: Options) -> str:
 
 
 def books_of(table: Table, options: Options) -> LedgerSeries:
-    return _typed(RunningBalance, options).ledger(table)
+    return _typed(RunningBalance, options).series(table)
 
 
 def ledger_flows(table: Table, options: Options) -> list[Flow]:
@@ -260,13 +261,11 @@ def statement_flows(table: Table, options: Options) -> list[Flow]:
     return [flow for flow in _typed(PeriodBalance, options).flows(table) if isinstance(flow, Flow)]
 
 
-def series_prefix(series: figures.Series, schema: TableSchema, options: Options) -> str:
+def series_prefix(series: Series, schema: TableSchema, options: Options) -> str:
     return figures.series_prefix(series, schema, options.get("by", ()))
 
 
-def sums_elsewhere(
-    others: Sequence[Resource], period: Period, rule: Options
-) -> dict[figures.Series, Decimal] | None:
+def sums_elsewhere(others: Sequence[Resource], period: Period, rule: Options) -> dict[Series, Decimal] | None:
     return _typed(CrossTotal, rule).other_sums(others, period)
 
 

@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from decimal import Decimal
-from typing import Any
 
 from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.messages.translate import translated_as
 from generator._internal.model.item import TableSchema
-
-# A series identifies one account: it is a row's values in the ``by`` columns of a check.
-Series = tuple[Any, ...]
+from generator._internal.subjects.finance.balances import Series
 
 
 def money(amount: Decimal | int) -> str:

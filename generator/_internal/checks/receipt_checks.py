@@ -10,7 +10,7 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
-from generator._internal.model.receipt import ROLE, Receipt, Stored, read_receipts
+from generator._internal.model.receipt import ROLE, Receipt, Stored, receipts_in
 from generator._internal.model.resource import (
     Package,
     Publication,
@@ -32,14 +32,6 @@ def receipts_of(table: Table) -> dict[int, tuple[Receipt, ...]]:
     texts = table.texts.get(name, ()) if name is not None else ()
     found = {index: receipts_in(text) for index, text in enumerate(texts) if text}
     return {index: receipts for index, receipts in found.items() if receipts}
-
-
-def receipts_in(text: str) -> tuple[Receipt, ...]:
-    """Return the receipts that a cell names; a malformed cell names none."""
-    try:
-        return read_receipts(text)
-    except ValueError:
-        return ()
 
 
 def form_findings(resource: Resource) -> Iterator[Finding]:

@@ -14,7 +14,7 @@ from typing import Any, ClassVar
 
 from generator._internal.checks.check import Rule
 from generator._internal.checks.check_context import Rows, cited
-from generator._internal.checks.figures import Series, money, series_prefix
+from generator._internal.checks.figures import money, series_prefix
 from generator._internal.checks.options import (
     Articles,
     Column,
@@ -28,6 +28,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import WAIVED
 from generator._internal.model.table import Table
+from generator._internal.subjects.finance.balances import Series
 
 _NUMBER = re.compile(r"(?P<head>.*?)(?P<number>[0-9]{1,9})", re.DOTALL)
 

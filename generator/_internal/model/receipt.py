@@ -76,6 +76,14 @@ def read_receipts(text: str) -> tuple[Receipt, ...]:
     return tuple(receipts)
 
 
+def receipts_in(text: str) -> tuple[Receipt, ...]:
+    """Return the receipts that a cell names; a malformed cell names none."""
+    try:
+        return read_receipts(text)
+    except ValueError:
+        return ()
+
+
 def receipts_text(receipts: Iterable[Receipt]) -> str:
     """Return the cell that names ``receipts``."""
     return SEPARATOR.join(f"{receipt.caption}{_DIGEST_PREFIX}{receipt.sha256}" for receipt in receipts)

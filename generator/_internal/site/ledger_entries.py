@@ -8,10 +8,10 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.checks.books.citations import VOUCHER
-from generator._internal.checks.books.net_entries import net_entries
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.model.resource import Resource
+from generator._internal.subjects.finance.citations import VOUCHER
+from generator._internal.subjects.finance.net_entries import net_entries
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 # A ledger's path, and the index of a row.
 Place = tuple[str, int]

@@ -20,7 +20,7 @@ from generator._internal.checks.arithmetic.balances import (
 from generator._internal.checks.arithmetic.own_words import category_column, set_apart
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
-from generator._internal.checks.arithmetic.village_balance import balance_on, unit_of
+from generator._internal.checks.arithmetic.village_balance import balance_on
 from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -29,6 +29,7 @@ from generator._internal.model.resource import Resource, WordLine
 from generator._internal.model.table import ZERO, known_sum
 from generator._internal.records.standard_words import standard_word
 from generator._internal.site.ledger_entries import entries_of, refunds_in
+from generator._internal.subjects.finance.balances import unit_of
 
 _MOVEMENTS = ("income", "expense", "moved", "passed_in", "passed_out")
 _Key = TypeVar("_Key")

@@ -18,7 +18,8 @@ from generator._internal.audit.bank.pair_lines import (
 )
 from generator._internal.checks.bank_marks.lines import CHARGES, Line, LineKind, Match, days_apart, total
 from generator._internal.checks.phrases.named_times import period_named
-from generator._internal.checks.phrases.wording import party_of, plain
+from generator._internal.checks.phrases.wording import party_of
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 

@@ -6,10 +6,10 @@ from decimal import Decimal
 
 from generator._internal.audit.flags.likeness import PAY
 from generator._internal.checks.books.links import links_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.nature import Nature
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 # A series is regular from this many months on.
 REGULAR_MONTHS = 3

@@ -12,7 +12,6 @@ from typing import NamedTuple
 from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.officers import officers_of
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import mask_digits
 from generator._internal.diff.redaction import HIDDEN, redact_text
@@ -27,6 +26,7 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.named_facts import masked_cells, named_hits, without_any_name
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 _MOST_TABLES = 1_000
 # Most villages give the same reasons for what was not compared.

@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from generator._internal.checks.phrases.wording import in_figures, party_of, plain
+from generator._internal.checks.phrases.wording import in_figures, party_of
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.formats.cells.simplified import simplified
 from generator._internal.model.surnames import COMPOUND_SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex

@@ -8,9 +8,9 @@ from operator import attrgetter
 
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.sameness import Sameness, sameness
 from generator._internal.checks.books.village_books import Books
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 PAY = ("干部报酬", "误工补贴")
 # How many earlier payments one is compared with, so that time stays linear when most amounts are equal.

@@ -16,12 +16,12 @@ from generator._internal.audit.flags.flagged_rows import (
     variant_of,
     without_names_of,
 )
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _, translate_message
 from generator._internal.model.flag import Flag, NotCompared, in_file_order
+from generator._internal.subjects.finance.rows import Row
 
 # In 元, where the county sets no ``large_expense``.
 LARGE_EXPENSE = Decimal(10_000)

@@ -10,11 +10,11 @@ from generator._internal.audit.flags.corrections.changed_records import CORRECTI
 from generator._internal.audit.flags.flagged_rows import flagged_entries, flagged_row, row_without_officers
 from generator._internal.audit.flags.red_flag import title_with_amount
 from generator._internal.checks.books.links import links_of, matter_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import _, join_texts, ngettext
 from generator._internal.model.flag import Flag, FlaggedRow
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 _MOST_NAMED = 20
 _PAY = ("干部报酬", "误工补贴")

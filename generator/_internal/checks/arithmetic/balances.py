@@ -1,4 +1,4 @@
-"""Checks the balances of a ledger, and computes income and expense per account.
+"""Checks the balances of a ledger or a statement, and gives the figures of either per account.
 
 A "series" is the rows of one account: those with the same cells in a check's ``by`` columns.
 """
@@ -8,14 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
-from itertools import pairwise
-from operator import add, itemgetter, sub
 from typing import ClassVar
 
 from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.checks.check import Check
 from generator._internal.checks.check_context import Rows
-from generator._internal.checks.figures import Series, money, series_prefix
+from generator._internal.checks.figures import money, series_prefix
 from generator._internal.checks.options import (
     Column,
     Columns,
@@ -27,85 +25,27 @@ from generator._internal.checks.options import (
 )
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
-
-
-@frozen
-class Flow:
-    """One account's figures for one period: opening + income − expense + moved = closing.
-
-    Amounts are in the unit of the table's columns. ``moved`` is the net amount of internal transfers, which
-    are neither income nor expense. ``line`` is the line number of the closing balance. ``is_declared`` means
-    that the opening balance has a row of its own.
-    """
-
-    series: Series
-    opening: Decimal
-    income: Decimal
-    expense: Decimal
-    closing: Decimal
-    line: int
-    opening_line: int
-    is_declared: bool
-    moved: Decimal = ZERO
-
-
-@frozen
-class Turnover:
-    """One account's income and expense for one period. Used instead of ``Flow`` if its balance is unknown."""
-
-    series: Series
-    income: Decimal = ZERO
-    expense: Decimal = ZERO
-    moved: Decimal = ZERO
-    opening: None = None
-    closing: None = None
-
-
-@frozen
-class LedgerSeries:
-    """A ledger's amount columns, and the indexes of each account's ``rows`` in order of appearance.
-
-    An account has a ``balance`` either in all of its rows or in none.
-    """
-
-    income: Sequence[Decimal]
-    expense: Sequence[Decimal]
-    balance: Sequence[Decimal | None]
-    rows: Mapping[Series, Sequence[int]]
-
-    def breaks(self) -> Iterator[tuple[Series, int, int]]:
-        """Yield the account, the row and the account's previous row wherever a running balance is wrong."""
-        found = []
-        for series, rows in self.rows.items():
-            if self.balance[rows[0]] is None:
-                continue
-            income, expense, balance = (
-                [column[row] for row in rows] for column in (self.income, self.expense, self.balance)
-            )
-            computed = list(map(sub, map(add, balance, income[1:]), expense[1:]))
-            if computed == balance[1:]:
-                continue
-            found += [
-                (row, before, series)
-                for (before, row), sum_, stated in zip(pairwise(rows), computed, balance[1:], strict=True)
-                if sum_ != stated
-            ]
-        for row, before, series in sorted(found, key=itemgetter(0)):
-            yield series, row, before
+from generator._internal.subjects.finance.balances import (
+    Bookkeeping,
+    Flow,
+    Series,
+    Turnover,
+    amounts_of,
+    clear_series_cache,
+)
 
 
 @dataclass(frozen=True)
-class RunningBalance(Check):
+class RunningBalance(Check, Bookkeeping):
     """Each balance is the previous one plus income minus expense, and ``transfers`` cancel out.
 
     Example: {by: [主体, 账户], transfers: {类别: [内部转账]}}
     """
 
-    name = "running_balance"
+    name = Bookkeeping.name
     title = N_("Balance checked row by row: previous balance + income − expense = balance of the row")
     mistake = N_(
         "The running balance is wrong: a row is missing, income and expense are swapped, "
@@ -122,7 +62,7 @@ class RunningBalance(Check):
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a finding where a balance is not the account's previous one plus income minus expense."""
         table = rows.table
-        ledger = self.ledger(rows.table)
+        ledger = self.series(rows.table)
         income = ledger.income
         expense = ledger.expense
         balance = ledger.balance
@@ -140,54 +80,6 @@ class RunningBalance(Check):
                 series=series_prefix(series, table.schema, self.by),
                 line=table.lines[before],
             )
-
-    def ledger(self, table: Table) -> LedgerSeries:
-        """Return the table's amounts, with its rows grouped by account."""
-        # The grouping is cached, because this check and the category checks in ``sides`` all need it.
-        cached = _LEDGERS.get(id(table))
-        if cached is None or cached[0] is not table or cached[1] is not self:
-            if len(_LEDGERS) >= _CACHE_SIZE:
-                _LEDGERS.clear()
-            cached = _LEDGERS[id(table)] = (table, self, _ledger(table, self.by))
-        return cached[2]
-
-    def transfer_rows(self, table: Table) -> list[bool]:
-        """Return for each row whether it only moves money between accounts."""
-        is_transfer = [False] * len(table)
-        for name, words in self.transfers.items():
-            cells = zip(is_transfer, table.column(name), strict=True)
-            is_transfer = [matched or cell in words for matched, cell in cells]
-        return is_transfer
-
-    def flows(self, table: Table) -> list[Flow | Turnover]:
-        """Return the opening, income, expense and closing of each account in a ledger.
-
-        Transfers between accounts are counted separately. An account whose balance is unknown gets a
-        ``Turnover``.
-        """
-        ledger = self.ledger(table)
-        is_transfer = self.transfer_rows(table)
-        income = ledger.income
-        expense = ledger.expense
-        balance = ledger.balance
-        flows = [
-            Turnover(series) if held is None else Flow(series, held, ZERO, ZERO, held, 1, 1, True)
-            for series, held in table.standing.items()
-        ]
-        for series, rows in ledger.rows.items():
-            first, last = rows[0], rows[-1]
-            external_rows = [row for row in rows if not is_transfer[row]]
-            moved = sum((income[row] - expense[row] for row in rows if is_transfer[row]), ZERO)
-            came, went = (sum([side[row] for row in external_rows], ZERO) for side in (income, expense))
-            after_first, closing = balance[first], balance[last]
-            if after_first is None or closing is None:
-                flows.append(Turnover(series, came, went, moved))
-                continue
-            opening = after_first - income[first] + expense[first]
-            is_declared = not income[first] and not expense[first]
-            lines = table.lines[last], table.lines[first]
-            flows.append(Flow(series, opening, came, went, closing, *lines, is_declared, moved))
-        return flows
 
 
 _BALANCE_ROLES = ("opening", "income", "expense", "closing")
@@ -251,7 +143,7 @@ class PeriodBalance(Check):
         keys = table.keys(self.by)
         lines = table.lines
         if not self.kind:
-            opening, income, expense, closing = (_amounts(table, role) for role in _BALANCE_ROLES)
+            opening, income, expense, closing = (amounts_of(table, role) for role in _BALANCE_ROLES)
             return [
                 Flow(series, opening[i], income[i], expense[i], closing[i], lines[i], lines[i], True)
                 for i, series in enumerate(keys)
@@ -295,11 +187,10 @@ def balance_check(item: DisclosureItem) -> RunningBalance | PeriodBalance | None
     return item.check(RunningBalance) or item.check(PeriodBalance)
 
 
-# The caches are large enough for all of one village's tables that have balances.
+# The cache is large enough for all of one village's tables that have balances.
 _CACHE_SIZE = 256
-# The caches are keyed by ``id(table)``. Each entry keeps its table alive, so that the id is not reused.
+# The cache is keyed by ``id(table)``. Each entry keeps its table alive, so that the id is not reused.
 _FLOWS: dict[int, tuple[Table, Check, Sequence[Flow | Turnover]]] = {}
-_LEDGERS: dict[int, tuple[Table, Check, LedgerSeries]] = {}
 
 
 def flows_of(resource: Resource) -> Sequence[Flow | Turnover]:
@@ -341,43 +232,4 @@ def no_balance_text(*resources: Resource) -> str:
 def clear_balance_cache() -> None:
     """Clear the cached balances after a village is done, so that its tables can be freed."""
     _FLOWS.clear()
-    _LEDGERS.clear()
-
-
-def _ledger(table: Table, by: tuple[str, ...]) -> LedgerSeries:
-    income = _amounts(table, "income")
-    expense = _amounts(table, "expense")
-    keys = table.keys(by)
-    rows: dict[Series, list[int]] = {series: [] for series in keys}
-    for index, series in enumerate(keys):
-        rows[series].append(index)
-    return LedgerSeries(income, expense, _filled_balances(table, income, expense, rows), rows)
-
-
-def _filled_balances(
-    table: Table,
-    income: Sequence[Decimal],
-    expense: Sequence[Decimal],
-    series: Mapping[Series, Sequence[int]],
-) -> Sequence[Decimal | None]:
-    """Return each row's balance. Empty cells are computed if the account states a balance in any row."""
-    name = table.schema.name_of("balance") or ""
-    stated = table.column(name)
-    # Looking for the empty text is quick; looking for None compares every Decimal with it.
-    if "" not in table.texts.get(name, ("",)):
-        return stated
-    balance = list(stated)
-    for rows in series.values():
-        first = next((row for row in rows if stated[row] is not None), None)
-        if first is None:
-            continue
-        last = stated[first] - sum(income[row] - expense[row] for row in rows if row <= first)
-        for row in rows:
-            last = last + income[row] - expense[row] if stated[row] is None else stated[row]
-            balance[row] = last
-    return balance
-
-
-def _amounts(table: Table, role: str) -> list[Decimal]:
-    name = table.schema.name_of(role)
-    return table.amounts(name) if name is not None else [ZERO] * len(table)
+    clear_series_cache()

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 
-from generator._internal.checks.figures import Series
 from generator._internal.model.table import known_sum
+from generator._internal.subjects.finance.balances import Series
 
 # A ledger's slug and one of its accounts: two ledgers of one month may have accounts of the same name.
 Account = tuple[str, Series]

@@ -12,7 +12,6 @@ from itertools import groupby
 from typing import Any, ClassVar
 
 from generator._internal.checks.arithmetic.balances import (
-    Flow,
     PeriodBalance,
     RunningBalance,
     balance_check,
@@ -32,6 +31,7 @@ from generator._internal.model.item import CADENCE_KINDS, DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.balances import Flow
 
 # The periods declared to have nothing to report, each with the file slug it applies to; "" means all.
 Nil = Container[tuple[Period, str]]

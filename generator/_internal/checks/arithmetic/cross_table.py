@@ -14,7 +14,7 @@ from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.checks.arithmetic.village_balance import balance_on
 from generator._internal.checks.check import CrossRule, Rule
 from generator._internal.checks.check_context import Rows, cited, possible_cells
-from generator._internal.checks.figures import Series, money, series_prefix
+from generator._internal.checks.figures import money, series_prefix
 from generator._internal.checks.options import (
     Articles,
     Column,
@@ -34,6 +34,7 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import OF_WHICH, ZERO, Table, known_sum
 from generator._internal.records.stored_files import canonical_path
+from generator._internal.subjects.finance.balances import Series
 
 _ONE_DAY = timedelta(days=1)
 _YEAR = 366

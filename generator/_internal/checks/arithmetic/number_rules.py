@@ -9,7 +9,7 @@ from itertools import accumulate
 
 from generator._internal.checks.check import Rule
 from generator._internal.checks.check_context import Rows, cited
-from generator._internal.checks.figures import Series, money, money_or_count, series_prefix
+from generator._internal.checks.figures import money, money_or_count, series_prefix
 from generator._internal.checks.options import (
     Articles,
     Column,
@@ -24,6 +24,7 @@ from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import N_, pgettext
 from generator._internal.model.finding import Finding
 from generator._internal.model.table import OF_WHICH
+from generator._internal.subjects.finance.balances import Series
 
 
 @dataclass(frozen=True)

@@ -71,7 +71,7 @@ def _rows_with_right_balance(resource: Resource, rows: Sequence[int]) -> Sequenc
         return rows
     table = resource.table
     if check := resource.item.check(RunningBalance):
-        broken = {index for _series, index, _before in check.ledger(table).breaks()}
+        broken = {index for _series, index, _before in check.series(table).breaks()}
         return [index for index in rows if index not in broken]
     flows = known_flows(resource)
     lines = {flow.line for flow in flows if flow.opening + flow.income - flow.expense != flow.closing}
@@ -115,7 +115,7 @@ def _late_openings(resource: Resource, where: Where) -> Iterator[Finding]:
     rows = rows_where(table, where)
     if not rows or check is None:
         return
-    ledger = check.ledger(table)
+    ledger = check.series(table)
     first = {series_rows[0] for series_rows in ledger.rows.values()}
     # In a ledger that covers several months, each month may begin with a row that repeats the balance.
     is_longer = resource.period.kind in resource.item.also_covers

@@ -11,13 +11,14 @@ from typing import Any
 
 from generator._internal.checks.check import Check
 from generator._internal.checks.check_context import Rows
-from generator._internal.checks.figures import Series, money, series_prefix
+from generator._internal.checks.figures import money, series_prefix
 from generator._internal.checks.options import Column, Columns, NumberColumn, NumberColumns, Text
 from generator._internal.messages import N_, join_texts, translate_term
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.model.table import OF_WHICH, ZERO, Table
+from generator._internal.subjects.finance.balances import Series
 
 # This precision keeps the product exact for any numbers that the column parsers accept.
 _EXACT = Precision(prec=100)

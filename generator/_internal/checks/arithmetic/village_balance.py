@@ -11,11 +11,11 @@ from typing import Any, NamedTuple
 
 from generator._internal.checks.arithmetic.balances import balance_check, flows_of
 from generator._internal.checks.arithmetic.continued_books import Account, continued_books, is_refiled
-from generator._internal.checks.figures import Series
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, known_sum
+from generator._internal.subjects.finance.balances import Series, unit_of
 
 _PERIOD = attrgetter("period")
 
@@ -101,13 +101,3 @@ def by_entity(accounts: Iterable[AccountBalance]) -> dict[str, Decimal | None]:
         entity = account.name("entity")
         sums[entity] = known_sum((sums.get(entity, ZERO), account.yuan))
     return sums
-
-
-def unit_of(resource: Resource) -> str:
-    """Return the unit of the amounts of a money table: 元, 小时, …"""
-    schema = resource.item.schema
-    for role in ("balance", "closing", "amount", "income"):
-        name = schema.name_of(role)
-        if name is not None and schema.field_named(name).unit:
-            return schema.field_named(name).unit
-    return ""

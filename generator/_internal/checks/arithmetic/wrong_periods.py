@@ -9,13 +9,14 @@ from decimal import Decimal
 from itertools import chain, count
 from pathlib import PurePosixPath
 
-from generator._internal.checks.arithmetic.balances import Flow, known_flows
+from generator._internal.checks.arithmetic.balances import known_flows
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import mask_digits, printable
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period, stem_of
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.balances import Flow
 
 # A month's ledger may include a few vouchers of the month before, so its dates can span this many days.
 _LONGEST_MONTH = 45

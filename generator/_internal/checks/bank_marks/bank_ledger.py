@@ -10,12 +10,12 @@ from decimal import Decimal
 from generator._internal.checks.arithmetic.balances import RunningBalance, unknown_series
 from generator._internal.checks.arithmetic.village_balance import balance_on, by_entity
 from generator._internal.checks.bank_marks.lines import Line, LineKind, kind_of, total
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
 from generator._internal.model.period import Period
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, known_sum
+from generator._internal.subjects.finance.rows import Row
 from generator._internal.system.lazy_regex import lazy_regex
 
 _BANK = lazy_regex("银行|存款|信用社")
@@ -113,7 +113,7 @@ def _accounts(resource: Resource) -> Iterator[tuple[str, Decimal | None, list[Li
     period = resource.period
     if check is None:
         return
-    ledger = check.ledger(table)
+    ledger = check.series(table)
     days = table.schema.name_of("date")
     tills = (
         own for own in ledger.rows.values() if not _BANK.search(Row(resource, table, own[0]).role("account"))

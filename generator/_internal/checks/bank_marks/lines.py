@@ -10,11 +10,11 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
 
-from generator._internal.checks.books.rows import Row
-from generator._internal.checks.phrases.wording import plain
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.messages import WordedError, _, stored_word
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 from generator._internal.system.lazy_regex import lazy_regex
 
 _LARGEST_FEE = 1_000

@@ -12,12 +12,12 @@ from math import inf
 from operator import attrgetter
 
 from generator._internal.checks.books.links import links_of, stated_cell
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.table_sums import DIVIDEND, READERS, RENT, Kind, TableSum, drawn_up
 from generator._internal.checks.books.things import UNSPECIFIED, Thing
 from generator._internal.checks.books.village_books import Books, months_between
 from generator._internal.checks.phrases.wording import are_alike
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 # For each ledger entry, the part of its amount that has been allocated.
 Shares = dict[LedgerEntry, Decimal]

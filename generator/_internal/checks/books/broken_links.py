@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator._internal.checks.books.citations import ITEM_OF, VOUCHER, read_refs, split_cell
 from generator._internal.checks.books.meetings import meetings_of
-from generator._internal.checks.books.net_entries import Vouchers
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.things import things_of
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.model.finding import Finding, Place
+from generator._internal.subjects.finance.citations import ITEM_OF, VOUCHER, read_refs, split_cell
+from generator._internal.subjects.finance.net_entries import Vouchers
+from generator._internal.subjects.finance.rows import Row
 
 
 def broken_links(books: Books) -> Iterator[Finding]:

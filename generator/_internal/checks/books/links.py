@@ -12,19 +12,20 @@ from pathlib import Path
 from typing import cast
 
 from generator._internal.checks.arithmetic.own_words import proposal_for, proposed_category
-from generator._internal.checks.books.citations import Ref, bracketed_refs, read_refs
 from generator._internal.checks.books.meetings import Meeting, meetings_of
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.things import UNSPECIFIED, Thing, things_of
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.phrases import wording
 from generator._internal.checks.phrases.named_times import days_named, period_named
 from generator._internal.config.yaml_reader import read_any
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
 from generator._internal.records.link_file import LinkedEntry, read_links
+from generator._internal.subjects.finance.citations import Ref, bracketed_refs, read_refs
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 # A description mentions a name if it contains at least this fraction of the name.
 _NAMED = 0.6
@@ -235,7 +236,7 @@ def words_in(text: str, words: str) -> Sequence[str]:
 
     A word does not count inside one of the longer words in the list ``not_<words>``.
     """
-    text = wording.plain(text)
+    text = plain(text)
     lists = _word_lists()
     found = [word for word in lists[words] if word in text]
     if found:

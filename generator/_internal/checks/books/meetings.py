@@ -10,14 +10,14 @@ from enum import StrEnum
 from functools import cached_property
 from typing import NamedTuple
 
-from generator._internal.checks.books.citations import bracketed_refs, read_refs, split_cell
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.things import Thing, things_of
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.checks.phrases.named_times import days_named
 from generator._internal.checks.phrases.written_sums import sums_in
 from generator._internal.model.finding import Finding
+from generator._internal.subjects.finance.citations import bracketed_refs, read_refs, split_cell
+from generator._internal.subjects.finance.rows import Row
 
 # The tables that record meetings. Each tuple gives the item, the part of the document, and the names of the
 # columns for the date, the topic, the resolution and the amount.

@@ -7,7 +7,8 @@ from difflib import SequenceMatcher
 from functools import lru_cache
 from typing import NamedTuple
 
-from generator._internal.checks.phrases.wording import legal_person, party_of, plain
+from generator._internal.checks.phrases.wording import legal_person, party_of
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 

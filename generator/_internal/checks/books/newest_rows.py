@@ -6,11 +6,12 @@ from collections.abc import Sequence
 from functools import lru_cache
 from itertools import pairwise
 
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import Sameness, sameness
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.phrases.wording import in_figures, is_lasting, party_of, plain
+from generator._internal.checks.phrases.wording import in_figures, is_lasting, party_of
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.flag import short_digest
+from generator._internal.subjects.finance.rows import Row
 from generator._internal.system.lazy_regex import lazy_regex
 
 NO_PARTY = lazy_regex("|待.{0,4}|.*未确?定|暂?无(?:施工单位)?|自建|村集体|村委会")

@@ -9,13 +9,13 @@ from datetime import date, timedelta
 from itertools import pairwise
 from typing import NamedTuple
 
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.elections.elected_body import may_elect_other_body
 from generator._internal.checks.phrases.wording import party_of
 from generator._internal.formats.cells.damaged_text import without_unseen
 from generator._internal.formats.cells.normalise_label import without_brackets
 from generator._internal.formats.cells.simplified import simplified
+from generator._internal.subjects.finance.rows import Row
 from generator._internal.system.lazy_regex import lazy_regex
 
 ROSTER = "roster"

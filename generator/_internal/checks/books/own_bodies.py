@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from generator._internal.checks.books.named_party import has_legal_form, is_go_between
-from generator._internal.checks.phrases.wording import plain
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 

@@ -13,13 +13,13 @@ from generator._internal.checks.books.own_bodies import (
     lies_here,
     may_be_own_body,
 )
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package
 from generator._internal.model.village import Township
 from generator._internal.records.party_file import NOBODY, Parties
 from generator._internal.records.village_file import read_township
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 
 def party_findings(package: Package) -> Iterator[Finding]:

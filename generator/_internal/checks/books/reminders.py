@@ -14,7 +14,6 @@ from generator._internal.checks.arithmetic.own_words import (
     set_apart,
 )
 from generator._internal.checks.books.booked_sums import BookedSum, booked_sums, linked_sums
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.table_sums import RENT, drawn_up
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
@@ -22,6 +21,7 @@ from generator._internal.messages import translate_term
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 _ITEMS = ("contracts", "projects", "special_funds")
 

@@ -14,9 +14,9 @@ from generator._internal.checks.phrases.wording import (
     firm_of,
     legal_person,
     party_of,
-    plain,
     short_name,
 )
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.system.lazy_regex import lazy_regex
 
 _SHOPS = (

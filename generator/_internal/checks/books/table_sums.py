@@ -9,13 +9,13 @@ from decimal import Decimal
 from functools import partial
 from typing import NamedTuple
 
-from generator._internal.checks.books.citations import ITEM_OF, Ref
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.things import Thing, things_of
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.phrases.named_times import days_named
 from generator._internal.model.nature import Nature
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.citations import ITEM_OF, Ref
+from generator._internal.subjects.finance.rows import Row
 
 _DAY = timedelta(1)
 _MONTH = timedelta(31)

@@ -8,12 +8,12 @@ from datetime import date
 from decimal import Decimal
 from functools import cached_property
 
-from generator._internal.checks.books.citations import ITEM_OF, Ref
 from generator._internal.checks.books.newest_rows import key_of, rows_by_thing
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.phrases.wording import plain
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.nature import Nature
+from generator._internal.subjects.finance.citations import ITEM_OF, Ref
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 # Categories that do not say what the money was for: none, "other income" and "other expense".
 UNSPECIFIED = ("", "其他收入", "其他支出")

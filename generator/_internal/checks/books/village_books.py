@@ -10,13 +10,13 @@ from typing import TypeVar, cast
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
-from generator._internal.checks.books.net_entries import net_entries
-from generator._internal.checks.books.rows import LedgerEntry, Row, notes_of
 from generator._internal.checks.calendar.obligations import nil_lines
-from generator._internal.checks.phrases.wording import citations_in
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
+from generator._internal.subjects.finance.citations import citations_in
+from generator._internal.subjects.finance.net_entries import net_entries
+from generator._internal.subjects.finance.rows import LedgerEntry, Row, notes_of
 
 LEDGER = "finance"
 _Value = TypeVar("_Value")

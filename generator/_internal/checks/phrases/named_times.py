@@ -6,8 +6,9 @@ from collections.abc import Iterator
 from contextlib import suppress
 from datetime import date
 
-from generator._internal.checks.phrases.wording import in_figures, plain
+from generator._internal.checks.phrases.wording import in_figures
 from generator._internal.formats.cells.date_parser import CHINESE_YEAR, read_day, year_in_digits
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 

@@ -1,13 +1,13 @@
-"""Normalises and compares free text: topics, names of parties, and citations of contracts or projects."""
+"""Normalises and compares free text: topics, places and names of parties."""
 
 from __future__ import annotations
 
 import re
-import unicodedata
 from functools import lru_cache
 from itertools import pairwise
 
 from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.formats.cells.simplified import simplified
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -42,7 +42,6 @@ _LEGAL_FORM = lazy_regex(r"(?:股份|有限|责任|集团|公司|专业|合作�
 # Colloquial words in builders' names, such as 包工头 ("foreman") and 建司 (short for "construction company").
 _SPOKEN = lazy_regex("^包?工头(?=..)|(?<=..)(?:包工头|(?<!包)工头|建司|包工队)$")
 _IN_FULL = {"建司": "建筑公司", "包工队": "施工队"}
-_KEYS = lazy_regex("[A-Za-z0-9-]++(?: *[、，,和及] *[A-Za-z0-9-]++)+")
 # Words for the trade in a builder's name. Those in BUILDING are all synonyms for "construction".
 BUILDING = "建筑|建设|工程|施工"
 TRADE = f"{BUILDING}|安装|劳务|市政|水利|装饰|建材|队"
@@ -58,12 +57,6 @@ _BRANCH = lazy_regex(
     rf"|(?=.*(?:分公司|项目部)|(?!.*(?:大|生产)队).*(?:{TRADE})第?[\d一二三四五六七八九十]*{_TEAM})"
     rf"(.{{2,}}?(?:{TRADE}|集团)++|.{{4,}}?(?=第))\w*?{_UNIT}"
 )
-
-
-@lru_cache(maxsize=8_192)
-def plain(text: str) -> str:
-    """Normalise ``text`` for comparison: convert full-width characters, fold case and remove whitespace."""
-    return "".join(unicodedata.normalize("NFKC", text).split()).casefold()
 
 
 def _places_in_full(text: str) -> str:
@@ -187,26 +180,6 @@ def short_name(name: str) -> str:
     """Return a firm's name without the word for "town" or "county": 白云镇石工队 becomes 白云石工队."""
     town, own, trade = firm_of(name)
     return re.sub("(?<=..)[省市县区镇乡]", "", town) + own + trade
-
-
-@lru_cache(maxsize=64)
-def citation_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
-    """Return a regex for a citation such as （项目 2026-02）, "(project 2026-02)".
-
-    Its two groups are the word and the key. A key with characters other than letters, digits and hyphens must
-    follow a space, and may contain brackets of its own.
-    """
-    key = r"(?: |(?=[A-Za-z0-9-]+[）)]))((?:[^（）()\n]|[（(][^（）()\n]*+[）)])++)"
-    return re.compile(rf"[（(]({'|'.join(map(re.escape, words))}){key}[）)]")
-
-
-def citations_in(text: str, words: tuple[str, ...]) -> list[tuple[str, str]]:
-    """Return the word and key of each citation. （专项 X01、X02）, "(fund X01, X02)", counts as two."""
-    return [
-        (word, key)
-        for word, run in citation_pattern(words).findall(text)
-        for key in (re.split(" *[、，,和及] *", run) if _KEYS.fullmatch(run) else (run,))
-    ]
 
 
 def is_lasting(key: str) -> bool:

@@ -6,9 +6,9 @@ import re
 from decimal import Decimal
 from functools import lru_cache
 
-from generator._internal.checks.phrases.wording import plain
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.numerals import chinese_number, read_sum
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.system.lazy_regex import lazy_regex
 
 # The placeholder for an amount that could not be fully parsed.

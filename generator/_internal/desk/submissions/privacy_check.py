@@ -10,10 +10,10 @@ from collections.abc import Iterable, Mapping
 from datetime import date
 
 from generator._internal.checks.books.named_party import persons_named
-from generator._internal.checks.phrases.wording import plain
 from generator._internal.desk.submissions.contacts import contacts_in, is_contacts_path, is_office_number
 from generator._internal.desk.submissions.record_roots import RecordRoots, TableLocation
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.git.repository import GitRefusedError
 from generator._internal.messages import WORDING, _, join_texts, translate_message
 from generator._internal.messages.findings.privacy_findings import describe_location

@@ -7,10 +7,10 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.meetings import meetings_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.phrases import wording
 from generator._internal.model.nature import Nature
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 MEETING = "决议"
 # For a county that sets no ``large_expense``.

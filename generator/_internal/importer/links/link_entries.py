@@ -8,10 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from generator._internal.checks.books.citations import bracketed_refs, read_refs
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.meetings import meetings_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.things import things_of
 from generator._internal.checks.books.village_books import Books
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -20,6 +18,8 @@ from generator._internal.importer.recognise.answers.saved_answers import ItemAns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.published_rows import CITATION, Cells, agreed, rows_like
 from generator._internal.model.frozen import frozen
+from generator._internal.subjects.finance.citations import bracketed_refs, read_refs
+from generator._internal.subjects.finance.rows import LedgerEntry
 from generator._internal.tables.row_data.row_answers import wording_of
 from generator._internal.tables.row_data.row_records import Record
 

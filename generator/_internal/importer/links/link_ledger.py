@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from generator._internal.checks.books.citations import ITEM_OF
 from generator._internal.checks.books.meetings import MEETING_ITEMS
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.links.link_entries import LinkOffer
@@ -15,6 +14,7 @@ from generator._internal.importer.staging.preview_checks import StagedTable, wit
 from generator._internal.importer.staging.table_csv import csv_content
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package
+from generator._internal.subjects.finance.citations import ITEM_OF
 from generator._internal.tables.cell_findings import CellFinding
 
 LINKED_ITEMS = frozenset((*ITEM_OF.values(), *MEETING_ITEMS))

@@ -9,7 +9,6 @@ from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
-from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.config.county_config import CountyConfig, mask_digits
 from generator._internal.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN
 from generator._internal.formats.invoices.invoice import Invoice
@@ -30,6 +29,7 @@ from generator._internal.model.receipt import (
     ROLE,
     Receipt,
     is_caption,
+    receipts_in,
     receipts_text,
     stored_name,
 )

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from generator._internal.checks.receipt_checks import receipts_in, receipts_of
+from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.frozen import frozen
-from generator._internal.model.receipt import Receipt, Stored, digests_in
+from generator._internal.model.receipt import Receipt, Stored, digests_in, receipts_in
 from generator._internal.model.resource import Resource
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, list_files

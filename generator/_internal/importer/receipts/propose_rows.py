@@ -17,7 +17,6 @@ from generator._internal.checks.books.named_party import (
 )
 from generator._internal.checks.books.sameness import Sameness, sameness
 from generator._internal.checks.figures import money
-from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.formats.invoices.invoice_text import amount_in, day_in
 from generator._internal.formats.ocr.reader import reads_codes
@@ -28,7 +27,7 @@ from generator._internal.messages import _, join_texts, ngettext
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
-from generator._internal.model.receipt import ROLE
+from generator._internal.model.receipt import ROLE, receipts_in
 from generator._internal.records.invoice_file import Invoices
 from generator._internal.records.party_file import EntryKey, fit_lines, read_party_lines
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.invoices.invoice import Invoice
@@ -15,7 +14,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
-from generator._internal.model.receipt import ROLE, Receipt, receipts_text
+from generator._internal.model.receipt import ROLE, Receipt, receipts_in, receipts_text
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.row_data.row_records import Record
 

@@ -81,7 +81,7 @@ def _repeatable(table: Resource) -> Iterator[Decimal | None]:
         yield known_sum(flow.opening for flow in accounts)
         yield known_sum(flow.closing for flow in accounts)
     if check := table.item.check(RunningBalance):
-        yield from check.ledger(table.table).balance
+        yield from check.series(table.table).balance
 
 
 def _numbers(text: str) -> Iterator[tuple[int, int, str]]:

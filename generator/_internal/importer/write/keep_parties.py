@@ -8,8 +8,8 @@ from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from generator._internal.checks.books.named_party import persons_named
-from generator._internal.checks.phrases.wording import plain
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.receipts.receipt_changes import moved_finding
 from generator._internal.importer.recognise.parsed_table import ParsedTable

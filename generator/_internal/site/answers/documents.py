@@ -7,9 +7,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from generator._internal.checks.books.citations import split_cell
 from generator._internal.checks.books.meetings import lacks_majority, meetings_of, shortfalls
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.messages import _
@@ -17,6 +15,8 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.parts.number_text import day, qualified
 from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.citations import split_cell
+from generator._internal.subjects.finance.rows import Row
 
 NOTICE = "notice"
 MEETING = "meeting"

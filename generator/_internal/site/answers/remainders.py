@@ -7,9 +7,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.row_arithmetic import Sums
-from generator._internal.checks.books.citations import ITEM_OF
 from generator._internal.checks.books.meetings import Decided, meetings_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.things import things_of
 from generator._internal.messages import _
 from generator._internal.model.item import TableSchema
@@ -19,6 +17,8 @@ from generator._internal.site.answers.documents import public_books
 from generator._internal.site.answers.figures import Rows
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.citations import ITEM_OF
+from generator._internal.subjects.finance.rows import Row
 
 _DUE = ("约定付款日", "约定日")
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from decimal import ROUND_HALF_UP, Decimal
 from typing import NamedTuple
 
-from generator._internal.checks.books.rows import Row
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.table import ZERO
@@ -14,6 +13,7 @@ from generator._internal.site.answers.remarks.caveats import entities_of, remark
 from generator._internal.site.answers.time_spans import files_of, months_of, nil_months
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.money_kinds import KindYear, MoneyKind, money_kinds, total_of
+from generator._internal.subjects.finance.rows import Row
 
 _ITEM = "finance_plan"
 # The plan's columns for the original amount, the current amount, and remarks.

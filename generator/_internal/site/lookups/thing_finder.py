@@ -10,10 +10,8 @@ from itertools import pairwise
 from typing import Any, TypeAlias
 
 from generator._internal.checks.arithmetic.cross_table import CrossTotal, Reference
-from generator._internal.checks.books.citations import read_refs
 from generator._internal.checks.books.newest_rows import is_same_thing
-from generator._internal.checks.books.rows import Row
-from generator._internal.checks.phrases.wording import are_apart, citation_pattern
+from generator._internal.checks.phrases.wording import are_apart
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, ThingRule
 from generator._internal.model.period import Period
@@ -21,6 +19,8 @@ from generator._internal.model.resource import Resource, without_lists
 from generator._internal.model.spoken_references import is_sayable, row_keys
 from generator._internal.model.table import Table
 from generator._internal.site.parts.number_text import in_unit, plain_amount
+from generator._internal.subjects.finance.citations import citation_pattern, read_refs
+from generator._internal.subjects.finance.rows import Row
 
 # The permanent identity of a thing: its item, and its key within that item.
 ThingId: TypeAlias = tuple[str, str]

@@ -10,8 +10,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import NamedTuple
 
-from generator._internal.checks.receipt_checks import receipts_in
-from generator._internal.model.receipt import ROLE, Stored
+from generator._internal.model.receipt import ROLE, Stored, receipts_in
 from generator._internal.model.site import File
 from generator._internal.privacy.redact.receipt_format import ReceiptRejectedError
 from generator._internal.site.lookups.thing_finder import Entry

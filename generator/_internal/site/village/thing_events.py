@@ -9,7 +9,6 @@ from operator import itemgetter
 
 from generator._internal.checks.arithmetic.row_arithmetic import Counts
 from generator._internal.checks.books.meetings import Result
-from generator._internal.checks.phrases.wording import citation_pattern
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.spoken_references import is_sayable
@@ -26,6 +25,7 @@ from generator._internal.site.village.small_pictures import (
 )
 from generator._internal.site.village.thing_links import amounts_text
 from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.citations import citation_pattern
 
 # Each thumbnail costs time in every build, so the receipts of older events are links.
 _MAX_THUMBNAILS = 6

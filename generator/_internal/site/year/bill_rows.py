@@ -40,7 +40,7 @@ class BillRows:
         natures = () if sums.is_neutral else item.natures
         self._summary = sums.summaries[0]
         self._table = table
-        self._ledger = check.ledger(summary.resource.table)
+        self._ledger = check.series(summary.resource.table)
         self._moves = check.transfer_rows(table)
         self._classes = [
             f"i-{'swap' if is_move else icon_of(category)}{' came' if came else ''}{' went' if went else ''}"

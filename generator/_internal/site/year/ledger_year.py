@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.own_words import set_apart
-from generator._internal.checks.arithmetic.village_balance import unit_of
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, pgettext
 from generator._internal.model.resource import Resource, only_held_back, publishable
@@ -27,6 +26,7 @@ from generator._internal.site.answers.year_answers import year_remarks
 from generator._internal.site.ledger_summary import LedgerSummary, as_ledger
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.balances import unit_of
 
 
 class LedgerYear(NamedTuple):

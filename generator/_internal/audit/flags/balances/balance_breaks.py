@@ -8,12 +8,12 @@ from itertools import groupby, pairwise
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.continuity import carried_flows
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Resource
+from generator._internal.subjects.finance.rows import Row
 
 # The tables of money on which ``check`` reports a broken chain of balances.
 CARRIED = ("debts", "special_funds", "donations", "relief_funds", "operating_funds", "assist_government")

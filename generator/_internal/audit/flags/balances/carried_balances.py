@@ -10,16 +10,16 @@ from generator._internal.audit.flags.flagged_rows import lasting_name
 from generator._internal.audit.flags.likeness import total_of
 from generator._internal.audit.flags.payments.advances import OWED_TO_US
 from generator._internal.audit.flags.red_flag import RedFlag
-from generator._internal.checks.books.citations import ITEM_OF
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.meetings import meetings_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.things import things_of
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.citations import ITEM_OF
+from generator._internal.subjects.finance.rows import Row
 
 
 class BalanceNotCarried(RedFlag):

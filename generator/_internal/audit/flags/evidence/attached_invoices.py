@@ -9,12 +9,12 @@ from decimal import Decimal
 from generator._internal.audit.flags.evidence.invoice_cover import Limits, overpaid, sharing
 from generator._internal.audit.flags.evidence.packed_rows import Use
 from generator._internal.checks.books.links import words_in
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.formats.invoices.invoice import Invoice, by_number
 from generator._internal.model.receipt import Receipt
 from generator._internal.records.invoice_file import Invoices, village_invoices
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 
 @dataclass(slots=True, eq=False)

@@ -12,7 +12,6 @@ from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.named_party import is_another, is_firm
 from generator._internal.checks.books.parties import is_ours, may_be_ours, parties_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.formats.invoices.invoice import Invoice, joined
@@ -20,6 +19,7 @@ from generator._internal.messages import N_, _, ngettext
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.nature import Nature
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 GENUINE = N_("The original invoice, and its number on the tax authority's verification site.")
 

@@ -9,10 +9,10 @@ from itertools import groupby
 from typing import NamedTuple
 
 from generator._internal.audit.flags.flagged_rows import digest_with_parties, payment_cells
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.model.flag import FlaggedRow
 from generator._internal.model.spoken_references import row_keys
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 
 class Use(NamedTuple):

@@ -8,8 +8,8 @@ from typing import NamedTuple
 from generator._internal.audit.bank.reconcile import reconciliations
 from generator._internal.audit.flags.evidence.attached_invoices import invoiced
 from generator._internal.checks.bank_marks.lines import BankError, Line, LineKind
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 
 class ShownPayee(NamedTuple):

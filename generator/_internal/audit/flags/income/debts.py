@@ -13,7 +13,6 @@ from generator._internal.audit.flags.red_flag import LARGE_EXPENSE
 from generator._internal.checks.books.booked_sums import BookedSum, booked_sums
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.newest_rows import current_rows
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.table_sums import (
     BORROWED,
     COLLECTED,
@@ -26,6 +25,7 @@ from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.nature import Nature
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 
 class DebtDiffers(SumFlag):

@@ -10,13 +10,13 @@ from decimal import Decimal
 from generator._internal.audit.flags.likeness import PAY, total_of
 from generator._internal.audit.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.checks.books.links import links_of, says
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 
 class PayAboveTable(RedFlag):

@@ -14,7 +14,6 @@ from generator._internal.checks.books.booked_sums import BookedSum, booked_sums,
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.meetings import meetings_of
 from generator._internal.checks.books.newest_rows import current_rows
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.table_sums import (
     TO_HOUSEHOLDS,
     TableSum,
@@ -26,6 +25,7 @@ from generator._internal.checks.figures import money
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 # Guessed money beyond a sum may be a cost beside it, such as a design's fee, unless it is this share of it.
 _TELLING = Decimal("0.1")

@@ -10,12 +10,12 @@ from itertools import groupby
 
 from generator._internal.checks.books.meetings import meetings_of
 from generator._internal.checks.books.newest_rows import newest_rows
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.things import things_of
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.phrases.wording import plain
 from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.flag import Flag
+from generator._internal.subjects.finance.rows import Row
 
 ENDLESS = Decimal("Infinity")
 IN_YEAR = {"年": 1, "季": 4}

@@ -8,10 +8,11 @@ from decimal import Decimal
 
 from generator._internal.audit.flags.land.leases import BUILDINGS, Lease, kind_of
 from generator._internal.checks.books.newest_rows import current_rows
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.phrases.wording import are_alike, plain
+from generator._internal.checks.phrases.wording import are_alike
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 _LET = ("发包", "出租", "承包", "租赁", "流转", "对外")
 _MACHINES = ("台", "辆")

@@ -22,8 +22,9 @@ from generator._internal.audit.flags.land.leases import (
 from generator._internal.audit.flags.red_flag import CountyRedFlag
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
-from generator._internal.checks.phrases.wording import plain, subject_of
+from generator._internal.checks.phrases.wording import subject_of
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO

@@ -13,7 +13,6 @@ from generator._internal.checks.books.booked_sums import booked_sums
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.meetings import meetings_of
 from generator._internal.checks.books.newest_rows import current_rows
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.table_sums import (
     drawn_up,
 )
@@ -22,6 +21,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.phrases.wording import party_of
 from generator._internal.model.nature import Nature
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 _RENT_WORDS = ("租", "承包", "流转", "占用费")
 

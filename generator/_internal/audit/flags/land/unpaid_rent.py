@@ -11,12 +11,12 @@ from generator._internal.audit.flags.flagged_rows import lasting_name
 from generator._internal.audit.flags.land.owed_rents import OwedRent, owed_rents, paid_since, unasked_rents
 from generator._internal.audit.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.checks.books.meetings import Result, meetings_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.subjects.finance.rows import Row
 
 
 class UnpaidRent(RedFlag):

@@ -11,9 +11,9 @@ from statistics import median
 from generator._internal.audit.flags.household_names import head_of
 from generator._internal.audit.flags.lists.list_entries import Household, ListEntry, scheme_of, subsidy_lists
 from generator._internal.checks.books.newest_rows import newest_rows
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 FEWEST = 5
 # Contracts and lists measure a field differently.

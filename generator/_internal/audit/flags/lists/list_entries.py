@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.audit.flags.household_names import group_of, head_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.resource import Resource
 from generator._internal.model.schemes import slug_of, spelt_name
 from generator._internal.model.table import ERASED, ZERO
+from generator._internal.subjects.finance.rows import Row
 
 _COLUMNS = ("组", "户主", "数量", "单位", "标准", "金额")
 Household = tuple[str, str]

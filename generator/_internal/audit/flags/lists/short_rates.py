@@ -14,8 +14,8 @@ from generator._internal.audit.flags.lists.paid_rates import Rate, paid_rates
 from generator._internal.audit.flags.red_flag import CountyRedFlag
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
-from generator._internal.checks.phrases.wording import plain
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.messages import N_, _, ngettext
 from generator._internal.model.flag import Flag, NotCompared, short_digest
 from generator._internal.model.table import ZERO

@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from itertools import groupby
 
 from generator._internal.audit.flags.red_flag import RedFlag
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 
 class VotesOutOfSight(RedFlag):

@@ -10,10 +10,10 @@ from generator._internal.audit.flags.accounted import accounted
 from generator._internal.audit.flags.likeness import total_of
 from generator._internal.checks.books.links import is_about, links_of
 from generator._internal.checks.books.meetings import Decision, Meeting, Result
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.things import Thing
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 # By so much the payments may exceed what was decided.
 OVERRUN = Decimal("1.1")

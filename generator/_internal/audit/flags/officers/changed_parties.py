@@ -8,11 +8,11 @@ from generator._internal.audit.flags.payments.perks import is_caterer, is_hospit
 from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_named, persons_in
 from generator._internal.checks.books.parties import parties_of, party_files
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.records.party_file import Parties
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 
 class PartyChanged(RedFlag):

@@ -8,13 +8,13 @@ from datetime import timedelta
 from decimal import Decimal
 
 from generator._internal.audit.flags.red_flag import RedFlag
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books, months_between
-from generator._internal.checks.phrases.wording import plain
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 _NEAR = timedelta(300)
 

@@ -13,12 +13,12 @@ from generator._internal.audit.flags.officers.extra_months import months_in
 from generator._internal.audit.flags.officers.posts import BODIES, bodies_paid, kinds_of_pay
 from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.officers import ELECTION, ROSTER, SUPERVISORS, Officer, officers_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 # A handover that begins so shortly before a period may fall into it.
 _HANDOVER = timedelta(14)

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from decimal import Decimal
 
-from generator._internal.checks.books.rows import Row
+from generator._internal.subjects.finance.rows import Row
 
 
 def largest_total(amounts: Iterable[tuple[Row, Decimal]]) -> Decimal:

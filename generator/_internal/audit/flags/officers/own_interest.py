@@ -18,13 +18,13 @@ from generator._internal.checks.books.named_party import is_office
 from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.officers import OFFICER_ITEMS, Officer, officer_in, officers_of
 from generator._internal.checks.books.parties import officer_behind, parties_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.checks.phrases.wording import are_apart, party_of
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 _OWN_MONEY = ("干部报酬", "误工补贴", "福利慰问", "分红", "利息")
 

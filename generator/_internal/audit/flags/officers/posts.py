@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from generator._internal.checks.books.officers import SUPERVISION
-from generator._internal.checks.phrases.wording import plain
+from generator._internal.formats.cells.plain_text import plain
 
 # Their places are part of flags' ids.
 BODIES = (("党组织", "村民委员会", "居民委员会"), ("村民小组", "居民小组"), (SUPERVISION,))

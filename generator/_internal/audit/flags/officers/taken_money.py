@@ -15,12 +15,12 @@ from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.officers import OFFICER_ITEMS, Officer, officer_in, persons_in
 from generator._internal.checks.books.parties import officer_behind, parties_of
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, ngettext
 from generator._internal.model.flag import Flag
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 
 class _Debt(NamedTuple):

@@ -8,11 +8,11 @@ from decimal import Decimal
 
 from generator._internal.audit.flags.likeness import NEIGHBOURS, same_payee
 from generator._internal.checks.books.links import links_of, same_matter, says
-from generator._internal.checks.books.net_entries import Vouchers
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.things import UNSPECIFIED
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.nature import Nature
+from generator._internal.subjects.finance.net_entries import Vouchers
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 OWED_TO_US = ("应收款", "其他债权")
 

@@ -9,11 +9,11 @@ from itertools import groupby, pairwise
 from operator import itemgetter
 
 from generator._internal.audit.flags.red_flag import RedFlag
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
+from generator._internal.subjects.finance.rows import Row
 
 
 class CashAboveLimit(RedFlag):

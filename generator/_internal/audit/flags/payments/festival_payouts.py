@@ -12,11 +12,11 @@ from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.links import links_of, says, words_said
 from generator._internal.checks.books.officers import may_be_in_office
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, ngettext
 from generator._internal.model.flag import Flag
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 
 class FestivalPayouts(RedFlag):

@@ -15,11 +15,11 @@ from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.named_party import is_business
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, ngettext
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 # The days within which a ledger's last receipts may still be scanned.
 _SCANNED_WITHIN = 60

@@ -9,12 +9,12 @@ from generator._internal.audit.flags.payments.advances import OWED_TO_US, advanc
 from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.links import words_in
 from generator._internal.checks.books.meetings import meetings_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.things import things_of
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.subjects.finance.rows import Row
 
 
 class OpenAdvance(RedFlag):

@@ -9,11 +9,11 @@ from generator._internal.audit.flags.evidence.shown_payees import shown_payees
 from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.links import says, words_in, words_said
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 
 class Hospitality(RedFlag):

@@ -21,13 +21,13 @@ from generator._internal.audit.flags.evidence.packed_rows import (
 from generator._internal.audit.flags.likeness import NEIGHBOURS, same_payee
 from generator._internal.audit.flags.red_flag import CountyRedFlag
 from generator._internal.checks.books.links import links_of, same_matter, words_in, words_said
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.things import things_of
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared, without_covered
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 
 class ReceiptTwice(CountyRedFlag[PackedRows]):

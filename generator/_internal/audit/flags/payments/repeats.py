@@ -18,12 +18,12 @@ from generator._internal.audit.flags.likeness import (
 )
 from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.links import links_of, matter_of, same_matter, words_said
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
-from generator._internal.checks.phrases.wording import plain
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 # Smaller amounts agree by chance too often.
 _STRIKING = 1000

@@ -11,12 +11,12 @@ from generator._internal.audit.flags.red_flag import LARGE_EXPENSE, RedFlag
 from generator._internal.checks.books.links import links_of, words_in
 from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_named
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 
 class PaidAndReturned(RedFlag):

@@ -10,11 +10,11 @@ from generator._internal.audit.flags.likeness import NEIGHBOURS, are_distinct, s
 from generator._internal.audit.flags.red_flag import LARGE_EXPENSE, RedFlag
 from generator._internal.checks.books.links import is_about, matter_of, same_matter
 from generator._internal.checks.books.meetings import meetings_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 # A payment counts from this share of the threshold.
 _COUNTS = Decimal("0.4")

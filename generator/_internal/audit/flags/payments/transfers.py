@@ -10,12 +10,12 @@ from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.links import says
 from generator._internal.checks.books.named_party import is_go_between
 from generator._internal.checks.books.parties import is_ours, parties_of
-from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 _Run = Sequence[LedgerEntry]
 

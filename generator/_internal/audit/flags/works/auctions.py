@@ -9,11 +9,11 @@ from typing import NamedTuple
 
 from generator._internal.audit.flags.works.projects import is_letting
 from generator._internal.checks.books.newest_rows import newest_rows
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.phrases.wording import names_matter
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 _YEAR = 365
 

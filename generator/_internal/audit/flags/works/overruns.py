@@ -9,7 +9,6 @@ from decimal import Decimal
 from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.audit.flags.works.projects import Project, is_letting, projects_of
 from generator._internal.checks.books.meetings import Decision, Result, meetings_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.things import things_of
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
@@ -17,6 +16,7 @@ from generator._internal.checks.phrases.wording import names_matter
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 
 class _RiseFlag(RedFlag):

@@ -8,7 +8,6 @@ from datetime import date, timedelta
 
 from generator._internal.audit.flags.household_names import head_of
 from generator._internal.checks.books.newest_rows import NO_PARTY, newest_rows
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import party_groups, same_party
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.phrases.tender_sides import hints_at_letting, said_to_let
@@ -17,10 +16,11 @@ from generator._internal.checks.phrases.wording import (
     are_apart,
     legal_person,
     party_of,
-    plain,
     subject_of,
 )
+from generator._internal.formats.cells.plain_text import plain
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 _YEAR = timedelta(366)
 

@@ -16,7 +16,6 @@ from generator._internal.audit.flags.works.projects import (
 )
 from generator._internal.checks.books.links import links_of, matter_of
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import own_trades, same_party
 from generator._internal.checks.books.things import things_of
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -24,6 +23,7 @@ from generator._internal.checks.phrases.wording import names_matter
 from generator._internal.messages import N_, _, ngettext
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.subjects.finance.rows import Row
 
 
 class SoleValidOffer(RedFlag):

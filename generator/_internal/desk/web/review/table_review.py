@@ -20,7 +20,7 @@ from generator._internal.checks.arithmetic.continuity import (
 from generator._internal.checks.arithmetic.village_balance import balance_on
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.check_village import check_village
-from generator._internal.checks.figures import Series, money
+from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.web.review.list_names import names_text
 from generator._internal.desk.web.review.table_rows import RowCard, row_cards
@@ -38,6 +38,7 @@ from generator._internal.site.public_table import masked
 from generator._internal.site.readings.record_readings import reading_of
 from generator._internal.site.village.period.period_page import Equation, period_answer
 from generator._internal.site.village_data import VillageData, village_data
+from generator._internal.subjects.finance.balances import Series
 
 # The kind and the text of each note that a submission has on one table.
 Notes = Sequence[tuple[str, str]]

@@ -9,7 +9,6 @@ from flask import Blueprint, abort, redirect, render_template, request
 from werkzeug.wrappers import Response
 
 from generator._internal.checks.books.links import later_links, linked_entry, links_of
-from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.desk.web.app_context import current_context
@@ -20,6 +19,7 @@ from generator._internal.messages import _
 from generator._internal.model.village import distinct_names
 from generator._internal.records.find_files import LINKS
 from generator._internal.records.link_file import with_line
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 links = Blueprint("links", __name__)
 

@@ -7,14 +7,13 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from difflib import SequenceMatcher
 
-from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.desk.web.stores.table_location import TablePath
 from generator._internal.importer.staging.table_csv import Row, RowsDiff, difference, parse_table_rows
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.messages.translate import ngettext, npgettext
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
-from generator._internal.model.receipt import ROLE
+from generator._internal.model.receipt import ROLE, receipts_in
 from generator._internal.records.document_yaml import fields_of, rows_of
 from generator._internal.site.public_table import MASKS
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
@@ -20,7 +19,7 @@ from generator._internal.messages import _, join_texts, pgettext, translate_term
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
-from generator._internal.model.receipt import ROLE, Receipt, Stored, digests_in
+from generator._internal.model.receipt import ROLE, Receipt, Stored, digests_in, receipts_in
 from generator._internal.privacy.scan.private_folders import require_receipt_store
 from generator._internal.records.receipt_store import ReceiptStore, look_up, store_of
 from generator._internal.records.stored_files import stored_files

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 
-from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, cell_name, column_name, parse_cell_name
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
+from generator._internal.model.receipt import receipts_in
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 
 PAGE_ROWS = 200

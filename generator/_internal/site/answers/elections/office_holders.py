@@ -6,7 +6,6 @@ from collections import Counter
 from datetime import date
 from typing import NamedTuple
 
-from generator._internal.checks.books.citations import split_cell
 from generator._internal.checks.elections.ballots import Ballots, Row, dated_rows, head_of
 from generator._internal.checks.elections.candidates import Contest
 from generator._internal.checks.elections.elected_body import may_elect_other_body
@@ -15,6 +14,7 @@ from generator._internal.checks.elections.quorum import BY_ELECTION, EVERYBODY
 from generator._internal.checks.elections.recalls import Recall
 from generator._internal.model.resource import Resource
 from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.citations import split_cell
 
 HEAD = "主任"
 

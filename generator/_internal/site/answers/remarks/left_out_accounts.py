@@ -10,7 +10,6 @@ from generator._internal.checks.arithmetic.balances import RunningBalance, balan
 from generator._internal.checks.arithmetic.continued_books import continued_books
 from generator._internal.checks.arithmetic.continuity import Continuity, carried_flows
 from generator._internal.checks.arithmetic.village_balance import closing_balances
-from generator._internal.checks.figures import Series
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period
@@ -20,6 +19,7 @@ from generator._internal.site.answers.figures import Rows, figure_of, number
 from generator._internal.site.answers.time_spans import files_by_period
 from generator._internal.site.parts.number_text import YUAN
 from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.balances import Series
 
 # By account, the period in which it was last seen and what it closed with, in 元.
 _LastSeen = dict[Series, tuple[Period, Decimal | None]]

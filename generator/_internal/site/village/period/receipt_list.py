@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterable, Mapping
 
 from markupsafe import Markup, escape
 
-from generator._internal.checks.receipt_checks import receipts_in, receipts_of
+from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.messages import _, ngettext
-from generator._internal.model.receipt import ROLE, Receipt, Stored
+from generator._internal.model.receipt import ROLE, Receipt, Stored, receipts_in
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.site.public_receipts import receipt_path

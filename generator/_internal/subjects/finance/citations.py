@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from functools import lru_cache
 from typing import NamedTuple
 
-from generator._internal.checks.phrases.wording import citations_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 ITEM_OF = {
@@ -19,6 +19,7 @@ ITEM_OF = {
     "分配": "distribution",
 }
 VOUCHER = "凭证"
+_KEYS = lazy_regex("[A-Za-z0-9-]++(?: *[、，,和及] *[A-Za-z0-9-]++)+")
 _SEPARATOR = lazy_regex("[;,、\n]")
 
 
@@ -54,3 +55,23 @@ def bracketed_refs(text: str) -> tuple[Ref, ...]:
     if "（" not in text and "(" not in text:
         return ()
     return tuple(Ref(word, key) for word, key in citations_in(text, tuple(ITEM_OF)))
+
+
+@lru_cache(maxsize=64)
+def citation_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
+    """Return a regex for a citation such as （项目 2026-02）, "(project 2026-02)".
+
+    Its two groups are the word and the key. A key with characters other than letters, digits and hyphens must
+    follow a space, and may contain brackets of its own.
+    """
+    key = r"(?: |(?=[A-Za-z0-9-]+[）)]))((?:[^（）()\n]|[（(][^（）()\n]*+[）)])++)"
+    return re.compile(rf"[（(]({'|'.join(map(re.escape, words))}){key}[）)]")
+
+
+def citations_in(text: str, words: tuple[str, ...]) -> list[tuple[str, str]]:
+    """Return the word and key of each citation. （专项 X01、X02）, "(fund X01, X02)", counts as two."""
+    return [
+        (word, key)
+        for word, run in citation_pattern(words).findall(text)
+        for key in (re.split(" *[、，,和及] *", run) if _KEYS.fullmatch(run) else (run,))
+    ]

@@ -8,9 +8,8 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.receipt import ROLE, Receipt
+from generator._internal.model.receipt import ROLE, Receipt, receipts_in
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 

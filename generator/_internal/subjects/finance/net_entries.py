@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
-from generator._internal.checks.books.citations import VOUCHER, Ref, bracketed_refs, read_refs
-from generator._internal.checks.books.rows import LedgerEntry, Reversal
-from generator._internal.checks.phrases.wording import plain
+from generator._internal.formats.cells.plain_text import plain
+from generator._internal.subjects.finance.citations import VOUCHER, Ref, bracketed_refs, read_refs
+from generator._internal.subjects.finance.rows import LedgerEntry, Reversal
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MONTH = lazy_regex(r"(20\d\d)[-./年](\d\d?)月?\s*")

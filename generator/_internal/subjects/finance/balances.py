@@ -1,0 +1,212 @@
+"""Computes each account's balances, income and expense from the columns of a ledger."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+from itertools import pairwise
+from operator import add, itemgetter, sub
+from typing import Any, ClassVar, Self
+
+from generator._internal.model.frozen import frozen
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO, Table
+
+# A series identifies one account: it is a row's values in the ``by`` columns of a check.
+Series = tuple[Any, ...]
+
+
+@frozen
+class Flow:
+    """One account's figures for one period: opening + income − expense + moved = closing.
+
+    Amounts are in the unit of the table's columns. ``moved`` is the net amount of internal transfers, which
+    are neither income nor expense. ``line`` is the line number of the closing balance. ``is_declared`` means
+    that the opening balance has a row of its own.
+    """
+
+    series: Series
+    opening: Decimal
+    income: Decimal
+    expense: Decimal
+    closing: Decimal
+    line: int
+    opening_line: int
+    is_declared: bool
+    moved: Decimal = ZERO
+
+
+@frozen
+class Turnover:
+    """One account's income and expense for one period. Used instead of ``Flow`` if its balance is unknown."""
+
+    series: Series
+    income: Decimal = ZERO
+    expense: Decimal = ZERO
+    moved: Decimal = ZERO
+    opening: None = None
+    closing: None = None
+
+
+@frozen
+class LedgerSeries:
+    """A ledger's amount columns, and the indexes of each account's ``rows`` in order of appearance.
+
+    An account has a ``balance`` either in all of its rows or in none.
+    """
+
+    income: Sequence[Decimal]
+    expense: Sequence[Decimal]
+    balance: Sequence[Decimal | None]
+    rows: Mapping[Series, Sequence[int]]
+
+    def breaks(self) -> Iterator[tuple[Series, int, int]]:
+        """Yield the account, the row and the account's previous row wherever a running balance is wrong."""
+        found = []
+        for series, rows in self.rows.items():
+            if self.balance[rows[0]] is None:
+                continue
+            income, expense, balance = (
+                [column[row] for row in rows] for column in (self.income, self.expense, self.balance)
+            )
+            computed = list(map(sub, map(add, balance, income[1:]), expense[1:]))
+            if computed == balance[1:]:
+                continue
+            found += [
+                (row, before, series)
+                for (before, row), sum_, stated in zip(pairwise(rows), computed, balance[1:], strict=True)
+                if sum_ != stated
+            ]
+        for row, before, series in sorted(found, key=itemgetter(0)):
+            yield series, row, before
+
+
+@dataclass(frozen=True)
+class Bookkeeping:
+    """How a schema's ledger is kept: the columns that name an account, and the words that mark a transfer.
+
+    These are the options of the check ``running_balance``, which validates them.
+    """
+
+    name: ClassVar[str] = "running_balance"
+
+    by: tuple[str, ...] = ()
+    transfers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+
+    @classmethod
+    def parse(cls, item: DisclosureItem) -> tuple[Self, ...]:
+        """Return the options that ``item`` states. ``item.check(Bookkeeping)`` caches the result."""
+        written: Mapping[str, Any] = item.written_checks[cls.name]
+        transfers = {column: tuple(words) for column, words in written.get("transfers", {}).items()}
+        return (cls(tuple(written.get("by", ())), transfers),)
+
+    def series(self, table: Table) -> LedgerSeries:
+        """Return the table's amounts, with its rows grouped by account."""
+        # The grouping is cached, because several checks and the pages need it.
+        cached = _SERIES.get(id(table))
+        if cached is None or cached[0] is not table or cached[1] != self.by:
+            if len(_SERIES) >= _CACHE_SIZE:
+                _SERIES.clear()
+            cached = _SERIES[id(table)] = (table, self.by, _grouped(table, self.by))
+        return cached[2]
+
+    def transfer_rows(self, table: Table) -> list[bool]:
+        """Return for each row whether it only moves money between accounts."""
+        is_transfer = [False] * len(table)
+        for name, words in self.transfers.items():
+            cells = zip(is_transfer, table.column(name), strict=True)
+            is_transfer = [matched or cell in words for matched, cell in cells]
+        return is_transfer
+
+    def flows(self, table: Table) -> list[Flow | Turnover]:
+        """Return the opening, income, expense and closing of each account in a ledger.
+
+        Transfers between accounts are counted separately. An account whose balance is unknown gets a
+        ``Turnover``.
+        """
+        ledger = self.series(table)
+        is_transfer = self.transfer_rows(table)
+        income = ledger.income
+        expense = ledger.expense
+        balance = ledger.balance
+        flows = [
+            Turnover(series) if held is None else Flow(series, held, ZERO, ZERO, held, 1, 1, True)
+            for series, held in table.standing.items()
+        ]
+        for series, rows in ledger.rows.items():
+            first, last = rows[0], rows[-1]
+            external_rows = [row for row in rows if not is_transfer[row]]
+            moved = sum((income[row] - expense[row] for row in rows if is_transfer[row]), ZERO)
+            came, went = (sum([side[row] for row in external_rows], ZERO) for side in (income, expense))
+            after_first, closing = balance[first], balance[last]
+            if after_first is None or closing is None:
+                flows.append(Turnover(series, came, went, moved))
+                continue
+            opening = after_first - income[first] + expense[first]
+            is_declared = not income[first] and not expense[first]
+            lines = table.lines[last], table.lines[first]
+            flows.append(Flow(series, opening, came, went, closing, *lines, is_declared, moved))
+        return flows
+
+
+# The cache is large enough for all of one village's ledgers.
+_CACHE_SIZE = 256
+# The cache is keyed by ``id(table)``. Each entry keeps its table alive, so that the id is not reused.
+_SERIES: dict[int, tuple[Table, tuple[str, ...], LedgerSeries]] = {}
+
+
+def clear_series_cache() -> None:
+    """Forget the grouped rows of all ledgers, so that their tables can be freed."""
+    _SERIES.clear()
+
+
+def _grouped(table: Table, by: tuple[str, ...]) -> LedgerSeries:
+    income = amounts_of(table, "income")
+    expense = amounts_of(table, "expense")
+    keys = table.keys(by)
+    rows: dict[Series, list[int]] = {series: [] for series in keys}
+    for index, series in enumerate(keys):
+        rows[series].append(index)
+    return LedgerSeries(income, expense, _filled_balances(table, income, expense, rows), rows)
+
+
+def _filled_balances(
+    table: Table,
+    income: Sequence[Decimal],
+    expense: Sequence[Decimal],
+    series: Mapping[Series, Sequence[int]],
+) -> Sequence[Decimal | None]:
+    """Return each row's balance. Empty cells are computed if the account states a balance in any row."""
+    name = table.schema.name_of("balance") or ""
+    stated = table.column(name)
+    # Looking for the empty text is quick; looking for None compares every Decimal with it.
+    if "" not in table.texts.get(name, ("",)):
+        return stated
+    balance = list(stated)
+    for rows in series.values():
+        first = next((row for row in rows if stated[row] is not None), None)
+        if first is None:
+            continue
+        last = stated[first] - sum(income[row] - expense[row] for row in rows if row <= first)
+        for row in rows:
+            last = last + income[row] - expense[row] if stated[row] is None else stated[row]
+            balance[row] = last
+    return balance
+
+
+def amounts_of(table: Table, role: str) -> list[Decimal]:
+    """Return the numbers in the column that plays ``role``. An empty or missing cell counts as zero."""
+    name = table.schema.name_of(role)
+    return table.amounts(name) if name is not None else [ZERO] * len(table)
+
+
+def unit_of(resource: Resource) -> str:
+    """Return the unit of the amounts of a money table: 元, 小时, …"""
+    schema = resource.item.schema
+    for role in ("balance", "closing", "amount", "income"):
+        name = schema.name_of(role)
+        if name is not None and schema.field_named(name).unit:
+            return schema.field_named(name).unit
+    return ""
