@@ -14,7 +14,7 @@ from generator._internal.model.list_commitment import standard_of
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
 from generator._internal.site.answers.plain_answers import standard_words
-from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_category
+from generator._internal.site.ledger_summary import LedgerSummary, by_category
 from generator._internal.site.parts.number_text import (
     amount,
     exact_amount,
@@ -23,6 +23,7 @@ from generator._internal.site.parts.number_text import (
     month_day,
     rounded_amount,
 )
+from generator._internal.subjects.finance.totals import EntityTotals
 
 _ZERO = Decimal(0)
 _CUMULATIVE = re.compile("累计|承|接上|接前")

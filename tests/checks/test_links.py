@@ -49,14 +49,14 @@ def decision(day, result, more="", yes=35):
 def test_a_thing_is_stated_or_the_only_one_that_fits(tmp_path, entry, things, is_guessed):
     books = july(tmp_path, entry)
 
-    link = links_of(books)[books.net_entries[0]]
+    link = links_of(books)[books.ledger.net_entries[0]]
 
     assert ([str(one.ref) for one in link.things], "things" in link.guessed) == (things, is_guessed)
 
 
 @pytest.mark.parametrize("month", ["Jun-26", "2026/6/1"])
 def test_a_meeting_and_a_month_outlast_a_spreadsheet_that_took_them_for_dates(tmp_path, month):
-    (entry,) = july(tmp_path, f"付款,工程建设,,200,,,,2026/3/28,{month}").entries
+    (entry,) = july(tmp_path, f"付款,工程建设,,200,,,,2026/3/28,{month}").ledger.entries
 
     assert (entry.row.role("meeting"), entry.row.role("for_period")) == ("2026-03-28", "2026-06")
 
@@ -70,7 +70,7 @@ def test_words_give_a_nature_only_where_no_field_speaks(tmp_path):
         "押金转作承包费,其他收入,100,,,,合同 2024-03",
     )
 
-    natures = [links_of(books)[entry].nature for entry in books.net_entries]
+    natures = [links_of(books)[entry].nature for entry in books.ledger.net_entries]
 
     assert natures == [Nature.BORROWED, Nature.BORROWED, None, None]
 
@@ -87,7 +87,7 @@ def test_unlinked_money_of_a_fitting_category_is_pooled(tmp_path):
 def test_a_meeting_is_named_by_column_remark_or_thing_and_passes_by_its_vote(tmp_path, cells):
     books = july(tmp_path, f"付款,工程建设,,20000,{cells}")
 
-    meetings = links_of(books)[books.payments[0]].meetings
+    meetings = links_of(books)[books.ledger.payments[0]].meetings
 
     assert [(one.ref, one.passed) for one in meetings] == [("2026-03-28", True)]
 
@@ -121,7 +121,7 @@ def test_a_decision_holds_until_a_meeting_that_passed_revokes_it(tmp_path, later
 def test_only_fields_take_an_entry_back(tmp_path, last, amounts):
     books = july(tmp_path, "打印纸,办公费,,500", "墨盒,办公费,,500", last, tables={})
 
-    assert [entry.amount for entry in books.net_entries] == amounts
+    assert [entry.amount for entry in books.ledger.net_entries] == amounts
 
 
 @pytest.mark.parametrize(

@@ -17,13 +17,13 @@ import pytest
 from generator._internal.checks.bank_marks.bank_ledger import bank_ledger
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.site import Site
-from generator._internal.site.ledger_summary import SIDES
 from generator._internal.site.parts.number_text import rounded_amount
 from generator._internal.site.portal.township_page import newest_books
 from generator._internal.site.village.home_money import home_money
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import balance_line
 from generator._internal.site.year.ledger_year import ledger_years
+from generator._internal.subjects.finance.totals import SIDES
 from tests.support.pages.answers import text_of
 from tests.support.pages.drawing import SmallCounty, draw, file_at
 

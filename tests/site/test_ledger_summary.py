@@ -7,7 +7,8 @@ from decimal import Decimal
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator._internal.site.ledger_summary import EntityTotals, by_category, sum_periods
+from generator._internal.site.ledger_summary import by_category, sum_periods
+from generator._internal.subjects.finance.totals import EntityTotals
 from tests.support.pages.drawing import SmallCounty, ledger
 
 TWO_ENTITIES = ledger(

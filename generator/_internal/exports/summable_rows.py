@@ -8,6 +8,8 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.exports.export_tables import LEDGER, LIST_TOTALS, ROW_KINDS, SUBSIDIES, Row
 from generator._internal.model.resource import Resource
+from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.rows import EntryKind
 
 _SUBSIDY_LIST = "subsidy"
 
@@ -29,17 +31,10 @@ def summable_rows(resource: Resource) -> Iterator[tuple[str, Row]]:
 def _entries(resource: Resource) -> Iterator[tuple[int, str, str | None]]:
     """Yield index, kind and standard category of each row that is not a total, an opening or a transfer."""
     table = resource.table
-    check = resource.item.check(RunningBalance)
-    if check is None:
+    if not resource.item.has_check(RunningBalance):
         yield from ((index, "standard", None) for index in entry_rows(resource.item, table))
         return
-    name = table.schema.name_of("category")
-    column = table.schema.field_named(name) if name else None
-    for index, is_transfer in enumerate(check.transfer_rows(table)):
-        category = table.column(name)[index] if name else None
-        if is_transfer or category in table.schema.rows.openings:
-            continue
-        if column is None or category in (None, column.default) or column.is_own(category):
-            yield index, "unclassified", None
-        else:
-            yield index, "passing" if category in resource.item.natures else "standard", category
+    file = LedgerFile(resource)
+    for index, (kind, category) in enumerate(zip(file.kinds, file.filed_as, strict=True)):
+        if kind not in (EntryKind.OPENING, EntryKind.TRANSFER):
+            yield index, kind.value, None if kind is EntryKind.UNCLASSIFIED else category

@@ -7,12 +7,10 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
 from datetime import date
 from decimal import Decimal
-from itertools import compress
 from typing import Any, TypeVar
 
 from generator._internal.checks.arithmetic.balances import (
     PeriodBalance,
-    RunningBalance,
     balance_check,
     flows_of,
     known_flows,
@@ -26,57 +24,21 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, WordLine
-from generator._internal.model.table import ZERO, known_sum
+from generator._internal.model.table import ZERO
 from generator._internal.records.standard_words import standard_word
-from generator._internal.site.ledger_entries import entries_of, refunds_in
 from generator._internal.subjects.finance.balances import unit_of
+from generator._internal.subjects.finance.ledger import Ledger
+from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.rows import LedgerEntry
+from generator._internal.subjects.finance.totals import (
+    SIDES,
+    CategoryTotals,
+    EntityTotals,
+    added_up,
+    without_passing,
+)
 
-_MOVEMENTS = ("income", "expense", "moved", "passed_in", "passed_out")
 _Key = TypeVar("_Key")
-SIDES = ("income", "expense")
-
-
-@frozen
-class EntityTotals:
-    """The totals of one accounting entity: opening + ``change`` = closing.
-
-    ``moved`` is net transfers. Money of a nature, such as a loan, has ``passed_in`` or ``passed_out``, and is
-    neither income nor expense. The balances are None if that of one account is unknown.
-    """
-
-    entity: str
-    opening: Decimal | None
-    income: Decimal
-    expense: Decimal
-    moved: Decimal
-    closing: Decimal | None
-    passed_in: Decimal = ZERO
-    passed_out: Decimal = ZERO
-
-    @property
-    def money_in(self) -> Decimal:
-        """Return all that came in, including loans, but without the village's own transfers."""
-        return self.income + self.passed_in
-
-    @property
-    def money_out(self) -> Decimal:
-        """Return all that went out, including repayments, but without the village's own transfers."""
-        return self.expense + self.passed_out
-
-    @property
-    def change(self) -> Decimal:
-        """Return all that came in, less all that went out."""
-        return self.money_in - self.money_out + self.moved
-
-
-def added_up(entity: str, parts: Sequence[EntityTotals], factor: Decimal | int = 1) -> EntityTotals:
-    """Return the sum of ``parts`` of one period, times ``factor``."""
-    return EntityTotals(
-        entity,
-        opening=known_sum((one.opening for one in parts), factor),
-        closing=known_sum((one.closing for one in parts), factor),
-        **{name: factor * sum((getattr(one, name) for one in parts), ZERO) for name in _MOVEMENTS},
-    )
 
 
 @frozen
@@ -161,110 +123,48 @@ def summarise(
 
     ``words`` are the lines of the village's words.csv, which classify the lines of a statement.
     """
-    schema = resource.item.schema
-    entity_name = schema.name_of("entity")
-    accounts = _entity_totals(resource, entity_name)
-    income_by: dict[tuple[str, str], Decimal] = {}
-    expense_by: dict[tuple[str, str], Decimal] = {}
-    largest: dict[str, LargestExpense] = {}
-    passing: dict[tuple[str, str, str], Decimal] = {}
-    passing_counts: Counter[str] = Counter()
-    misplaced = _misplaced_labels(resource)
-    counts = [0, 0]
-    income_name = schema.name_of("income")
-    expense_name = schema.name_of("expense")
-    if income_name is not None and expense_name is not None:
-        table = resource.table
-        blank = [""] * len(table)
-        entities = table.column(entity_name) if entity_name else blank
-        categories = _column(resource, "category", blank)
-        days = _column(resource, "date", [None] * len(table))
-        labels = _column(resource, "lead", blank)
-        moves = (resource.item.check(RunningBalance) or RunningBalance()).transfer_rows(table)
-        earned, spent = (category_labels(resource, side, misplaced) for side in SIDES)
-        rows = zip(
-            entities,
-            categories,
-            table.amounts(income_name),
-            table.amounts(expense_name),
-            labels,
-            days,
-            moves,
-            strict=True,
-        )
-        cancelled: Container[int] = ()
-        if min(table.amounts(expense_name), default=ZERO) < 0:
-            left = list(table.amounts(expense_name))
-            for refund in refunds_in([one for one in entries_of(resource) if not one.is_income]):
-                left[refund.of[1]] -= refund.amount * refund.is_sure
-            cancelled = {row for row, amount in enumerate(left) if not amount}
-        for row, (entity, category, income, expense, label, day, is_transfer) in enumerate(rows):
-            if is_transfer:
-                continue
-            if category in resource.item.natures:
-                for side, value in zip(SIDES, (income, expense), strict=True):
-                    if value:
-                        passing[side, entity, category] = passing.get((side, entity, category), ZERO) + value
-                        passing_counts[side] += 1
-                continue
-            if income:
-                key = (entity, earned[row])
-                counts[0] += 1
-                income_by[key] = income_by.get(key, ZERO) + income
-            if expense:
-                key = (entity, spent[row])
-                counts[1] += 1
-                expense_by[key] = expense_by.get(key, ZERO) + expense
-                # Neither a reversal, which is negative, nor the entry that it cancels is the largest expense.
-                most = largest[entity].amount if entity in largest else ZERO
-                if expense > most and row not in cancelled:
-                    largest[entity] = LargestExpense(label or category or "", day, expense)
-    unclassified = _unclassified_sums(resource)
+    ledger = Ledger([resource])
+    file = ledger.files[resource.path]
+    totals = CategoryTotals(file)
+    accounts = _entity_totals(resource, resource.item.schema.name_of("entity"))
+    if totals.passing:
+        accounts = tuple(without_passing(one, totals.passing) for one in accounts)
+    misplaced = _misplaced_labels(file)
     summary = LedgerSummary(
         resource,
         unit_of(resource),
         *sides_of(resource),
-        tuple(without_passing(one, passing) for one in accounts) if passing else accounts,
-        counts[0],
-        counts[1],
-        income_by,
-        expense_by,
-        largest,
-        passing,
-        unclassified,
-        passing_counts=passing_counts,
+        accounts=accounts,
+        income_count=totals.counts["income"],
+        expense_count=totals.counts["expense"],
+        income_by=_labelled_sums(totals, "income", misplaced),
+        expense_by=_labelled_sums(totals, "expense", misplaced),
+        largest={
+            owner: LargestExpense(entry.summary or entry.filed_as, file.days[entry.row.index], entry.amount)
+            for owner, entry in ledger.largest_payments().items()
+        },
+        passing=totals.passing,
+        unclassified=totals.unclassified,
+        passing_counts=totals.passing_counts,
         misplaced=misplaced,
         is_closing_written=bool(resource.table.lines) and resource.table.states_closing is not False,
-        is_opening_assumed=_is_opening_assumed(resource, others, has_unclassified=bool(unclassified)),
+        is_opening_assumed=_is_opening_assumed(resource, others, has_unclassified=bool(totals.unclassified)),
     )
-    if ledger := resource.item.ledger:
-        summary = replace(summary, unclassified=_unclassified_lines(summary, ledger, words))
-        return as_ledger(summary, set_apart(ledger))
+    if ledger_item := resource.item.ledger:
+        summary = replace(summary, unclassified=_unclassified_lines(summary, ledger_item, words))
+        return as_ledger(summary, set_apart(ledger_item))
     return summary
 
 
-def _unclassified_sums(resource: Resource) -> dict[tuple[str, str], Decimal]:
-    """Return the sums of the entries without a standard category, by side and the village's word."""
-    table = resource.table
-    name = table.schema.name_of("category")
-    if name is None:
-        return {}
-    column = table.schema.field_named(name)
-    # In some ledgers, such as a fund's, every row has a category and no category is left out of the sums.
-    if not resource.item.natures and not column.default:
-        return {}
-    categories = table.column(name)
-    words = {word: word for word in set(categories) if column.is_own(word)} | {None: "", column.default: ""}
-    if words.keys().isdisjoint(categories):
-        return {}
-    moves = (resource.item.check(RunningBalance) or RunningBalance()).transfer_rows(table)
+def _labelled_sums(
+    totals: CategoryTotals, side: str, misplaced: Mapping[tuple[str, str], str]
+) -> dict[tuple[str, str], Decimal]:
+    """Return the sums of one side, by entity and the label that pages give a category."""
     sums: dict[tuple[str, str], Decimal] = {}
-    for side in SIDES:
-        amounts = _column(resource, side, [None] * len(table))
-        for category, amount, is_transfer in zip(categories, amounts, moves, strict=True):
-            if amount and category in words and not is_transfer:
-                key = (side, words[category])
-                sums[key] = sums.get(key, ZERO) + amount
+    for (own_side, owner, category, written), amount in totals.counted.items():
+        if own_side == side:
+            key = (owner, misplaced.get((side, category), written))
+            sums[key] = sums.get(key, ZERO) + amount
     return sums
 
 
@@ -328,41 +228,23 @@ def as_ledger(summary: LedgerSummary, natures: Container[str]) -> LedgerSummary:
     return replace(summary, accounts=accounts, income_by=earned, expense_by=spent, passing=passing)
 
 
-def without_passing(totals: EntityTotals, passing: Mapping[tuple[str, str, str], Decimal]) -> EntityTotals:
-    """Return ``totals`` with exactly the money in ``passing`` left out of income and expense."""
-    # A ledger that keeps no balance by entity has one total, without a name.
-    own = [(side, value) for (side, entity, _kind), value in passing.items() if totals.entity in ("", entity)]
-    came, went = (sum((value for side, value in own if side == wanted), ZERO) for wanted in SIDES)
-    return replace(
-        totals,
-        income=totals.money_in - came,
-        expense=totals.money_out - went,
-        passed_in=came,
-        passed_out=went,
-    )
-
-
-def category_labels(resource: Resource, side: str, misplaced: Mapping[tuple[str, str], str]) -> list[str]:
-    """Return for each row the word under which its money on ``side`` is added up: the village's own.
+def category_labels(
+    entries: Iterable[LedgerEntry], side: str, misplaced: Mapping[tuple[str, str], str]
+) -> list[str]:
+    """Return for each of the entries on ``side`` the word under which it is added up: the village's own.
 
     ``misplaced`` comes from the table's summary, so the labels match its sums in every language.
     """
-    table = resource.table
-    name = table.schema.name_of("category")
-    if name is None:
-        return [""] * len(table)
-    labels = {category: label for (own_side, category), label in misplaced.items() if own_side == side}
-    return [word or "" for word in map(labels.get, table.column(name), table.written_words(name))]
+    return [misplaced.get((side, entry.filed_as), entry.written_category) for entry in entries]
 
 
-def _misplaced_labels(resource: Resource) -> dict[tuple[str, str], str]:
-    table = resource.table
-    categories = table.values.get(table.schema.name_of("category") or "", ())
+def _misplaced_labels(file: LedgerFile) -> dict[tuple[str, str], str]:
+    resource = file.resource
     labels = {}
     for side in SIDES:
-        heading = table.schema.name_of(side) or ""
+        heading = resource.table.schema.name_of(side) or ""
         others = categories_of(resource.item, "expense" if side == "income" else "income")
-        used = compress(categories, table.values.get(heading, ()))
+        used = {entry.filed_as for entry in file.entries if entry.is_income == (side == "income")}
         for category in sorted(others.intersection(used)):
             labels[side, category] = category_label(category, others, heading)
     return labels

@@ -14,8 +14,9 @@ from decimal import Decimal
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.table import ZERO
-from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, without_passing
+from generator._internal.site.ledger_summary import LedgerSummary
 from generator._internal.site.parts.number_text import plain_yuan
+from generator._internal.subjects.finance.totals import EntityTotals, without_passing
 
 
 class MoneySums:

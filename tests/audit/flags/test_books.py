@@ -11,7 +11,7 @@ from tests.support.flags.books import books_of, ledger
 
 def test_the_entries_leave_out_opening_balances(tmp_path: Path) -> None:
     books = books_of(tmp_path, ledger("2026-03-05,购纸,办公费,,80.00", "2026-02-01,收租金,租赁收入,500.00,"))
-    assert [(entry.amount, entry.is_income, entry.row.line) for entry in books.entries] == [
+    assert [(entry.amount, entry.is_income, entry.row.line) for entry in books.ledger.entries] == [
         (Decimal(500), True, 3),
         (Decimal(80), False, 3),
     ]

@@ -26,7 +26,7 @@ class EveryPayment(RedFlag):
     large_expense: Decimal = Decimal(1000)
 
     def find(self, books: Books) -> Iterator[Flag]:
-        for entry in books.entries:
+        for entry in books.ledger.entries:
             if entry.amount > self.large_expense:
                 yield self.flag([entry.row], entry.amount, f"「{entry.summary}」")
 
@@ -42,7 +42,7 @@ class Broken(EveryPayment):
     name = "broken"
 
     def find(self, books: Books) -> Iterator[Flag]:
-        raise KeyError(books.entries[0].summary)
+        raise KeyError(books.ledger.entries[0].summary)
 
 
 class OfPersons(EveryPayment):
@@ -107,7 +107,7 @@ def test_a_flag_on_a_list_gives_no_name_and_nothing_to_guess_one_by(tmp_path: Pa
             replace(r, salt=salt, findings=()) if r.item.is_private else r for r in read.package.resources
         )
         books = Books(replace(read.package, resources=resources), read.config, read.as_of)
-        found = [books.rows("subsidy")[0], books.entries[0].row]
+        found = [books.rows("subsidy")[0], books.ledger.entries[0].row]
         return EveryPayment().flag(found, None, f"{person}在名单上", subject=person)
 
     one, other = flag_with("a" * 64), flag_with("b" * 64)

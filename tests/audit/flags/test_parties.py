@@ -40,7 +40,7 @@ def test_a_line_is_used_only_for_the_one_row_that_it_fits(
     tmp_path: Path, lines: str, payees: list[str], unfit: list[int]
 ) -> None:
     books = books_of(tmp_path, _LEDGER, private={"finance/2026-01.parties.csv": _HEAD + lines})
-    assert [parties_of(books, entry).payee for entry in books.entries] == payees
+    assert [parties_of(books, entry).payee for entry in books.ledger.entries] == payees
     assert [fitted.unfit for fitted in fitted_parties(books.package)] == [unfit]
     assert not [finding for finding in books.package.findings if finding.is_error]
 

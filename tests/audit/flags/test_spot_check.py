@@ -84,4 +84,6 @@ def test_a_monthly_payment_takes_one_place_in_a_spot_check(tmp_path):
 def test_a_payment_stays_in_the_spot_check_when_only_its_correction_is_asked_about(tmp_path):
     books = booked(tmp_path, {}, "2026-03-05,修机耕道,维修养护,,2300,")
 
-    assert len(spot_check(books, [LateCorrection().flag([books.payments[0].row], None, "")]).largest) == 1
+    assert (
+        len(spot_check(books, [LateCorrection().flag([books.ledger.payments[0].row], None, "")]).largest) == 1
+    )

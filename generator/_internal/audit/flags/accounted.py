@@ -26,7 +26,7 @@ _CAME_AS = {
 def regular(books: Books) -> set[LedgerEntry]:
     """Return the payments whose category and amount come month after month; ask through ``books.once``."""
     series: dict[tuple[str, Decimal], list[LedgerEntry]] = {}
-    for entry in books.payments:
+    for entry in books.ledger.payments:
         series.setdefault((entry.category, entry.amount), []).append(entry)
     monthly = (
         own for own in series.values() if len({one.day.replace(day=1) for one in own}) >= REGULAR_MONTHS
@@ -59,10 +59,10 @@ def _given_back(books: Books) -> set[LedgerEntry]:
     links = links_of(books)
     held = dict.fromkeys(Nature, ZERO)
     found = set[LedgerEntry]()
-    for entry in books.incomes:
+    for entry in books.ledger.incomes:
         if nature := links[entry].nature:
             held[nature] += entry.amount
-    for entry in books.payments:
+    for entry in books.ledger.payments:
         if (nature := links[entry].nature) in _CAME_AS and entry.amount <= held[_CAME_AS[nature]]:
             held[_CAME_AS[nature]] -= entry.amount
             found.add(entry)

@@ -172,7 +172,7 @@ def flagged_entries(flag: Flag, books: Books) -> list[LedgerEntry]:
 def _entries_by_place(books: Books) -> dict[tuple[str, int], LedgerEntry]:
     # A bank's statement has the item and the period of its ledger.
     files = {resource.path: mask_digits(resource.path) for resource in books.resources(LEDGER)}
-    return {(files[one.row.resource.path], one.row.line): one for one in books.net_entries}
+    return {(files[one.row.resource.path], one.row.line): one for one in books.ledger.net_entries}
 
 
 def without_names_of(rows: Iterable[Row], message: str) -> str:

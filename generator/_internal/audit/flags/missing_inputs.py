@@ -18,7 +18,7 @@ _ON_PAYEES = ("split-spending", "paid-again", "officer-builder", "officer-debtor
 
 def missing_inputs(rule: str, books: Books) -> Iterator[str]:
     """Yield what the red flag called ``rule`` lacks, as nouns."""
-    if not books.payments:
+    if not books.ledger.payments:
         return
     if rule in _ON_OFFICERS and not officers_of(books):
         yield _("a roster of officials")
@@ -37,13 +37,13 @@ def missing_inputs(rule: str, books: Books) -> Iterator[str]:
 
 
 def _parties(books: Books) -> list[Parties]:
-    return [parties_of(books, one) for one in books.payments]
+    return [parties_of(books, one) for one in books.ledger.payments]
 
 
 def _of_some(names: str, count: int, books: Books) -> str:
     return (
         names
-        if count == len(books.payments)
+        if count == len(books.ledger.payments)
         else ngettext("{names} ({count} entry)", "{names} ({count} entries)", count).format(
             names=names, count=count
         )

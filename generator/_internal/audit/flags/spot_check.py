@@ -39,7 +39,7 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
     has_pay_table = bool(books.resources("cadre_pay"))
     rest = [
         entry
-        for entry in books.payments
+        for entry in books.ledger.payments
         if entry not in asked and not links[entry].things and not (has_pay_table and entry.category in _PAY)
     ]
     if not rest:

@@ -140,7 +140,7 @@ class _Sharing:
         return self.sums
 
     def _draw_on_pool(self, kind: Kind) -> None:
-        side = self._books.incomes if kind.is_income else self._books.payments
+        side = self._books.ledger.incomes if kind.is_income else self._books.ledger.payments
         pool = [e for e in side if self._fits(kind, e) and self._left(e) > 0 and e not in self._running_costs]
         short = [one for one in self._short if one.stated.kind == kind]
         # A row whose shortfall equals the whole table's is probably the unpaid one, so allocate to it last.
@@ -281,7 +281,7 @@ class _Sharing:
 def _stated_entries(books: Books) -> defaultdict[Thing, list[LedgerEntry]]:
     found = defaultdict[Thing, list[LedgerEntry]](list)
     links = links_of(books)
-    for entry in books.net_entries:
+    for entry in books.ledger.net_entries:
         if entry.amount:
             for thing in links[entry].stated_things:
                 found[thing].append(entry)
@@ -290,6 +290,6 @@ def _stated_entries(books: Books) -> defaultdict[Thing, list[LedgerEntry]]:
 
 def _by_amount(books: Books) -> Mapping[Decimal, Sequence[LedgerEntry]]:
     found: dict[Decimal, list[LedgerEntry]] = {}
-    for entry in books.net_entries:
+    for entry in books.ledger.net_entries:
         found.setdefault(entry.amount, []).append(entry)
     return found

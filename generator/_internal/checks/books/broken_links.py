@@ -45,7 +45,7 @@ def _rows_with(books: Books, role: str) -> Iterator[Row]:
 
 
 def _vouchers(books: Books) -> Vouchers:
-    return Vouchers((*books.entries, *books.transfers))
+    return Vouchers((*books.ledger.entries, *books.ledger.transfers))
 
 
 def _place(row: Row, role: str) -> Place:

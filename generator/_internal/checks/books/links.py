@@ -176,7 +176,7 @@ class Links:
     @cached_property
     def _by_thing(self) -> Mapping[Thing, Sequence[LedgerEntry]]:
         found: dict[Thing, list[LedgerEntry]] = {}
-        for entry in self._books.net_entries:
+        for entry in self._books.ledger.net_entries:
             if entry.amount:
                 for thing in self[entry].things:
                     found.setdefault(thing, []).append(entry)
@@ -189,7 +189,7 @@ class Links:
     def pool(self, thing: Thing) -> Sequence[LedgerEntry]:
         """Return the entries that no table accounts for, and whose category fits the item of ``thing``."""
         if thing.item not in self._pools:
-            links = ((entry, self[entry]) for entry in self._books.net_entries if entry.amount)
+            links = ((entry, self[entry]) for entry in self._books.ledger.net_entries if entry.amount)
             self._pools[thing.item] = [
                 entry
                 for entry, link in links

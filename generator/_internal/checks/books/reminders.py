@@ -48,7 +48,7 @@ def category_reminders(books: Books) -> Iterator[Finding]:
     columns = ((one.table, one.table.schema.name_of("category") or "") for one in books.resources(LEDGER))
     if not any(table.has_own_words(name) for table, name in columns):
         return
-    for entry in books.entries:
+    for entry in books.ledger.entries:
         if likely := _likelier_category(entry):
             place = _place(entry.row, entry.row.table.schema.name_of("category"))
             yield Finding.of("category-unstated", place, category=translate_term(likely), likely=likely)

@@ -5,18 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from functools import cached_property
-from operator import attrgetter
 from typing import TypeVar, cast
 
-from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
+from generator._internal.subjects.finance.balances import Bookkeeping
 from generator._internal.subjects.finance.citations import citations_in
-from generator._internal.subjects.finance.net_entries import net_entries
-from generator._internal.subjects.finance.rows import LedgerEntry, Row, notes_of
+from generator._internal.subjects.finance.ledger import Ledger
+from generator._internal.subjects.finance.rows import Row
 
 LEDGER = "finance"
 _Value = TypeVar("_Value")
@@ -72,34 +71,9 @@ class Books:
         self._computed.clear()
 
     @cached_property
-    def entries(self) -> Sequence[LedgerEntry]:
-        """Return the ledger's entries as written, in date order. To add up money, use ``net_entries``.
-
-        Opening balances and transfers between accounts are left out.
-        """
-        found = [entry for resource in self.resources(LEDGER) for entry in _entries(resource)]
-        return sorted(found, key=attrgetter("day"))
-
-    @cached_property
-    def transfers(self) -> Sequence[LedgerEntry]:
-        """Return the transfers between accounts in date order. ``entries`` does not include them."""
-        found = [entry for resource in self.resources(LEDGER) for entry in _entries(resource, moved=True)]
-        return sorted(found, key=attrgetter("day"))
-
-    @cached_property
-    def net_entries(self) -> Sequence[LedgerEntry]:
-        """Return the entries in date order, net of reversals and refunds. A cancelled one has amount 0."""
-        return net_entries(self.entries)
-
-    @cached_property
-    def payments(self) -> Sequence[LedgerEntry]:
-        """Return the payments in date order, net of reversals, without those that were cancelled."""
-        return [entry for entry in self.net_entries if entry.amount > 0 and not entry.is_income]
-
-    @cached_property
-    def incomes(self) -> Sequence[LedgerEntry]:
-        """Return the incomes in date order, net of reversals, without those that were cancelled."""
-        return [entry for entry in self.net_entries if entry.amount > 0 and entry.is_income]
+    def ledger(self) -> Ledger:
+        """Return the village's ledger, over all of its usable files."""
+        return Ledger(one for one in self.resources(LEDGER) if one.item.has_check(Bookkeeping))
 
     @cached_property
     def cited_as(self) -> dict[str, str]:
@@ -155,40 +129,3 @@ def months_between(start: date, end: date) -> Iterator[Period]:
     while month.start <= end:
         yield month
         month = month.following
-
-
-def _entries(resource: Resource, *, moved: bool = False) -> Iterator[LedgerEntry]:
-    table = resource.table
-    balance = resource.item.check(RunningBalance)
-    if balance is None:
-        return
-    name_of = table.schema.name_of
-    is_transfer = balance.transfer_rows(table)
-    if moved not in is_transfer:
-        return
-    empty = [None] * len(table)
-    # Treat a default value as empty: it means that the clerk stated nothing, and must not count as a separate
-    # entity or category.
-    values = dict(table.values) | {
-        field.name: [None if cell == field.default else cell for cell in table.values[field.name]]
-        for field in table.schema.fields
-        if field.default and field.name in table.unstated
-    }
-    # Treat an unmapped custom category as empty too, because no rule knows what it means.
-    for name in filter(table.has_own_words, table.schema.open_fields):
-        values[name] = [
-            None if table.schema.open_fields[name].is_own(cell) else cell for cell in values[name]
-        ]
-    days, incomes, expenses, *texts = (
-        values.get(name_of(role) or "", empty)
-        for role in ("date", "income", "expense", "entity", "account", "category", "lead")
-    )
-    texts.append(notes_of(resource.item, table))
-    worded = zip(*([cell or "" for cell in column] for column in texts), strict=True)
-    for index, words in enumerate(worded):
-        if is_transfer[index] == moved:
-            day = days[index] or resource.period.end
-            if incomes[index]:
-                yield LedgerEntry(Row(resource, table, index), day, incomes[index], True, *words)
-            if expenses[index]:
-                yield LedgerEntry(Row(resource, table, index), day, expenses[index], False, *words)

@@ -116,7 +116,7 @@ class LinkQuestions:
         offers = []
         asked = 0
         learnt: dict[tuple[str, str], str] = {}
-        entries = [one for one in self.books.entries if one.row.resource.stem == self.draft.stem]
+        entries = [one for one in self.books.ledger.entries if one.row.resource.stem == self.draft.stem]
         for entry in sorted(entries, key=lambda one: -one.amount):
             at = entry.row.index
             kept = list(self._kept(entry))

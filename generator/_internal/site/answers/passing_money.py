@@ -17,9 +17,10 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.figures import number
 from generator._internal.site.answers.time_spans import files_by_period
-from generator._internal.site.ledger_summary import SIDES, LedgerSummary
+from generator._internal.site.ledger_summary import LedgerSummary
 from generator._internal.site.parts.number_text import YUAN, join_words, labelled
 from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.totals import SIDES
 
 
 def passing_sums(summaries: Iterable[LedgerSummary], entity: str = "") -> list[tuple[str, str, Decimal]]:

@@ -33,10 +33,11 @@ from generator._internal.site.answers.time_spans import (
     year_gaps,
     year_span,
 )
-from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, sum_periods
+from generator._internal.site.ledger_summary import LedgerSummary, sum_periods
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.parts.number_text import YUAN, day, join_sentences
 from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.totals import EntityTotals
 
 _MOST_LINES = 12
 

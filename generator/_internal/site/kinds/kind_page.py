@@ -29,7 +29,7 @@ from generator._internal.site.kinds.kind_comparison import (
     kind_comparison_url,
 )
 from generator._internal.site.kinds.kind_plan import KindPlan, kind_plan
-from generator._internal.site.ledger_summary import SIDES, LedgerSummary
+from generator._internal.site.ledger_summary import LedgerSummary
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import YUAN, in_unit, join_sentences, plain_amount
 from generator._internal.site.renderer import Renderer
@@ -45,6 +45,7 @@ from generator._internal.site.year.money_kinds import (
     total_of,
 )
 from generator._internal.site.year.payment_pages import year_payments
+from generator._internal.subjects.finance.totals import SIDES
 
 _LARGEST = 3
 _STYLES = "assets/kinds.css"

@@ -13,9 +13,10 @@ from generator._internal.messages import N_, NP_, _, join_texts, translate_term
 from generator._internal.messages.translate import SubstitutedMessage
 from generator._internal.model.english_names import english_name
 from generator._internal.model.reading import Reading
-from generator._internal.site.ledger_summary import SIDES, EntityTotals, LedgerSummary
+from generator._internal.site.ledger_summary import LedgerSummary
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.parts.number_text import in_unit, plain_amount, qualified
+from generator._internal.subjects.finance.totals import SIDES, EntityTotals
 
 _MOST_WORDS = 10
 

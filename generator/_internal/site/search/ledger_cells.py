@@ -7,7 +7,7 @@ from generator._internal.messages.translate import current_language
 from generator._internal.model.period import month_name
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.ledger_payments import entries_in, refunds_of
+from generator._internal.site.answers.ledger_payments import entries_in, file_of, refunds_of
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.year_answers import ledgers_of_year
 from generator._internal.site.money_sums import MoneySums
@@ -41,8 +41,9 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
         if roles[: len(_FIRST_CELLS)] != _FIRST_CELLS:
             return None
         entries = village_data.once(entries_in, resource, money.is_neutral)
+        factor = file_of(village_data, resource).yuan_per_unit
         for entry in entries:
-            sums[not entry.is_income] += entry.amount
+            sums[not entry.is_income] += factor * entry.amount
         skipped = set(range(len(resource.table))).difference(entry.row.index for entry in entries)
         pages.append(
             (

@@ -7,14 +7,12 @@ or "went", is "apart" from the two sums, or belongs to bar "k0"; "kept" and "mov
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import date
 from decimal import Decimal
-from itertools import compress
-from typing import Any
 
-from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.messages import _, ngettext, pgettext, translate_term
-from generator._internal.model.table import ZERO, Table, known_sum
+from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.answers.ledger_payments import payments_of
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.ledger_summary import LedgerSummary, category_labels
@@ -24,6 +22,8 @@ from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import BillRow, category_name, share_of
 from generator._internal.site.year.ledger_icons import icon_of
+from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.rows import EntryKind
 
 # More bars would push the first entry behind the bottom bar of a small phone.
 _BARS = 3
@@ -32,21 +32,19 @@ _BARS = 3
 class BillRows:
     """``bars`` add up to the spending, or without any to the income. ``folds`` are by their rows' class."""
 
-    def __init__(self, summary: LedgerSummary, table: Table, kind_url: Callable[[str, str], str]) -> None:
+    def __init__(self, summary: LedgerSummary, file: LedgerFile, kind_url: Callable[[str, str], str]) -> None:
         """``kind_url`` returns the link for a side and a category, or ""."""
-        item = summary.resource.item
-        check = item.check(RunningBalance) or RunningBalance()
         sums = MoneySums([summary])
-        natures = () if sums.is_neutral else item.natures
+        apart = (EntryKind.TRANSFER,) if sums.is_neutral else (EntryKind.TRANSFER, EntryKind.PASSING)
         self._summary = sums.summaries[0]
-        self._table = table
-        self._ledger = check.series(summary.resource.table)
-        self._moves = check.transfer_rows(table)
+        self._file = file
+        self._series = file.series
+        self._counted = file.counted(with_passing=sums.is_neutral)
         self._classes = [
-            f"i-{'swap' if is_move else icon_of(category)}{' came' if came else ''}{' went' if went else ''}"
-            f"{' apart' if is_move or category in natures else ''}"
-            for category, is_move, came, went in zip(
-                self._column("category"), self._moves, self._ledger.income, self._ledger.expense, strict=True
+            f"i-{'swap' if kind is EntryKind.TRANSFER else icon_of(category)}"
+            f"{' came' if came else ''}{' went' if went else ''}{' apart' if kind in apart else ''}"
+            for category, kind, came, went in zip(
+                file.filed_as, file.kinds, self._series.income, self._series.expense, strict=True
             )
         ]
         self._folded: set[int] = set()
@@ -55,27 +53,21 @@ class BillRows:
         self.bars = tuple(self._bars(kind_url))
         self.folds = dict(self._folds()) if self.bars else {}
 
-    def _column(self, role: str) -> Sequence[Any]:
-        return self._table.values.get(self._table.schema.name_of(role) or "", [None] * len(self._table))
-
     def _bars(self, kind_url: Callable[[str, str], str]) -> Iterator[BillRow]:
         side, tone = ("expense", "out") if self._summary.expense_count else ("income", "in")
-        amounts = self._column(side)
-        schema = self._table.schema
-        counted = [row for row, value in enumerate(amounts) if value and "apart" not in self._classes[row]]
-        names = category_labels(self._summary.resource, side, self._summary.misplaced)
-        unstated = ("", *(field.default for field in schema.fields if field.role == "category"))
-        urls = {category_name(name): kind_url(side, name) for name in {names[row] for row in counted}}
+        counted = [entry for entry in self._counted if entry.is_income == (side == "income")]
+        names = category_labels(counted, side, self._summary.misplaced)
+        urls = {category_name(name): kind_url(side, name) for name in set(names)}
         self.has_chart = len(counted) > 1
-        if all(names[row] in unstated for row in counted):
-            names = list(self._column("lead"))
-            self.has_chart = len(counted) > min(_BARS, len({names[row] for row in counted}))
+        if set(names) <= {"", self._file.default_category}:
+            names = [entry.summary for entry in counted]
+            self.has_chart = len(counted) > min(_BARS, len(set(names)))
         sums: dict[str, Decimal] = {}
-        for row in counted:
-            sums[names[row]] = sums.get(names[row], ZERO) + amounts[row]
+        for entry, name in zip(counted, names, strict=True):
+            sums[name] = sums.get(name, ZERO) + entry.amount
         ranks = {name: rank for rank, name in enumerate(sorted(sums, key=sums.__getitem__, reverse=True))}
-        for row in counted:
-            self._classes[row] += f" k{min(ranks[names[row]], _BARS - 1)}"
+        for entry, name in zip(counted, names, strict=True):
+            self._classes[entry.row.index] += f" k{min(ranks[name], _BARS - 1)}"
         bars = [(category_name(name), sums[name]) for name in ranks]
         if len(rest := [value for _name, value in bars[_BARS - 1 :]]) > 1:
             bars[_BARS - 1 :] = [(_("The other {count}").format(count=len(rest)), sum(rest, ZERO))]
@@ -84,21 +76,21 @@ class BillRows:
             yield BillRow(name, amount(value), percent, tone, url=urls.get(name, ""))
 
     def _folds(self) -> Iterator[tuple[str, BillRow]]:
-        came = self._ledger.income
-        went = self._ledger.expense
+        came = self._series.income
+        went = self._series.expense
         unit = self._summary.unit
-        if kept := [rows[0] for rows in self._ledger.rows.values() if not (came[rows[0]] or went[rows[0]])]:
-            names = {self._column("lead")[row] for row in kept}
+        if kept := [rows[0] for rows in self._series.rows.values() if not (came[rows[0]] or went[rows[0]])]:
+            names = {self._file.descriptions[row] for row in kept}
             name = (
                 translate_term(names.pop())
                 if len(names) == 1 and all(names)
                 else pgettext("short", "Opening balance")
             )
             label = _("{name}, {count} accounts").format(name=name, count=len(kept))
-            total = known_sum(self._ledger.balance[row] for row in kept)
+            total = known_sum(self._series.balance[row] for row in kept)
             figure = "" if total is None else in_unit(amount(total), unit)
             yield self._fold(kept, "kept"), BillRow(label if kept[1:] else name, figure)
-        moved = list(compress(range(len(came)), self._moves))
+        moved = [row for row, kind in enumerate(self._file.kinds) if kind is EntryKind.TRANSFER]
         sent = [went[row] for row in moved if went[row]]
         # Money that left for an account outside this ledger stays in sight.
         if sent and sum(sent) == sum(came[row] for row in moved):
@@ -119,7 +111,7 @@ class BillRows:
     def marks(self, village_data: VillageData, replied: Iterable[int]) -> Iterator[tuple[int, str]]:
         """Yield rows with the HTML of a mark beside their name."""
         resource = self._summary.resource
-        marks = [(row, "ok", _("Receipt")) for row in receipts_of(self._table)]
+        marks = [(row, "ok", _("Receipt")) for row in receipts_of(resource.table)]
         marks += ((row, "due", _("Reply")) for row in replied)
         marks += (
             (row, "", _("Not in the totals")) for row, names in enumerate(self._classes) if "apart" in names
@@ -132,17 +124,17 @@ class BillRows:
 
     def attributes(self) -> Iterator[str]:
         """Yield the attributes of each row; "data-at" ranks the days of a file that has them out of order."""
-        days = self._column("date")
+        days = self._file.days
         period = self._summary.resource.period
         ordered = sorted(filter(None, days))
         is_ordered = ordered == list(days)
         last = None
-        dated = {
+        dated: dict[date | None, str] = {
             day: f' data-day="{escape_html(day_beside(day, period.end.year))}"'
             + ("" if is_ordered else f' data-at="{rank}"')
             for rank, day in enumerate(dict.fromkeys(ordered))
         }
-        for row, (day, label) in enumerate(zip(days, self._column("lead"), strict=True)):
+        for row, (day, label) in enumerate(zip(days, self._file.descriptions, strict=True)):
             first = " first" if day != last and row not in self._folded else ""
             last = day if first else last
             names = " data-names" if not label or names_somebody(label) else ""

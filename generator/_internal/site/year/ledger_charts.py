@@ -20,10 +20,11 @@ from generator._internal.model.resource import Resource, publishable
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.remarks.caveats import is_complete
 from generator._internal.site.answers.time_spans import files_of
-from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, added_up, by_period
+from generator._internal.site.ledger_summary import LedgerSummary, by_period
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.parts.number_text import amount, day, rounded_amount
 from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.totals import EntityTotals, added_up
 
 MOST_PERIODS = 12
 # The height of the longest upward and the longest downward column together, in pixels.

@@ -24,10 +24,11 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.records.standard_words import standard_word
 from generator._internal.site.answers.remarks.caveats import remarks_on
-from generator._internal.site.ledger_summary import SIDES, LedgerSummary
+from generator._internal.site.ledger_summary import LedgerSummary
 from generator._internal.site.parts.pinyin import typed
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_year import LedgerYear, ledger_years, span_of, year_url
+from generator._internal.subjects.finance.totals import SIDES
 
 TONES = {"income": "in", "expense": "out"}
 _DIGEST_LENGTH = 8

@@ -13,9 +13,8 @@ from generator._internal.messages import _, pgettext
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.ledger_payments import listed_payments, standing
+from generator._internal.site.answers.ledger_payments import file_of, listed_payments, standing
 from generator._internal.site.answers.village_answers import lead_answer
-from generator._internal.site.ledger_summary import SIDES
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import YUAN, in_unit, plain_amount, rounded_amount
@@ -33,6 +32,7 @@ from generator._internal.site.year.bill_rows import BillRows
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
 from generator._internal.site.year.ledger_year import bill_of, category_sums
 from generator._internal.site.year.money_kinds import money_kinds
+from generator._internal.subjects.finance.totals import SIDES
 
 _LARGEST = 3
 
@@ -121,7 +121,7 @@ def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | Non
         year=ListLink(_("Accounts for {year}").format(year=year), "", None, url) if url else None,
         balance="" if total.closing is None else rounded_amount(total.closing),
         is_earlier=village_data.items[resource.item.name][-1].period > resource.period,
-        rows=BillRows(summary, table, kind_url) if has_entries else None,
+        rows=BillRows(summary, file_of(village_data, resource), kind_url) if has_entries else None,
         unit=summary.unit,
         kinds=tuple(_kind_rows(money, kind_url)),
         repeats_rows=has_entries and len(payments) <= _LARGEST,

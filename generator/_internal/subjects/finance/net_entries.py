@@ -39,6 +39,11 @@ def _bare(number: str) -> str:
     return _PADDING.sub("", plain(number))
 
 
+def has_reversals(entries: Sequence[LedgerEntry]) -> bool:
+    """Return whether any entry is negative or cites a voucher."""
+    return any(entry.amount < 0 or VOUCHER in entry.row.role("link") for entry in entries)
+
+
 def net_entries(entries: Sequence[LedgerEntry]) -> Sequence[LedgerEntry]:
     """Return the entries with reversals subtracted, without changing the originals.
 
@@ -48,7 +53,7 @@ def net_entries(entries: Sequence[LedgerEntry]) -> Sequence[LedgerEntry]:
     within a year with the same amount, side (income or expense), entity and category. If there is no such
     entry, it stays negative.
     """
-    if not any(entry.amount < 0 or VOUCHER in entry.row.role("link") for entry in entries):
+    if not has_reversals(entries):
         return entries
     found = [replace(entry) for entry in entries]
     vouchers = Vouchers(found)

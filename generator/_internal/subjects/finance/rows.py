@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from enum import Enum
 from typing import NamedTuple
 
 from generator._internal.model.item import DisclosureItem
@@ -101,6 +102,21 @@ class Row:
         return receipts_in(self.role(ROLE))
 
 
+class EntryKind(Enum):
+    """What a row of a ledger means for its totals. Exports contain these values."""
+
+    # A balance that is brought forward.
+    OPENING = "opening"
+    # Money that moves between the village's own accounts.
+    TRANSFER = "transfer"
+    # Money that is neither earned nor spent, such as a loan. Its category has a ``Nature``.
+    PASSING = "passing"
+    # Money without a standard category, which may or may not be earned or spent.
+    UNCLASSIFIED = "unclassified"
+    # Money that is earned or spent.
+    STANDARD = "standard"
+
+
 @dataclass(slots=True, eq=False)
 class LedgerEntry:
     """One income or payment in the ledger. An opening balance is not an entry.
@@ -112,11 +128,20 @@ class LedgerEntry:
     day: date
     amount: Decimal
     is_income: bool
+    kind: EntryKind
+    # Rules compare these three. Each is "" if the file leaves it out, or has an unmapped custom word.
     entity: str
     account: str
     category: str
     summary: str
     remark: str
+    # Totals are kept under these two: the entity and the category, including defaults and custom words.
+    owner: str
+    filed_as: str
+    # The category before it was mapped to a standard one.
+    written_category: str
+    # The village's word for an unclassified entry. It is "" for other entries, and if none was written.
+    custom_category: str
 
     @property
     def booked(self) -> Decimal:

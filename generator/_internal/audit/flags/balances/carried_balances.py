@@ -88,7 +88,11 @@ class BalanceNotCarried(RedFlag):
         links = links_of(books)
         item = row.resource.item.name
         thing = things_of(books).of_row(row) if item in ITEM_OF.values() else None
-        side = books.incomes if item == "receivables" or row.text("种类") in OWED_TO_US else books.payments
+        side = (
+            books.ledger.incomes
+            if item == "receivables" or row.text("种类") in OWED_TO_US
+            else books.ledger.payments
+        )
         later = [one for one in side if one.day > row.resource.period.end]
         own = [one for one in later if thing in links[one].things]
         missing = balance - total_of(own) - (meetings_of(books).decided(thing).waived if thing else ZERO)

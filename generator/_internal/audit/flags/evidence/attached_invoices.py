@@ -61,7 +61,7 @@ def with_receipts(books: Books) -> list[Invoiced]:
     named = {resource.path: receipts_of(resource.table) for resource in books.resources(LEDGER)}
     found = []
     if any(named.values()):
-        for entry in books.payments:
+        for entry in books.ledger.payments:
             if receipts := named[entry.row.resource.path].get(entry.row.index):
                 known = books.once(read_invoices)
                 read = tuple(invoice for receipt in receipts for invoice in known.get(receipt.sha256, ()))

@@ -26,7 +26,7 @@ def shown_payees(books: Books) -> dict[LedgerEntry, list[ShownPayee]]:
         for one in books.once(invoiced)
     }
     if books.package.bank_files:
-        for entry in books.net_entries:
+        for entry in books.ledger.net_entries:
             names = {line.party for line in bank_lines(books, entry.row) if line.kind is not LineKind.FEE}
             if len(names) == 1 and all(names) and not entry.is_income:
                 found.setdefault(entry, []).append(ShownPayee(names.pop(), False))

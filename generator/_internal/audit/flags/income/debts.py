@@ -77,7 +77,7 @@ class DebtDiffers(SumFlag):
             if stated.kind is REPAID:
                 yield from paid_to_others(self, books, one, f"{subject_of_sum(stated)}/payee")
         links = links_of(books)
-        loans = (e for e in books.net_entries if links[e].nature in (Nature.BORROWED, Nature.REPAID))
+        loans = (e for e in books.ledger.net_entries if links[e].nature in (Nature.BORROWED, Nature.REPAID))
         left = {entry: rest for entry in loans if (rest := entry.amount - counted[entry]) > 0}
         yield from self._unlisted(books, left)
         yield from self._beyond_debts(books, left)

@@ -55,7 +55,7 @@ class PayAboveTable(RedFlag):
         for resource in books.unusable("cadre_pay"):
             tables.pop(resource.period, None)
         kind = books.resources("cadre_pay")[0].period.kind
-        places = {e: _periods(books, e, kind) for e in books.payments if _is_pay(books, e)}
+        places = {e: _periods(books, e, kind) for e in books.ledger.payments if _is_pay(books, e)}
         paid = {period: [entry for entry, own in places.items() if own[0] == period] for period in tables}
         over = {period: total_of(paid[period]) - _stated(rows) for period, rows in tables.items()}
         whole = {period for period in tables if books.covers(period.start, period.end)}

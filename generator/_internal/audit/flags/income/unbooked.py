@@ -180,13 +180,15 @@ def _passed_on_beyond_receipts(
     red_flag: RedFlag, books: Books, least: Decimal
 ) -> Iterator[Flag | NotCompared]:
     """Yield one flag if more money was booked as passed on than came in for that purpose."""
-    paid = [e for e in books.payments if e.row.resource.item.natures.get(e.category) is Nature.PASSED_ON]
+    paid = [
+        e for e in books.ledger.payments if e.row.resource.item.natures.get(e.category) is Nature.PASSED_ON
+    ]
     if not paid:
         return
     links = links_of(books)
     things = {thing for entry in paid for thing in links[entry].things}
     received = [
-        e for e in books.incomes if links[e].nature is Nature.PASSED_ON or things & {*links[e].things}
+        e for e in books.ledger.incomes if links[e].nature is Nature.PASSED_ON or things & {*links[e].things}
     ]
     if (excess := total_of(paid) - total_of(received)) < least:
         return

@@ -48,7 +48,7 @@ def matters_of(books: Books) -> list[Matter]:
     """Return the matters of all payments that nothing else accounts for; ask through ``books.once``."""
     links = links_of(books)
     found = dict[object, Matter]()
-    for entry in books.payments:
+    for entry in books.ledger.payments:
         link = links[entry]
         projects = tuple(thing for thing in link.things if thing.item == "projects")
         if not projects and accounted(books, entry):

@@ -94,7 +94,9 @@ class NoMeetingNamed(_Undecided):
             else:
                 yield self.flag(matter.rows, matter.total, said, is_likely=matter.is_guessed)
         monthly = (
-            one for one in books.payments if one.amount > self.large_expense and one in books.once(regular)
+            one
+            for one in books.ledger.payments
+            if one.amount > self.large_expense and one in books.once(regular)
         )
         for own in equal_amounts(one for one in monthly if not is_due(books, one)):
             if not any(is_decided(books, one) for one in own):

@@ -50,7 +50,7 @@ class PartyChanged(RedFlag):
         changed = {path: one.former for path, one in books.once(party_files).items() if one.former}
         if not changed:
             return
-        for entry in (*books.entries, *books.transfers):
+        for entry in (*books.ledger.entries, *books.ledger.transfers):
             if former := changed.get(entry.row.resource.path, {}).get(entry.row.index):
                 if said := _trace_gone(books, entry, former):
                     yield self.flag([entry.row], abs(entry.amount), said, is_likely=True)

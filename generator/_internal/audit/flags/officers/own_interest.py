@@ -92,7 +92,7 @@ class OfficerBuilder(RedFlag):
 
     def _payments(self, books: Books) -> Iterator[tuple[_Job, bool]]:
         """Yield each payment to an officer's name, and whether it is more than an outlay paid back."""
-        for entry in (one for one in books.payments if one.category not in _OWN_MONEY):
+        for entry in (one for one in books.ledger.payments if one.category not in _OWN_MONEY):
             shown = [
                 (x, found)
                 for x in books.once(shown_payees).get(entry, ())

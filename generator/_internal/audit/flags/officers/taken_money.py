@@ -120,7 +120,7 @@ class HandlerApproves(RedFlag):
         """Yield one flag for each person and year; the largest payment comes first."""
         settled = {one.entry.row.place for one in books.once(advances_of) if not one.left}
         found: dict[tuple[int, str], list[LedgerEntry]] = defaultdict(list)
-        for entry in books.payments:
+        for entry in books.ledger.payments:
             _payee, handler, approver = parties_of(books, entry)
             if handler and approver and entry.row.place not in settled:
                 handlers, approvers = (persons_in(books, cell, entry.day) for cell in (handler, approver))

@@ -41,7 +41,7 @@ def advances_of(books: Books) -> Sequence[Advance]:
     links = links_of(books)
     found = list[Advance]()
     owing = list[Advance]()
-    for entry in books.net_entries:
+    for entry in books.ledger.net_entries:
         link = links[entry]
         inflow = entry.amount if entry.is_income else -entry.amount
         if inflow < 0 and not entry.is_income and is_lent(books, entry):

@@ -57,7 +57,7 @@ class FestivalPayouts(RedFlag):
         """Yield a flag for each such payment, or round of equal ones."""
         holidays = sorted(books.config.workdays.off)
         rounds = dict[date, list[LedgerEntry]]()
-        for entry in books.payments:
+        for entry in books.ledger.payments:
             if entry.amount > 0 and _is_allowance(books, entry):
                 at = bisect_left(holidays, entry.day)
                 is_near = at < len(holidays) and (holidays[at] - entry.day).days <= self.days

@@ -64,7 +64,9 @@ class NoReceipt(RedFlag):
         backed = {one.entry for one in books.once(with_receipts)}
         scanned_to = max((one.day for one in backed), default=date.min)
         due_to = max(scanned_to, books.as_of - timedelta(_SCANNED_WITHIN))
-        for period, entries in groupby(books.payments if backed else (), lambda one: one.row.resource.period):
+        for period, entries in groupby(
+            books.ledger.payments if backed else (), lambda one: one.row.resource.period
+        ):
             month = [one for one in entries if one.day <= due_to]
             having = [one for one in month if one in backed]
             if not having or has_period_receipts(books, having[0]):

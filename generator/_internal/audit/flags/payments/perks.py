@@ -44,7 +44,7 @@ class Hospitality(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment; the invoice's seller and the bank's party count as payees."""
         shown = books.once(shown_payees)
-        for entry in (one for one in books.payments if one.amount >= self.least):
+        for entry in (one for one in books.ledger.payments if one.amount >= self.least):
             payees = "/".join((parties_of(books, entry).payee, *(one.name for one in shown.get(entry, ()))))
             treats = words_said(entry, "treat")
             if not treats and (booked := _booked_as_treat(entry)):

@@ -31,7 +31,7 @@ _STRIKING = 1000
 
 def _equal_payments(books: Books) -> list[list[LedgerEntry]]:
     parts = books.once(paid_in_parts)
-    return equal_amounts(entry for entry in books.payments if entry not in parts)
+    return equal_amounts(entry for entry in books.ledger.payments if entry not in parts)
 
 
 def _as_written(entry: LedgerEntry) -> tuple[date, str]:

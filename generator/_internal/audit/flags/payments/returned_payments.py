@@ -50,7 +50,7 @@ class PaidAndReturned(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment that is no loan or deposit."""
-        for entry in books.net_entries:
+        for entry in books.ledger.net_entries:
             if entry.is_income or not entry.row.reversals or links_of(books)[entry].nature:
                 continue
             allowed = 0 if officers_named(books, parties_of(books, entry).payee, entry.day) else self.days

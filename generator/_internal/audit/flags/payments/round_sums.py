@@ -47,7 +47,7 @@ class RoundSum(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag or a gap for each such payment."""
-        for entry in books.payments:
+        for entry in books.ledger.payments:
             if entry.amount < self.least or entry.booked % 1000 or entry.row.receipts:
                 continue
             link = links_of(books)[entry]

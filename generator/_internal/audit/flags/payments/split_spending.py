@@ -89,7 +89,7 @@ class SplitSpending(RedFlag):
     def _chains(self, books: Books, line: Decimal) -> list[list[LedgerEntry]]:
         chains: list[list[LedgerEntry]] = []
         least = line * _COUNTS
-        for entry in (one for one in books.payments if least <= one.amount <= line):
+        for entry in (one for one in books.ledger.payments if least <= one.amount <= line):
             if accounted(books, entry) or is_decided(books, entry):
                 continue
             if chain := next((x for x in chains[-NEIGHBOURS:] if self._follows(books, x[-1], entry)), None):

@@ -50,7 +50,9 @@ class TransferUnmatched(RedFlag):
         """Yield a flag for each year with such transfers; the largest comes first."""
         near = timedelta(self.days)
         years = dict[int, list[_Run]]()
-        for run in (run for run in _runs(_without_pairs(books.transfers, near), near) if not _cancels(run)):
+        for run in (
+            run for run in _runs(_without_pairs(books.ledger.transfers, near), near) if not _cancels(run)
+        ):
             # The other half comes after money that left, and before money that arrived.
             start = run[0].day - near if _inflow(run) > 0 else run[0].day
             if books.covers(start, start + near) and not all(_is_deposit(books, one) for one in run):

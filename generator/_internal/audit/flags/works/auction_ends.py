@@ -95,7 +95,7 @@ class AuctionWithoutContract(RedFlag):
                 "“{name}” was won on {day} at {price} yuan; "
                 "no contract or proceeds for it were found in the tables. "
             ).format(name=tender.text("项目"), day=opened, price=money(price))
-            is_booked = any(one.amount == price and one.day >= opened for one in books.incomes)
+            is_booked = any(one.amount == price and one.day >= opened for one in books.ledger.incomes)
             if proceeds or is_booked or not _has_contracts_of(books, signed):
                 yield self.gap([tender], price, said)
             else:

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from decimal import Decimal
 
-from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.desk.web.review.table_rows import RowCard
 from generator._internal.desk.web.stores.import_cache import IGNORED_CODES
 from generator._internal.desk.web.submitting.clerk_reminders import Reminder
@@ -18,6 +16,8 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.ledger_summary import LedgerSummary
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.village.period.table_warnings import word_notes
+from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.rows import LedgerEntry
 
 
 @frozen
@@ -59,7 +59,7 @@ def unusual_in(
         payments = _payments(resource)
         if keeps_receipts and resource.item.schema.name_of(ROLE):
             remarks += _without_receipt(payments, rows)
-        remarks += _largest(resource, summary, payments)
+        remarks += _largest(summary, payments)
     grouped: dict[object, list[Remark]] = {}
     for remark in remarks:
         grouped.setdefault(remark if remark.index is None else remark.index, []).append(remark)
@@ -84,19 +84,14 @@ def _reminders(resource: Resource, rows: Sequence[RowCard]) -> Iterator[Remark]:
             yield Remark(index, text, request)
 
 
-def _payments(resource: Resource) -> list[tuple[int, Decimal]]:
-    """Return index and amount of each expense but transfers and reversals, largest first."""
-    table = resource.table
-    name = resource.item.schema.name_of("expense")
-    if name is None:
-        return []
-    transfers = (resource.item.check(RunningBalance) or RunningBalance()).transfer_rows(table)
-    paid = [(at, value) for at, value in enumerate(table.amounts(name)) if value > 0 and not transfers[at]]
-    return sorted(paid, key=lambda payment: -payment[1])
+def _payments(resource: Resource) -> list[LedgerEntry]:
+    """Return each expense but transfers and reversals, largest first."""
+    paid = [entry for entry in LedgerFile(resource).entries if entry.amount > 0 and not entry.is_income]
+    return sorted(paid, key=lambda payment: -payment.amount)
 
 
-def _without_receipt(payments: Sequence[tuple[int, Decimal]], rows: Sequence[RowCard]) -> Iterator[Remark]:
-    lacking = [index for index, _amount in payments if not rows[index].receipts]
+def _without_receipt(payments: Sequence[LedgerEntry], rows: Sequence[RowCard]) -> Iterator[Remark]:
+    lacking = [one.row.index for one in payments if not rows[one.row.index].receipts]
     if len(lacking) == len(payments) > 1:
         yield Remark(
             None,
@@ -109,17 +104,11 @@ def _without_receipt(payments: Sequence[tuple[int, Decimal]], rows: Sequence[Row
         )
 
 
-def _largest(
-    resource: Resource, summary: LedgerSummary, payments: Sequence[tuple[int, Decimal]]
-) -> Iterator[Remark]:
+def _largest(summary: LedgerSummary, payments: Sequence[LedgerEntry]) -> Iterator[Remark]:
     """Yield each entity's largest expense or, if the sums are neutral, its largest payment of any kind."""
-    table, schema = resource.table, resource.item.schema
-    entities, labels = (
-        table.column(name) if (name := schema.name_of(role)) else None for role in ("entity", "lead")
-    )
     if MoneySums([summary]).is_neutral:
         # The payments are sorted from the largest down, so the largest is assigned last.
-        rows = {entities[index] if entities else "": index for index, _value in reversed(payments)}
+        rows = {one.owner: one.row.index for one in reversed(payments)}
         for entity, index in rows.items():
             owner = translate_term(entity) if len(summary.accounts) > 1 else ""
             yield Remark(
@@ -127,9 +116,12 @@ def _largest(
             )
         return
     for entity, largest in summary.largest.items():
-        for index, value in payments:
-            is_entity = entities is None or entities[index] == entity
-            if is_entity and value == largest.amount and (labels is None or labels[index] == largest.label):
+        for one in payments:
+            if (one.owner, one.amount, one.summary or one.filed_as) == (
+                entity,
+                largest.amount,
+                largest.label,
+            ):
                 owner = translate_term(entity) if len(summary.accounts) > 1 else ""
-                yield Remark(index, _("The period's largest payment {entity}").format(entity=owner))
+                yield Remark(one.row.index, _("The period's largest payment {entity}").format(entity=owner))
                 break

@@ -67,7 +67,7 @@ def of_village(village: str) -> str:
     books = _books(village)
     gaps = _lines_with_gaps(books)
     stated = books.once(later_links)
-    entries = sorted((one for one in books.net_entries if one.amount > 0), key=lambda one: -one.amount)
+    entries = sorted((one for one in books.ledger.net_entries if one.amount > 0), key=lambda one: -one.amount)
     asked = (
         one for one in entries if (one.row.resource.path, one.row.line) in gaps or is_worth_asking(books, one)
     )
@@ -100,7 +100,9 @@ def state(village: str) -> Response:
                     "Correct that month's ledger and fill in its link or meeting."
                 )
             )
-        entry = next((one for one in books.net_entries if _name(one) == request.form.get("entry")), None)
+        entry = next(
+            (one for one in books.ledger.net_entries if _name(one) == request.form.get("entry")), None
+        )
         choices = link_choices(books, entry) if entry else ()
         cells = {one.role: one.cell for one in choices if one.name in chosen}
         if entry is None or len(cells) != len(chosen):

@@ -11,10 +11,11 @@ from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
-from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_category
+from generator._internal.site.ledger_summary import LedgerSummary, by_category
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.parts.charts import BarChart, bar_chart
 from generator._internal.site.public_table import Totals
+from generator._internal.subjects.finance.totals import EntityTotals
 
 # More bars than this explain nothing that the table does not.
 _COMPARED_ROWS = 12

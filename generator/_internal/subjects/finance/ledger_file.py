@@ -1,0 +1,161 @@
+"""Reads the columns of one file of a ledger into typed entries."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+from typing import Any
+
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.model.item import Field
+from generator._internal.model.resource import Resource
+from generator._internal.subjects.finance.balances import Bookkeeping, LedgerSeries, unit_of
+from generator._internal.subjects.finance.rows import EntryKind, LedgerEntry, Row, notes_of
+
+
+class LedgerFile:
+    """One table with columns for income and expense. A column that its schema lacks reads as empty."""
+
+    def __init__(self, resource: Resource) -> None:
+        self.resource = resource
+        self._table = resource.table
+        self._bookkeeping = resource.item.check(Bookkeeping) or Bookkeeping()
+        self._blank = [None] * len(resource.table)
+        self._category = self._field("category")
+        # The word that the reader fills in where a row has no category.
+        self.default_category = self._category.default if self._category else ""
+
+    @cached_property
+    def yuan_per_unit(self) -> Decimal | int:
+        """Return the factor that converts the file's amounts to 元; 1 if they are not money."""
+        return money_factor(unit_of(self.resource)) or 1
+
+    @property
+    def series(self) -> LedgerSeries:
+        """Return each row's amounts and balance, and the rows of each account."""
+        return self._bookkeeping.series(self._table)
+
+    @property
+    def days(self) -> Sequence[date | None]:
+        """Return each row's date, or None if the row has none."""
+        return self._cells("date")
+
+    @cached_property
+    def descriptions(self) -> Sequence[str]:
+        """Return each row's description."""
+        return self._words("lead")
+
+    @property
+    def filed_as(self) -> Sequence[str]:
+        """Return each row's standard category, or else the village's word or the schema's default."""
+        return self._words("category")
+
+    @property
+    def needs_categories(self) -> bool:
+        """Return whether only a standard category shows that money was earned or spent.
+
+        In some ledgers, such as a fund's, every row has a category, and none is left out of the sums.
+        """
+        return self._category is not None and bool(self.resource.item.natures or self._category.default)
+
+    @cached_property
+    def kinds(self) -> Sequence[EntryKind]:
+        """Return the kind of each row, including the rows without an amount."""
+        categories = self.filed_as
+        kinds = {category: self._kind_of(category) for category in set(categories)}
+        transfers = self._bookkeeping.transfer_rows(self._table)
+        return [
+            EntryKind.TRANSFER if is_transfer else kinds[category]
+            for category, is_transfer in zip(categories, transfers, strict=True)
+        ]
+
+    @cached_property
+    def entries(self) -> Sequence[LedgerEntry]:
+        """Return the incomes and payments as written, in the order of the file, without transfers."""
+        return [entry for entry in self._movements if entry.kind is not EntryKind.TRANSFER]
+
+    @property
+    def transfers(self) -> Sequence[LedgerEntry]:
+        """Return both sides of the transfers between the village's accounts, in the order of the file."""
+        return [entry for entry in self._movements if entry.kind is EntryKind.TRANSFER]
+
+    def counted(self, *, with_passing: bool) -> Sequence[LedgerEntry]:
+        """Return the entries of income and expense or, ``with_passing``, of money in and money out."""
+        return [entry for entry in self.entries if with_passing or entry.kind is not EntryKind.PASSING]
+
+    @cached_property
+    def _movements(self) -> list[LedgerEntry]:
+        """Return an entry for each amount other than zero. A row with both amounts gives two entries."""
+        resource = self.resource
+        table = self._table
+        sides = ((True, self._cells("income")), (False, self._cells("expense")))
+        days = self.days
+        entities = self._stated("entity")
+        accounts = self._stated("account")
+        categories = self._stated("category")
+        descriptions = self._stated("lead")
+        remarks = notes_of(resource.item, table)
+        owners = self._words("entity")
+        filed_as = self.filed_as
+        written = self._written_categories()
+        custom = ["" if word == self.default_category else word for word in filed_as]
+        return [
+            LedgerEntry(
+                row=Row(resource, table, index),
+                day=days[index] or resource.period.end,
+                amount=amounts[index],
+                is_income=is_income,
+                kind=kind,
+                entity=entities[index],
+                account=accounts[index],
+                category=categories[index],
+                summary=descriptions[index],
+                remark=remarks[index],
+                owner=owners[index],
+                filed_as=filed_as[index],
+                written_category=written[index] or "",
+                custom_category=custom[index] if kind is EntryKind.UNCLASSIFIED else "",
+            )
+            for index, kind in enumerate(self.kinds)
+            for is_income, amounts in sides
+            if amounts[index]
+        ]
+
+    def _kind_of(self, category: str) -> EntryKind:
+        if category in self._table.schema.rows.openings:
+            return EntryKind.OPENING
+        if category in self.resource.item.natures:
+            return EntryKind.PASSING
+        column = self._category
+        if column is None or category in ("", column.default) or column.is_own(category):
+            return EntryKind.UNCLASSIFIED
+        return EntryKind.STANDARD
+
+    def _written_categories(self) -> Sequence[str | None]:
+        return self._table.written_words(self._category.name) if self._category else self._blank
+
+    def _field(self, role: str) -> Field | None:
+        name = self._table.schema.name_of(role)
+        return self._table.schema.field_named(name) if name else None
+
+    def _cells(self, role: str) -> Sequence[Any]:
+        return self._table.values.get(self._table.schema.name_of(role) or "", self._blank)
+
+    def _words(self, role: str) -> list[str]:
+        return [cell or "" for cell in self._cells(role)]
+
+    def _stated(self, role: str) -> list[str]:
+        """Return a column with "" for each word on which no rule can rely.
+
+        A default means that the clerk stated nothing, and the meaning of an unmapped custom word is unknown.
+        """
+        words = self._words(role)
+        column = self._field(role)
+        if column is None:
+            return words
+        unknown = set(filter(column.is_own, set(words).difference(column.words))) if column.words else set()
+        if column.name in self._table.unstated:
+            unknown.add(column.default)
+        return ["" if word in unknown else word for word in words] if unknown else words

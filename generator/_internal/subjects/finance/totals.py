@@ -1,0 +1,113 @@
+"""Adds up the entries of a ledger, and defines what each total includes."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.model.frozen import frozen
+from generator._internal.model.table import ZERO, known_sum
+from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.rows import EntryKind, LedgerEntry
+
+_MOVEMENTS = ("income", "expense", "moved", "passed_in", "passed_out")
+SIDES = ("income", "expense")
+
+
+@frozen
+class EntityTotals:
+    """The totals of one accounting entity: opening + ``change`` = closing.
+
+    ``moved`` is net transfers. Money of a nature, such as a loan, has ``passed_in`` or ``passed_out``, and is
+    neither income nor expense. The balances are None if that of one account is unknown.
+    """
+
+    entity: str
+    opening: Decimal | None
+    income: Decimal
+    expense: Decimal
+    moved: Decimal
+    closing: Decimal | None
+    passed_in: Decimal = ZERO
+    passed_out: Decimal = ZERO
+
+    @property
+    def money_in(self) -> Decimal:
+        """Return all that came in, including loans, but without the village's own transfers."""
+        return self.income + self.passed_in
+
+    @property
+    def money_out(self) -> Decimal:
+        """Return all that went out, including repayments, but without the village's own transfers."""
+        return self.expense + self.passed_out
+
+    @property
+    def change(self) -> Decimal:
+        """Return all that came in, less all that went out."""
+        return self.money_in - self.money_out + self.moved
+
+
+def added_up(entity: str, parts: Sequence[EntityTotals], factor: Decimal | int = 1) -> EntityTotals:
+    """Return the sum of ``parts`` of one period, times ``factor``."""
+    return EntityTotals(
+        entity,
+        opening=known_sum((one.opening for one in parts), factor),
+        closing=known_sum((one.closing for one in parts), factor),
+        **{name: factor * sum((getattr(one, name) for one in parts), ZERO) for name in _MOVEMENTS},
+    )
+
+
+def without_passing(totals: EntityTotals, passing: Mapping[tuple[str, str, str], Decimal]) -> EntityTotals:
+    """Return ``totals`` with exactly the money in ``passing`` left out of income and expense."""
+    # A ledger that keeps no balance by entity has one total, without a name.
+    own = [(side, value) for (side, entity, _kind), value in passing.items() if totals.entity in ("", entity)]
+    came, went = (sum((value for side, value in own if side == wanted), ZERO) for wanted in SIDES)
+    return replace(
+        totals,
+        income=totals.money_in - came,
+        expense=totals.money_out - went,
+        passed_in=came,
+        passed_out=went,
+    )
+
+
+class CategoryTotals:
+    """The sums of one file's entries, in its unit. A reversal is subtracted under its own category.
+
+    Each entry is in either ``counted`` or ``passing``, and a transfer is in neither.
+    """
+
+    def __init__(self, file: LedgerFile) -> None:
+        # Income and expense by side, owner, category as filed, and category as written.
+        self.counted: dict[tuple[str, str, str, str], Decimal] = {}
+        # The money that is neither earned nor spent, by side, owner and standard category.
+        self.passing: dict[tuple[str, str, str], Decimal] = {}
+        # The part of ``counted`` that may not be earned or spent, by side and the village's word, if any.
+        self.unclassified: dict[tuple[str, str], Decimal] = {}
+        # The numbers of entries in ``counted`` and in ``passing``, by side.
+        self.counts: Counter[str] = Counter()
+        self.passing_counts: Counter[str] = Counter()
+        self._add_entries(file.entries)
+        if file.needs_categories:
+            self._add_unclassified([one for one in file.entries if one.kind is EntryKind.UNCLASSIFIED])
+
+    def _add_entries(self, entries: Sequence[LedgerEntry]) -> None:
+        for entry in entries:
+            side = "income" if entry.is_income else "expense"
+            filed = (side, entry.owner, entry.filed_as)
+            if entry.kind is EntryKind.PASSING:
+                self.passing[filed] = self.passing.get(filed, ZERO) + entry.amount
+                self.passing_counts[side] += 1
+            else:
+                written = (*filed, entry.written_category)
+                self.counted[written] = self.counted.get(written, ZERO) + entry.amount
+                self.counts[side] += 1
+
+    def _add_unclassified(self, entries: Sequence[LedgerEntry]) -> None:
+        for side in SIDES:
+            for entry in entries:
+                if entry.is_income == (side == "income"):
+                    key = (side, entry.custom_category)
+                    self.unclassified[key] = self.unclassified.get(key, ZERO) + entry.amount
