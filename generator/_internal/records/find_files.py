@@ -22,7 +22,7 @@ from generator._internal.records.guest_tables import is_guest
 from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.source_file import SourceFile
 from generator._internal.records.standing_files import stored_file
-from generator._internal.records.stored_files import COMMITMENT_SUFFIX, PARTIES_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, CONTENT_README, PARTIES_SUFFIX
 from generator._internal.records.village_file import (
     last_readable,
     neighbour_findings,
@@ -138,7 +138,7 @@ def walk_county(config: CountyConfig, memory: object = None) -> County:
     stand_ins: list[str] = []
     settings = config.settings
     for entry in _entries(settings.content, config, findings):
-        if entry.name == "README.md" and entry.is_file():
+        if entry.name == CONTENT_README and entry.is_file():
             continue
         if not entry.is_dir(follow_symlinks=False):
             findings.append(_unexpected(entry.path, config))

@@ -21,6 +21,8 @@ SALT_SUFFIX = ".salt"
 # The suffix of the private file that names the payee, handler and approver of each ledger entry.
 PARTIES_SUFFIX = ".parties.csv"
 _OF_VILLAGE = ("village.yaml", "publications.csv", "township.yaml", "reconciled.csv")
+# The content folder may explain its layout in this file, which is not a record.
+CONTENT_README = "README.md"
 
 
 def format_of(name: str) -> str:

@@ -19,7 +19,7 @@ def _fewer_files(*arguments: Any) -> dict[str, bytes]:
     return {
         name: small.get(name, content)
         for name, content in county_files(*arguments).items()
-        if name in small or not name.startswith(("content", "schemas/"))
+        if name in small or name == "content/README.md" or not name.startswith(("content", "schemas/"))
     }
 
 

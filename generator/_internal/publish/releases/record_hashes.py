@@ -15,7 +15,7 @@ from generator._internal.model.publication_log import CHINA, state_after
 from generator._internal.publish.log_file import LogFile
 from generator._internal.publish.storage.release_folders import RELEASES
 from generator._internal.records.standing_files import logged_file
-from generator._internal.records.stored_files import canonical_path
+from generator._internal.records.stored_files import CONTENT_README, canonical_path
 from generator._internal.system.atomic_write import write_atomic
 
 # A cache file in the publishing folder. It links a log entry to the git tree of the records it published.
@@ -81,7 +81,8 @@ def hashes_from_log(
     display_path = config.display_path(content)
     hashes = state_after(log.entries[:number])
     for path in map(canonical_path, os.fsdecode(diff.stdout).split("\0")[:-1]):
-        if "/." not in f"/{path}" and (file := logged_file(content, path)):
+        is_data = "/." not in f"/{path}" and path != CONTENT_README
+        if is_data and (file := logged_file(content, path)):
             hashes[f"{display_path}/{path}"] = _sha256(file)
         else:
             hashes.pop(f"{display_path}/{path}", None)
@@ -119,5 +120,5 @@ def _files(repo_root: str, below: str) -> Iterator[str]:
             path = f"{below}{entry.name}"
             if entry.is_dir(follow_symlinks=False):
                 yield from _files(repo_root, f"{path}/")
-            elif entry.is_file():
+            elif entry.is_file() and path != CONTENT_README:
                 yield path
