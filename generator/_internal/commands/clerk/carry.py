@@ -64,7 +64,7 @@ def carry(village: str | None, root: Path) -> None:
             say(line_with_file(masked(replace(error, hint=hint))))
         raise SystemExit(1)
     if not count:
-        say(_("Nothing to carry forward"))
+        say(_("No balance was carried forward"))
 
 
 def _change_lines(table: CaughtUp) -> Iterator[str]:
