@@ -123,11 +123,13 @@ def send_a_receipt(reader: Reader) -> WorkflowRun:
 def compare_sizes(reader: Reader, run: WorkflowRun) -> None:
     """Check that the run's summary, and doctor in the clerk's clone, give the size of what is served."""
     served = sum(file.stat().st_size for file in reader.github.site.rglob("*") if file.is_file())
-    expected = f"网站有 {math.ceil(served / 2**20)} MB，GitHub Pages 的上限是 1024 MB"
-    assert expected in run.summary
+    size = math.ceil(served / 2**20)
+    assert f"The site is {size} MB, and the GitHub Pages limit is 1024 MB" in run.summary
     assert at_terminal("cunwu sync", reader.county, PERSONAL_TOKEN).code == 0
     readings = json.loads(cunwu("doctor", "--format", "json", cwd=reader.county).stdout)["readings"]
-    assert [one["state"] for one in readings if expected in one["told"]] == ["good"]
+    assert [
+        one["state"] for one in readings if f" {size} MB" in one["told"] and "GitHub Pages" in one["told"]
+    ] == ["good"]
 
 
 @pytest.mark.parametrize("command", ["CI=true cunwu sync {}", "cunwu sync {} </dev/null 2>&1 | cat"])

@@ -121,7 +121,8 @@ def test_an_archive_is_served_despite_an_error_and_the_audit_site_apart(checkout
     written(checkout, f"{VILLAGE}/finance/2026-10.csv", "日期,摘要,收入,支出\n2026-10-08,修水渠,,不详\n")
     with running([*MAKE, "--port", "0"], said, cwd=checkout):
         wait_until(lambda: "Ctrl+C" in said.read_text("utf-8"), said)
-        audit, site = map(Visitor, re.findall(r"在 (http://127\.0\.0\.1:\d+)/", said.read_text("utf-8")))
+        addresses = re.findall(r"(http://127\.0\.0\.1:\d+)/", said.read_text("utf-8"))
+        audit, site = map(Visitor, dict.fromkeys(addresses))
 
         for edition in ("", "/en"):
             assert "580" in str(struck_out(site.get(f"{edition}/qingshi/finance/2026-09/").text))

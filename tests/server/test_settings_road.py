@@ -101,6 +101,7 @@ SWITCHES: dict[str, tuple[Switch, str, str]] = {
     ),
     "site_url": (setting("site_url: https://cunwu.example.invalid:8443/xian/"), "feed.xml", "8443/xian/"),
     "languages": (setting("languages: [en, zh-Hans, zh-Hant]"), f"zh-Hant/{MONTH}", "维修水渠"),
+    "language": (setting("language: zh-Hans"), MONTH, "维修水渠"),
     "size_limit_mb": (setting("size_limit_mb: 500"), MONTH, "维修水渠"),
     "register": (setting("register: optional"), MONTH, "维修水渠"),
     "sign_off": (setting("sign_off: required"), MONTH, "维修水渠"),

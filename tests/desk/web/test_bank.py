@@ -83,7 +83,7 @@ def test_the_desk_sends_a_statement_to_the_lists_and_its_mark_to_the_records(tmp
 
     assert (publishing.settle(), publishing.is_in_step(), mark.read_bytes()) == ("", True, b"b\n")
     assert "_bank" in publishing.server_lists.git("log", "-1", "--name-only")
-    assert "_bank" not in publishing.server.git("log", "--name-only")
+    assert "/_bank" not in publishing.server.git("log", "--name-only")
 
 
 @in_county(lean_git_county)

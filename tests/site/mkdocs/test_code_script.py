@@ -11,6 +11,7 @@ import pytest
 import segno
 import segno.encoder
 
+from generator._internal.messages.embedded_messages import file_with_chinese_messages
 from tests.support.soak import with_soak
 
 if TYPE_CHECKING:
@@ -23,7 +24,7 @@ SCRIPT = Path(__file__).parents[3] / "generator/_internal/site/mkdocs/theme/asse
 def page(browser: Browser) -> Iterator[Page]:
     with browser.new_context() as context:
         page = context.new_page()
-        page.evaluate(SCRIPT.read_text(encoding="utf-8"))
+        page.evaluate(file_with_chinese_messages(SCRIPT.read_bytes(), ".js").decode())
         yield page
 
 
