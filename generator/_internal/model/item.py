@@ -78,6 +78,10 @@ class Field:
     may_be_finer: bool = False
     words: tuple[str, ...] = ()
 
+    def is_standard(self, word: str) -> bool:
+        """Return whether a cell holds one of the schema's choices, or its default."""
+        return word in (self.default, *self.words, *self.constraints.get("enum", ()))
+
     def is_own(self, word: str | None) -> bool:
         """Return whether a cell holds a village's own word in an open list."""
         return bool(self.words and word) and word != self.default and word not in self.words

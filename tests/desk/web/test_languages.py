@@ -21,7 +21,7 @@ from generator._internal.messages.translate import for_user, reader_reads, user_
 from generator._internal.model.finding import SetupError
 from generator._internal.model.period import Period
 from tests.support.counties import sample_config
-from tests.support.desk.accounts import ADDRESS, PASSWORD, Desk, Person
+from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI, Desk, Person
 from tests.support.desk.clerks import OPENING, Page, git, hand_in, ledger, one_village, waiting, work_of
 from tests.support.sample import ROOT
 
@@ -187,3 +187,30 @@ def test_one_added_row_is_counted_in_the_singular():
         counts = [for_user(text) for text in change_counts(difference(schema, [], [row]))]
 
     assert counts == ["1 row added"]
+
+
+def test_a_template_chooses_the_plural_by_the_number():
+    environment = Environment(autoescape=True)
+    add_wording(environment)
+    template = environment.from_string(
+        '{# messages: English -#}{{ ngettext("{rows} row", "{rows} rows", rows).format(rows=rows) }}'
+    )
+
+    with reader_reads(load_language(ROOT, "en")):
+        assert [template.render(rows=rows) for rows in (1, 3)] == ["1 row", "3 rows"]
+
+
+def test_a_flagged_row_has_its_standard_values_translated_but_not_its_free_text(county, tmp_path):
+    path = county / "content" / QINGSHI / "finance/2026-10.csv"
+    path.write_bytes(ledger(OPENING, ROWS[1].replace("Canal", "工程建设")))
+    git(county, "add", "--all")
+    git(county, "commit", "--message=Add a ledger")
+    desk = Desk(county, tmp_path / "home")
+    auditor = in_english(desk.person("township", "qingxi"))
+    start_warm_up(desk.context).join()
+
+    addresses = set(re.findall(r'href="(/flags[^"#]*)#', auditor.get("/flags").html))
+    html = "".join(auditor.get(address).html for address in addresses)
+
+    assert "<dd>工程建设</dd>" in html
+    assert "<dd>维修养护</dd>" not in html

@@ -10,7 +10,7 @@ import pypdf
 
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk
-from tests.support.desk.clerks import git, hand_in, waiting
+from tests.support.desk.clerks import OPENING, git, hand_in, ledger, waiting
 
 SIGNED = {"passphrase": PASSWORD}
 DAYS = {"posted_from": "2026-10-20", "posted_to": "2026-11-05", "place": "村委会公开栏", **SIGNED}
@@ -110,3 +110,17 @@ def test_days_that_are_signed_again_bring_the_names_back_and_the_page_says_that_
     # The correction, the days that were dated back, and their change.
     assert "改过 3 次" in page
     assert re.search("已经公开.*正在网上公示，到 2026-11-05 为止", village.clerk.get(address).text)
+
+
+def test_online_only_is_not_proposed_as_the_place_of_a_posting(county: Path, tmp_path: Path):
+    register = county / "content" / QINGSHI / "publications.csv"
+    register.write_text(re.sub("[^,]*公开栏[^,]*", "仅网上公示", register.read_text("utf-8")), "utf-8")
+    git(county, "commit", "--all", "--message=登记")
+    desk = Desk(county, tmp_path / "home")
+    clerk = desk.person("clerk")
+    supervisor = desk.person("supervisor")
+    sheet = ledger(OPENING, "002,2026-10-09,V-1,修渠,村集体,银行,维修养护,,90000.00,522903.18,")
+    hand_in(clerk, clerk.put_in("ledger.csv", sheet), posted_from="", posted_to="", place="")
+    address = supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}).onward
+
+    assert re.findall('name="place" value="([^"]*)"', clerk.get(address).html) == [""]

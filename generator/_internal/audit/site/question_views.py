@@ -37,6 +37,7 @@ from generator._internal.messages.translate import (
     lazy_messages,
     ngettext,
     translate_message,
+    translate_term,
 )
 from generator._internal.model.flag import FlaggedRow, in_file_order
 from generator._internal.model.period import Period
@@ -179,7 +180,7 @@ class QuestionViews:
                 RowView(
                     f"{name}-{number}",
                     self._row_title(question, row),
-                    [(desk_term(column), text) for column, text in row.cells],
+                    [(desk_term(column), self._cell(row, column, text)) for column, text in row.cells],
                     "" if is_for_village else row.file,
                     [self._receipt(question, sha256) for sha256 in row.receipts],
                     self._to.row(row) if row.is_in_table and not is_for_village else "",
@@ -193,6 +194,12 @@ class QuestionViews:
                 if not is_for_village or step.kind is not StepKind.CLOSE
             ],
         )
+
+    def _cell(self, row: FlaggedRow, column: str, text: str) -> str:
+        """Return a standard value in the reader's language, and free text as it was typed."""
+        versions = self._worklist.catalogue.versions.get(row.item, ())
+        fields = (field for item in versions for field in item.all_fields if field.name == column)
+        return translate_term(text) if any(field.is_standard(text) for field in fields) else text
 
     def _receipt(self, question: Question, sha256: str) -> ReceiptView:
         stored = look_up(self._worklist.store, sha256)

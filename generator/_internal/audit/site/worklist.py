@@ -20,6 +20,7 @@ from generator._internal.audit.flags.find_flags import (
 from generator._internal.audit.flags.flag_log import FlagLog, FlagState, FlagStatus, GoneFlag, read_flag_log
 from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.checks.books.village_books import Books
+from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _, ngettext
 from generator._internal.model.flag import Flag, NotCompared
@@ -82,6 +83,7 @@ class Worklist:
     rules: Mapping[str, RedFlag]
     store: ReceiptStore | None
     examined: Mapping[str, ExaminedVillage]
+    catalogue: Catalogue
     notices: list[str] = field(default_factory=list)
     questions: list[Question] = field(default_factory=list)
     not_compared: dict[str, Sequence[NotCompared]] = field(default_factory=dict)
@@ -117,6 +119,7 @@ def gather_worklist(
         red_flags_of(config),
         store_of(config.settings),
         {slug: examined[slug] for slug in villages if slug in examined},
+        config.catalogue,
         private=config.settings.private_content,
     )
     flags, notes = by_village(together)

@@ -18,6 +18,7 @@ from generator._internal.messages.translate import (
     LazyText,
     desk_term,
     for_user,
+    in_user_language,
     reader_reads,
     translate_counted,
     translate_message,
@@ -60,7 +61,8 @@ def _gettext(message: str) -> str:
 
 
 def _ngettext(singular: str, _plural: str, count: int) -> str:
-    return for_user(translate_counted(singular, count))
+    with in_user_language():
+        return translate_counted(singular, count)
 
 
 def _worded(value: object) -> object:

@@ -16,7 +16,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.plain_text import plain
-from generator._internal.messages import N_, _, ngettext
+from generator._internal.messages import N_, _, ngettext, translate_term
 from generator._internal.model.flag import Flag, NotCompared, short_digest
 from generator._internal.model.table import ZERO
 
@@ -108,6 +108,8 @@ class RateBelowStandard(CountyRedFlag[Standard | Paid]):
                     "The county has no standard for “{scheme}” that is valid in {year} and has the same unit"
                 )
                 scheme = at.scheme or paid[0].draft.rows[0].title
+                if any(scheme in item.schemes.values() for item in config.catalogue.latest()):
+                    scheme = translate_term(scheme)
                 yield NotCompared(self.name, village, reason.format(year=at.year, scheme=scheme))
             elif short := [(one, due) for one in paid if (due := one.short_of(grades))]:
                 first, due = short[0]

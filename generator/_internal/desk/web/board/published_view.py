@@ -20,6 +20,7 @@ from generator._internal.desk.web.views.contacts_view import village_of
 from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
+from generator._internal.model.resource import ONLINE
 from generator._internal.model.village import Village
 
 
@@ -124,7 +125,7 @@ def posting_proposal(
 ) -> PostingProposal:
     """Return a posting from today, for as long as the statutes ask, where the village last posted.
 
-    A posting that is on record is proposed as it is.
+    A posting that is on record is proposed as it is, but "online only" is never proposed as a place.
     """
     today = context.day(snapshot)
     village = tables[0].location.village
@@ -134,7 +135,7 @@ def posting_proposal(
     lines = [
         record.line
         for record in context.statuses.last(village).values()
-        if record.line and record.line.location
+        if record.line and record.line.location not in ("", ONLINE)
     ]
     newest = max(lines, key=lambda line: line.posted_from or date.min, default=None)
     fields = {
@@ -144,5 +145,7 @@ def posting_proposal(
     }
     if (line := tables[0].record.line) and line.posted_from:
         days = {"posted_from": str(line.posted_from), "posted_to": str(line.posted_to or "")}
-        fields = days | {"place": line.location}
+        fields |= days
+        if line.location != ONLINE:
+            fields["place"] = line.location
     return PostingProposal(fields, least, basis)
