@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.support.browser.browsing import hosted
+from tests.support.browser.browsing import CHROMIUM, FLAGS, hosted
 from tests.support.browser.passing_on import WATCH_PEN, shared
 from tests.support.build.sample_site import build
 from tests.support.git.recording import Records
@@ -175,6 +175,37 @@ def test_the_table_is_whole_for_a_screen_reader_on_paper_and_without_script(page
         plain = context.new_page()
         plain.goto(page.url)
         assert seen(plain) == filed
+
+
+def test_a_row_far_from_the_screen_is_laid_out_when_it_comes_near(page: Page):
+    visit(page, LONG)
+    is_laid_out = "cell => cell.checkVisibility({ contentVisibilityAuto: true })"
+    far_cell = page.locator("#bill .lead", has_text="第 99 笔")
+    assert not far_cell.evaluate(is_laid_out)
+
+    far_cell.scroll_into_view_if_needed()
+
+    page.wait_for_function(is_laid_out, arg=far_cell.element_handle())
+
+
+def test_a_screen_reader_has_the_rows_that_are_far_from_the_screen(browser: Browser, address: str):
+    flags = [*FLAGS, "--force-renderer-accessibility"]
+    with browser.browser_type.launch(executable_path=CHROMIUM, args=flags) as reading_aloud:
+        page = reading_aloud.new_page(viewport=SCREEN)
+        visit(page, address + SEPTEMBER)
+
+        tree = page.context.new_cdp_session(page).send("Accessibility.getFullAXTree")
+
+    assert sum(node["role"]["value"] == "cell" for node in tree["nodes"]) == 42 * 12
+
+
+def test_the_months_script_is_requested_while_the_styles_are_on_the_way(page: Page):
+    page.route("**/assets/cunwu.*.css", lambda route: None)
+
+    with page.expect_request("**/assets/bill.*.js") as requested:
+        page.goto(SEPTEMBER, wait_until="commit")
+
+    assert requested.value.resource_type == "script"
 
 
 def test_a_ledger_of_one_entity_is_filtered_by_account(page: Page):

@@ -272,7 +272,12 @@ class PageRenderer:
                 heading,
                 name=placeholder("name"),
                 home=menu.home,
-                more={"kind": placeholder("kind"), "is_public": menu.is_public, **languages},
+                more={
+                    "kind": placeholder("kind"),
+                    "is_public": menu.is_public,
+                    "has_bill": key.has_bill,
+                    **languages,
+                },
             ),
         )
         # Templates written for MkDocs put a slash after base_url, but our base_url already ends in one.

@@ -61,7 +61,8 @@ class Menu:
 class FrameKey:
     """Everything that makes one page's frame differ from other frames with the same menu.
 
-    ``is_lost`` marks the 404 page, ``is_passing`` a page that names persons for a limited time.
+    ``is_lost`` marks the 404 page, ``is_passing`` a page that names persons for a limited time, and
+    ``has_bill`` one that lists a ledger's entries.
     """
 
     section: str | None
@@ -71,6 +72,7 @@ class FrameKey:
     repeats_heading: bool
     is_passing: bool = False
     feeds: tuple[str, ...] = ()
+    has_bill: bool = False
 
 
 def frame_key(
@@ -92,6 +94,7 @@ def frame_key(
         repeats_heading=page.title == heading,
         is_passing=page.is_passing,
         feeds=tuple(with_home_placeholder(feed, home) for feed in feeds_of(page, site, feeds)),
+        has_bill='id="bill"' in page.content,
     )
 
 
