@@ -79,7 +79,9 @@ class _SchemaFile:
     @property
     def is_ledger(self) -> bool:
         """Return whether the item has columns of money in and money out."""
-        return {"income", "expense"} <= {field.get("role") for field in fields_of(self.written)}
+        # The schema is not validated here, so a role may be any value, such as a list.
+        roles = [field.get("role") for field in fields_of(self.written)]
+        return "income" in roles and "expense" in roles
 
     def may_name_people(self, heading: str) -> bool:
         """Return whether a column is one of the item's own, or is for office use, such as who approved."""
