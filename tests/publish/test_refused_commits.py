@@ -17,7 +17,7 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.publish.site_size import HOST_LIMITS
 from generator._internal.server.deploy_job import PROBLEMS_NOTE
-from generator._internal.site import village_data
+from generator._internal.site import load_village
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
@@ -260,11 +260,11 @@ def test_a_name_that_was_purged_from_the_lists_is_not_published_again(county: Ho
 
 @pytest.mark.soak
 def test_a_record_that_crashes_the_build_keeps_no_list_on_a_code_host(county: Host, monkeypatch):
-    def crash(village, config, *rest, sound=village_data.village_data):
+    def crash(village, config, *rest, sound=load_village.village_data):
         assert "砍伐" not in (config.root / LEDGER).read_text("utf-8")
         return sound(village, config, *rest)
 
-    monkeypatch.setattr(village_data, "village_data", crash)
+    monkeypatch.setattr(load_village, "village_data", crash)
     county.edit(LEDGER, "修剪", "砍伐")
     county.send()
 
