@@ -4,6 +4,10 @@ from __future__ import annotations
 
 from playwright.sync_api import Page
 
+# Rows far from the screen keep their boxes from before a resize, until they are laid out again.
+_LAY_OUT_ALL = """document.querySelectorAll("#bill tr").forEach(row => {
+  row.style.contentVisibility = "visible";
+})"""
 _MISFITS = """() => {
   const found = [], root = document.documentElement, article = document.querySelector("article");
   if (root.scrollWidth > root.clientWidth) found.push(`page ${root.scrollWidth} > ${root.clientWidth}`);
@@ -42,9 +46,11 @@ _BROKEN = """() => {
 
 def misfits(page: Page) -> list[str]:
     """Return what leaves the screen, is cut off, or makes the page scroll sideways."""
+    page.evaluate(_LAY_OUT_ALL)
     return list(page.evaluate(_MISFITS))
 
 
 def broken_figures(page: Page) -> list[str]:
     """Return the amounts that a line ends in the middle of."""
+    page.evaluate(_LAY_OUT_ALL)
     return list(page.evaluate(_BROKEN))
