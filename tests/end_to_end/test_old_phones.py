@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.support.browser.addresses import KINDS
 from tests.support.browser.browsing import DESK, LARGE_TYPE
-from tests.support.browser.fitting import misfits
+from tests.support.browser.fitting import lay_out_all_rows, misfits
 from tests.support.pages.oldest_browser import aged
 from tests.support.soak import with_soak
 
@@ -53,6 +53,7 @@ def test_a_page_fits_and_no_flex_box_counts_on_a_gap(old: Page, address: str, ur
 def test_a_table_is_no_longer_than_on_a_new_phone(old: Page, browser: Browser, address: str, url: str):
     def height(page: Page) -> int:
         page.goto(address + url)
+        lay_out_all_rows(page)
         return int(page.locator("table.folds").first.evaluate("table => table.offsetHeight"))
 
     with browser.new_context(viewport=PHONE, service_workers="block") as new:

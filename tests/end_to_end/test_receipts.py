@@ -55,8 +55,8 @@ def test_no_picture_is_loaded_until_somebody_opens_it(browser: Browser, base: st
 
         receipts = page.locator("table.rows details.receipts")
         assert receipts.count() == 1
-        assert receipts.locator("summary").inner_text() == "票据 3 张"
         page.locator("tr:has(details.receipts) .lead summary").click()
+        assert receipts.locator("summary").inner_text() == "票据 3 张"
         receipts.locator("summary").click()
         first = receipts.locator("img").first
         first.scroll_into_view_if_needed()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from playwright.sync_api import Page
 
-# Rows far from the screen keep their boxes from before a resize, until they are laid out again.
 _LAY_OUT_ALL = """document.querySelectorAll("#bill tr").forEach(row => {
   row.style.contentVisibility = "visible";
 })"""
@@ -44,13 +43,18 @@ _BROKEN = """() => {
 }"""
 
 
+def lay_out_all_rows(page: Page) -> None:
+    """Lay out a month's rows that are far from the screen, whose boxes are otherwise estimated or stale."""
+    page.evaluate(_LAY_OUT_ALL)
+
+
 def misfits(page: Page) -> list[str]:
     """Return what leaves the screen, is cut off, or makes the page scroll sideways."""
-    page.evaluate(_LAY_OUT_ALL)
+    lay_out_all_rows(page)
     return list(page.evaluate(_MISFITS))
 
 
 def broken_figures(page: Page) -> list[str]:
     """Return the amounts that a line ends in the middle of."""
-    page.evaluate(_LAY_OUT_ALL)
+    lay_out_all_rows(page)
     return list(page.evaluate(_BROKEN))
