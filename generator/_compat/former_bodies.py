@@ -98,7 +98,7 @@ def render_uncached(self: PageRenderer, site: Site, page: Page) -> str:
                 site.name,
                 name=short_name(site),
                 home=site.url,
-                more={"is_public": site.is_public, **languages},
+                more={"is_public": site.is_public, "has_bill": key.has_bill, **languages},
             ),
         )
     )
