@@ -136,6 +136,8 @@ def _hook_findings(found: FindingStore, job: CheckJob) -> list[Finding]:
     if not files:
         return []
     reported = {finding.place.file for finding in found if finding.code in _ABOUT_PEOPLE}
+    if not job.scans_long_tables:
+        reported |= _long_tables(found)
     gate = PrivacyGate(job.config, job.townships, job.as_of)
     leaks = gate.leaks_of_named([path for path in files if path not in reported])
     known = {(finding.code, finding.place) for finding in found}

@@ -23,6 +23,7 @@ from generator._internal.model.item import Field, TableSchema
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import PARTY_COLUMN, PERSON_LIST
 from generator._internal.privacy.scan.party_columns import (
+    csv_rows,
     filled_party_columns,
     has_column_of_names,
     is_party_heading,
@@ -134,18 +135,20 @@ class PublicFolders:
         if not path.startswith(tuple(self._roots)) or not path.endswith(_SHEETS):
             return False
         content = read() or b""
-        if (text := decode_or_none(content)) is None:
+        text = decode_or_none(content)
+        rows = csv_rows(text or "")
+        if text is None:
             headings = set(filter(is_party_heading, _texts(path, content)))
         else:
-            headings = set(filled_party_columns(text))
+            headings = set(filled_party_columns(rows))
         versions = [one for folder in path.split("/") for one in self._schemas.get(folder, ())]
         own = {word for one in versions for word in one.column_words} if headings else set()
         if not own.issuperset(map(_word, headings)):
             return True
-        if text is None or not any(one.is_ledger for one in versions):
+        if not any(one.is_ledger for one in versions):
             return False
         return has_column_of_names(
-            text, lambda heading: any(one.may_name_people(heading) for one in versions)
+            rows, lambda heading: any(one.may_name_people(heading) for one in versions)
         )
 
     def holds_list(self, path: str, read: Callable[[], bytes | None]) -> bool:

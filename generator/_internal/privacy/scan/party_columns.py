@@ -9,6 +9,8 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.party_headings import names_private_party
 from generator._internal.formats.csv_text import split_table
 
+_Rows = Sequence[Sequence[str]]
+
 _HEAD_ROWS = 60
 _LONGEST_HEADING = 30
 
@@ -18,9 +20,14 @@ def is_party_heading(text: str) -> bool:
     return len(text) < _LONGEST_HEADING and not text.endswith((":", "：")) and names_private_party(text)
 
 
-def filled_party_columns(text: str) -> Iterator[str]:
-    """Yield each such heading of a CSV text that has something below it."""
-    rows = _rows(text)
+def csv_rows(text: str) -> _Rows:
+    """Return the rows of a CSV text. A quotation mark that is never closed hides none of them."""
+    table = split_table(text) or split_table(text.replace('"', ""))
+    return table[1] if table else []
+
+
+def filled_party_columns(rows: _Rows) -> Iterator[str]:
+    """Yield each such heading that has something below it."""
     for index, row in enumerate(rows[:_HEAD_ROWS]):
         for column, heading in enumerate(() if any(map(read_amount, row)) else row):
             below = (cell for later in rows[index + 1 :] for cell in later[column : column + 1])
@@ -28,9 +35,8 @@ def filled_party_columns(text: str) -> Iterator[str]:
                 yield heading
 
 
-def has_column_of_names(text: str, may_name: Callable[[str], bool]) -> bool:
-    """Return whether a CSV ledger's entries have names in a column, unless its heading ``may_name`` them."""
-    rows = _rows(text)
+def has_column_of_names(rows: _Rows, may_name: Callable[[str], bool]) -> bool:
+    """Return whether a ledger's entries have names in a column, unless its heading ``may_name`` them."""
     headers = [row for row in rows[:_HEAD_ROWS] if not any(map(read_amount, row))]
     for column in range(max(map(len, rows), default=0)):
         if any(may_name(heading) for row in headers for heading in row[column : column + 1]):
@@ -51,9 +57,3 @@ def _is_only_names(cell: str) -> bool:
     for start, end in reversed(find_names(text)):
         text = text[:start] + text[end:]
     return any(map(str.isalpha, cell)) and not any(map(str.isalpha, text))
-
-
-def _rows(text: str) -> Sequence[Sequence[str]]:
-    # A quotation mark that is never closed hides nothing.
-    table = split_table(text) or split_table(text.replace('"', ""))
-    return table[1] if table else []
