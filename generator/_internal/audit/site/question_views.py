@@ -49,7 +49,7 @@ STATE_LABELS = {
     FlagState.OPEN: N_("Not asked"),
     FlagState.ASKED: N_("Unanswered"),
     FlagState.ANSWERED: N_("Answered"),
-    FlagState.CLOSED: N_("closed"),
+    FlagState.CLOSED: N_("Closed"),
     FlagState.UNKNOWN: N_("Question status unknown"),
 }
 _STEP_LABELS = {
