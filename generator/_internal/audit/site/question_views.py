@@ -42,14 +42,14 @@ from generator._internal.messages.translate import (
 from generator._internal.model.flag import FlaggedRow, in_file_order
 from generator._internal.model.period import Period
 from generator._internal.records.receipt_store import look_up
-from generator._internal.site.parts.number_text import day, plain_amount
+from generator._internal.site.parts.number_text import capitalised, day, plain_amount
 from generator._internal.site.parts.roles import role_text
 
-STATE_LABELS = {
+_STATE_LABELS = {
     FlagState.OPEN: N_("Not asked"),
     FlagState.ASKED: N_("Unanswered"),
     FlagState.ANSWERED: N_("Answered"),
-    FlagState.CLOSED: N_("Closed"),
+    FlagState.CLOSED: N_("closed"),
     FlagState.UNKNOWN: N_("Question status unknown"),
 }
 _STEP_LABELS = {
@@ -108,8 +108,7 @@ class QuestionViews:
             innocent=translate_message(rule.innocent),
             rows=links,
             state=status.state.value,
-            state_title=in_current_language(status.reopening)
-            or translate_message(STATE_LABELS[status.state]),
+            state_title=in_current_language(status.reopening) or state_label(status.state),
             age=self._age(question),
             is_overdue=_is_overdue(status.state, status.age(self._worklist.as_of)),
             note=in_current_language(status.note),
@@ -226,7 +225,7 @@ class QuestionViews:
             state=gone.state.value,
             state_title=_("closed before, reopened")
             if gone.state is FlagState.OPEN
-            else translate_message(STATE_LABELS[gone.state]),
+            else state_label(gone.state),
             age="" if days is None else _since_asked(gone.state, days),
             is_overdue=_is_overdue(gone.state, days),
         )
@@ -244,6 +243,11 @@ class QuestionViews:
             steps=[self._step(slug, step) for step in gone.steps if step.kind is not StepKind.CLOSE],
             button=None,
         )
+
+
+def state_label(state: FlagState) -> str:
+    """Return the name of a state, as a tab or a badge shows it."""
+    return capitalised(translate_message(_STATE_LABELS[state]))
 
 
 def _is_overdue(state: FlagState, days: int | None) -> bool:

@@ -12,7 +12,7 @@ from pathlib import Path
 from generator._internal.audit.flags.find_flags import by_money
 from generator._internal.audit.flags.flag_log import FlagState, GoneFlag
 from generator._internal.audit.flags.ordered_notes import ordered_notes
-from generator._internal.audit.site.question_views import STATE_LABELS, QuestionViews, ledger_words
+from generator._internal.audit.site.question_views import QuestionViews, ledger_words, state_label
 from generator._internal.audit.site.visits import Visit, next_visits
 from generator._internal.audit.site.worklist import ExaminedVillage, Question, Worklist
 from generator._internal.audit.site.worklist_addresses import Addresses, Selection
@@ -417,7 +417,7 @@ def _tab_titles(
     """Return the title of each tab by state; ``unknown`` is the number of flags whose state is not known."""
     titles = {
         "": pgettext("not closed", "Open"),
-        **{state.value: translate_message(label) for state, label in STATE_LABELS.items()},
+        **{state.value: state_label(state) for state in FlagState},
     }
     if any(one.status.reopening for one in everything) or any(
         gone.state is FlagState.OPEN for _slug, gone in unlisted
