@@ -61,6 +61,7 @@ def test_a_translated_reference_documents_the_same_keys(chapter: str):
 
 
 def test_every_release_opens_with_a_summary_of_five_lines():
-    releases = (ROOT / "CHANGELOG.md").read_text("utf-8").split("\n## ")[1:]
+    sections = (ROOT / "CHANGELOG.md").read_text("utf-8").split("\n## ")[1:]
+    releases = [section for section in sections if not section.splitlines()[0].endswith("(unreleased)")]
 
     assert {release.partition("\n### ")[0].count("\n- ") for release in releases} == {5}

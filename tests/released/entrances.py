@@ -1,6 +1,7 @@
 """The package's verbs, options and desk routes.
 
-``entrances-3.txt`` to ``entrances-6.txt`` are those of 88cd3edd, ca2d3983, 0f269dcc and 1522c920f.
+``entrances-3.txt`` to ``entrances-7.txt`` are those of 88cd3edd, ca2d3983, 0f269dcc, 1522c920f and
+359aa3a77.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """A draft with every field filled.
 
-``full_draft-4.json`` and ``full_draft-5.json`` are what ``UploadStore`` wrote for it in ca2d3983 and
-0f269dcc. 1522c920f wrote the same bytes as 0f269dcc.
+``full_draft-4.json``, ``full_draft-5.json`` and ``full_draft-7.json`` are what ``UploadStore`` wrote for it
+in ca2d3983, 0f269dcc and 359aa3a77. 1522c920f wrote the same bytes as 0f269dcc.
 """
 
 from __future__ import annotations

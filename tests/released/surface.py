@@ -1,8 +1,8 @@
 """The surface of a package: every module and public name, with its parameters and its members.
 
-``surface-1.txt`` to ``surface-6.txt`` are what this module prints in a checkout of each release (commits
-e191634, 172c05c, 88cd3edd, ca2d3983, 0f269dcc and 1522c920f). Packages whose names begin with an underscore
-were never offered.
+``surface-1.txt`` to ``surface-7.txt`` are what this module prints in a checkout of each release (commits
+e191634, 172c05c, 88cd3edd, ca2d3983, 0f269dcc, 1522c920f and 359aa3a77). Packages whose names begin with an
+underscore were never offered.
 """
 
 from __future__ import annotations

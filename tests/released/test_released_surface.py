@@ -60,7 +60,7 @@ def breaks(surface: Sequence[Released]) -> Iterator[str]:
             yield f"{one.place} no longer takes ({' '.join(one.parameters)})"
 
 
-@pytest.mark.parametrize("release", [1, 2, 3, 4, 5, 6])
+@pytest.mark.parametrize("release", [1, 2, 3, 4, 5, 6, 7])
 @pytest.mark.usefixtures("system_tools")  # the picture reader has released names too
 def test_every_released_name_and_member_takes_its_released_arguments(release: int):
     broken = list(breaks(released(release)))

@@ -24,6 +24,18 @@ from tests.support.privacy import purging
 KEPT_LEDGER = "content/dong/nan/finance/2026-09.csv"
 # 0f269dcc itself logged the settings that were changed at its desk, once for each village.
 CHANGED_SETTINGS = [("site_config", "规则改了")] * 3
+# The entries that each release logged, and one for the publication after the upgrade.
+LOG_ENTRIES = {
+    "e191634": 2,
+    "172c05c": 2,
+    "88cd3edd": 2,
+    "ca2d3983": 3,
+    "ca2d3983-doubtful": 2,
+    "0f269dcc": 3,
+    "1522c920f": 3,
+    "359aa3a77": 4,
+    "359aa3a77-english": 4,
+}
 
 
 @pytest.fixture
@@ -43,11 +55,9 @@ def edit(path: Path, old: str, new: str) -> None:
 
 @pytest.mark.parametrize("release", COUNTIES)
 def test_log_seals_and_site_verify(county: Path, release: str):
-    lines = 3 if release in ("ca2d3983", "0f269dcc", "1522c920f") else 2
+    done = cunwu("verify", "../www/current", "--all", "--lang", "zh-Hans", cwd=county)
 
-    done = cunwu("verify", "../www/current", "--all", cwd=county)
-
-    assert done.returncode == 0 and f"日志 {lines} 条" in done.stdout, done.stdout
+    assert done.returncode == 0 and f"日志 {LOG_ENTRIES[release]} 条" in done.stdout, done.stdout
 
 
 @pytest.mark.parametrize("release", ["e191634", "88cd3edd", "ca2d3983"])
@@ -145,7 +155,10 @@ def test_pages_keep_their_addresses_the_list_its_names_and_the_month_the_bank_s_
     assert "已与银行对账" in page(county, "finance/2026-08")
 
 
-@pytest.mark.parametrize(("release", "count"), [("ca2d3983", 16), ("0f269dcc", 17), ("1522c920f", 21)])
+@pytest.mark.parametrize(
+    ("release", "count"),
+    [("ca2d3983", 16), ("0f269dcc", 17), ("1522c920f", 21), ("359aa3a77", 22), ("359aa3a77-english", 3)],
+)
 def test_files_as_saved_keep_their_pages_and_their_bytes(
     county: Path, release: str, count: int, tmp_path: Path
 ):
@@ -185,7 +198,7 @@ def desk(release: str, tmp_path: Path) -> Desk:
     return Desk(unpack_county(release, tmp_path).root, tmp_path / "desk")
 
 
-@pytest.mark.parametrize("release", ["88cd3edd", "ca2d3983", "0f269dcc", "1522c920f"])
+@pytest.mark.parametrize("release", ["88cd3edd", "ca2d3983", "0f269dcc", "1522c920f", "359aa3a77"])
 def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     clerk, auditor = desk.browser(), desk.browser()
 
@@ -195,7 +208,7 @@ def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     assert (clerk.get("/bank").status, auditor.get("/bank").status) == (403, 200)
 
 
-@pytest.mark.parametrize("release", ["ca2d3983", "0f269dcc", "1522c920f"])
+@pytest.mark.parametrize("release", ["ca2d3983", "0f269dcc", "1522c920f", "359aa3a77"])
 def test_a_posting_that_waited_is_signed_with_the_stored_key(desk: Desk):
     supervisor = desk.browser()
     supervisor.sign_in("supervisor")
@@ -228,7 +241,8 @@ def test_settings_changed_at_the_desk_are_in_its_forms_after_the_upgrade(desk: D
 
 
 @pytest.mark.parametrize(
-    ("release", "number"), [("88cd3edd", 3), ("ca2d3983", 4), ("0f269dcc", 5), ("1522c920f", 6)]
+    ("release", "number"),
+    [("88cd3edd", 3), ("ca2d3983", 4), ("0f269dcc", 5), ("1522c920f", 6), ("359aa3a77", 7)],
 )
 def test_every_released_verb_option_and_route_is_still_there(desk: Desk, number: int):
     released = set((RELEASED / f"entrances-{number}.txt").read_text("utf-8").splitlines())

@@ -10,7 +10,17 @@ import pytest
 
 from tests.support.cli import cunwu
 from tests.support.git.released_counties import COUNTIES, unpack_county
-from tests.support.git.upgraded_counties import VILLAGE, corrections, page, publish, upgraded_county
+from tests.support.git.upgraded_counties import (
+    VILLAGE,
+    built_aspects,
+    corrections,
+    log_entries,
+    page,
+    publish,
+    released_aspects,
+    text,
+    upgraded_county,
+)
 
 RELEASE = "1522c920f"
 # The slugs of 油菜种植补贴 and 咖啡种植补贴.
@@ -39,26 +49,9 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return upgraded_county(RELEASE, tmp_path_factory)
 
 
-def text(county: Path, village: str, address: str) -> str:
-    return " ".join(re.sub("<[^>]*>|\u2060", "", page(county, address, village)).split())
-
-
-def log_entries(county: Path) -> list[dict]:
-    return [json.loads(line) for line in (county / "disclosure-log.jsonl").read_text("utf-8").splitlines()]
-
-
 def test_every_record_has_the_totals_and_digests_that_the_release_logged(county: Path):
-    *released, upgraded = log_entries(county)
-    logged = {}
-    for entry in released:
-        for folder, records in entry["shown"].items():
-            logged |= {(folder, name): aspects for name, aspects in records.items() if name != "."}
-
-    built = {}
-    for path in (county / "../www/current").glob("*/shown.json"):
-        village = json.loads(path.read_bytes())
-        records = village["records"]
-        built |= {(village["folder"], name): aspects for name, aspects in records.items() if name != "."}
+    logged = released_aspects(county)
+    built = built_aspects(county)
 
     # The chart sets 500 yuan of 内部往来 apart. The logged money in and money out still include them.
     nan = ("content/dong/nan", "finance/2026-09.csv")
@@ -72,7 +65,7 @@ def test_every_record_has_the_totals_and_digests_that_the_release_logged(county:
     assert count == 1
     assert len(logged) == 21
     assert built == logged
-    assert upgraded["changes"] == {}
+    assert log_entries(county)[-1]["changes"] == {}
 
 
 def test_only_misread_rules_are_corrected_when_the_server_publishes_before_the_upgrade(tmp_path: Path):

@@ -1,6 +1,6 @@
 """A released desk opens with all the work that waited in it.
 
-``counties/make-4-waiting.sh``, ``counties/make-5.sh`` and ``counties/make-6.sh`` show what that work is.
+``counties/make-4-waiting.sh`` and ``counties/make-5.sh`` to ``counties/make-7.sh`` show what that work is.
 """
 
 from __future__ import annotations
@@ -25,6 +25,7 @@ WAITING = {
     "ca2d3983": RELEASED / "counties/ca2d3983-waiting",
     "0f269dcc": RELEASED / "counties/0f269dcc-waiting",
     "1522c920f": RELEASED / "counties/1522c920f-waiting",
+    "359aa3a77": RELEASED / "counties/359aa3a77-waiting",
 }
 
 
@@ -70,7 +71,7 @@ def test_draft_table_posting_and_revert_are_finished_after_the_upgrade(work: Pat
     assert not (village / "debts/2026Q2.csv").exists() and "拿错了表" in clerk.get("/done").text
 
 
-@pytest.mark.parametrize("release", ["0f269dcc", "1522c920f"])
+@pytest.mark.parametrize("release", ["0f269dcc", "1522c920f", "359aa3a77"])
 def test_the_townships_packet_shows_the_work_that_waited(work: Path):
     accountant = Desk(work / "county", work / "desk").person("township", "dong")
     (draft,) = (work / "desk/works").iterdir()
@@ -93,7 +94,7 @@ def test_a_conversion_that_was_cut_short_doubles_nothing(work: Path, release: st
     assert (len(to_sign(supervisor)), list(work.glob("desk/follow-ups/*"))) == (3, [])
 
 
-@pytest.mark.parametrize("number", [4, 5])
+@pytest.mark.parametrize("number", [4, 5, 7])
 def test_every_field_of_a_stored_draft_is_read_and_written_again(tmp_path: Path, number: int):
     (tmp_path / DRAFT.key).mkdir()
     shutil.copy(RELEASED / f"full_draft-{number}.json", tmp_path / DRAFT.key / "work.json")

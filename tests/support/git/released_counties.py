@@ -17,6 +17,8 @@ COUNTIES = {
     "ca2d3983-doubtful": RELEASED / "counties/ca2d3983-doubtful",
     "0f269dcc": RELEASED / "counties/0f269dcc",
     "1522c920f": RELEASED / "counties/1522c920f",
+    "359aa3a77": RELEASED / "counties/359aa3a77",
+    "359aa3a77-english": RELEASED / "counties/359aa3a77-english",
 }
 
 

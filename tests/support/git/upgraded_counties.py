@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -36,6 +37,37 @@ def upgraded_county(release: str, tmp_path_factory: pytest.TempPathFactory) -> P
 
 def page(county: Path, address: str, village: str = "xi") -> str:
     return (county / "../www/current" / village / address / "index.html").read_text("utf-8")
+
+
+def text(county: Path, village: str, address: str) -> str:
+    return " ".join(re.sub("<[^>]*>|\u2060", "", page(county, address, village)).split())
+
+
+def log_entries(county: Path) -> list[dict]:
+    return [json.loads(line) for line in (county / "disclosure-log.jsonl").read_text("utf-8").splitlines()]
+
+
+def released_aspects(county: Path) -> dict[tuple[str, str], str]:
+    """Return the totals and digests that were last logged before the upgrade, by village and record."""
+    logged = {}
+    for entry in log_entries(county)[:-1]:
+        for folder, records in entry.get("shown", {}).items():
+            logged |= _by_record(folder, records)
+    return logged
+
+
+def built_aspects(county: Path) -> dict[tuple[str, str], str]:
+    """Return the totals and digests of the published site, by village and record."""
+    built = {}
+    for path in (county / "../www/current").glob("*/shown.json"):
+        village = json.loads(path.read_bytes())
+        built |= _by_record(village["folder"], village["records"])
+    return built
+
+
+def _by_record(folder: str, records: dict[str, str]) -> dict[tuple[str, str], str]:
+    # The name "." stands for the village's settings.
+    return {(folder, name): aspects for name, aspects in records.items() if name != "."}
 
 
 def corrections(county: Path) -> list[tuple[str, str]]:
