@@ -106,9 +106,8 @@ def test_a_packed_text_is_unpacked():
     ]
 
 
-def test_an_empty_carrier_is_not_taken_apart():
+def test_a_clean_table_is_not_taken_apart():
     assert list(extract_text("a.csv", "户主,金额\n甲,12.50\n")) == []
-    assert list(extract_text("a.html", "<p>共 <b>3</b> 户</p>")) == []
 
 
 def test_masks_in_a_text_about_emphasis_stay_masks():

@@ -66,6 +66,7 @@ EXAMPLES: dict[str, Callable[[Path], None]] = {
     "account": rows("户主,一卡通账号", f"甲,{generators.digits(RNG, 17)}"),
     "mobile": rows("户主,备注", f"甲,{PHONES[0]}"),
     "landline": rows("户主,家庭电话", f"甲,{generators.landline(RNG)}"),
+    "contact": rows("户主,备注", "甲,jia@example.com"),
     "plate": rows("户主,备注", f"甲,{generators.plate(RNG)}"),
     "masked-id": rows("户主,备注", f"甲,{_masked(ID, 6, 4)}"),
     "masked-thin": rows("户主,备注", f"甲,{_masked(PHONES[1], 5, 4)}"),

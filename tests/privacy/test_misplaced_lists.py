@@ -177,7 +177,7 @@ def test_only_a_name_or_alias_allows_a_column_of_people(
 
     found = PublicFolders(setup.items()).leak_in("content/dong/xi/wells/2026.csv", table.encode)
 
-    assert found == (kind if is_refused else "")
+    assert (found and (found.kind, found.column)) == ((kind, heading) if is_refused else None)
 
 
 @pytest.mark.parametrize(

@@ -6,9 +6,10 @@ import pytest
 
 from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row
 from generator._internal.privacy.detectors.fact_words import may_state_facts, stated_facts
-from generator._internal.privacy.detectors.name_prefilter import may_name
-from generator._internal.privacy.detectors.named_facts import masked_cells, masked_text, named_hits
+from generator._internal.privacy.detectors.masking import masked_cells, masked_text
+from generator._internal.privacy.detectors.named_facts import named_hits
 from generator._internal.privacy.detectors.normalise import normalise
+from generator._internal.privacy.detectors.row_prefilter import may_mask_table
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.redact.mask_files import masked_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
@@ -77,12 +78,11 @@ def test_the_quick_pass_rules_out_no_summary_that_states_a_fact():
     assert [t for t in texts if any(stated_facts(normalise(t))) and not may_state_facts(t)] == []
 
 
-def test_the_quick_pass_rules_out_no_table_and_no_document_with_a_hit():
+def test_the_quick_pass_rules_out_no_table_with_a_hit():
     for _sort, text, _names in summaries("tuning"):
         lead, _bar, note = text.partition("|")
         if named_hits([("摘要", lead), ("备注", note)]):
-            assert may_name(f"序号,摘要,备注\n1,修路,\n2,{lead},{note}\n", is_table=True), text
-            assert may_name(f"名称: 账\n落实:\n  - 摘要: {lead}\n    备注: {note}\n", is_table=False), text
+            assert may_mask_table(f"序号,摘要,备注\n1,修路,\n2,{lead},{note}\n"), text
 
 
 def test_the_detector_finds_95_percent_of_made_up_summaries_with_2_percent_false():
@@ -95,7 +95,7 @@ def test_the_detector_finds_95_percent_of_made_up_summaries_with_2_percent_false
 def test_an_own_category_is_read_together_with_the_summary(word: str):
     table = f"摘要,类别,支出,经手人\n付沈白露,{word},500,钱守田\n"
 
-    assert may_name(table, is_table=True)
+    assert may_mask_table(table)
     assert masked_file("a.csv", table.encode(), nothing_allowed) == table.replace("沈白露", "某某").encode()
 
 

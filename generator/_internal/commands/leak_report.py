@@ -25,15 +25,14 @@ from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.messages import _, in_user_language, join_texts, ngettext, translate_message
 from generator._internal.messages.counts import finding_counts
 from generator._internal.messages.findings.privacy_findings import (
-    IN_PICTURE,
     KINDS,
     MOVE_NAMED_LIST,
     PLACES,
     describe_location,
-    is_in_picture,
 )
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
+from generator._internal.privacy.leak_advice import advice_for
 from generator._internal.privacy.leaks import PERSON_LIST, UNREADABLE, Leak, oversized_as_warning
 from generator._internal.privacy.scan.tally import Tally
 
@@ -161,13 +160,11 @@ def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
 
 def _as_finding(leak: Leak) -> Finding:
     wording = KINDS[leak.kind]
-    hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
+    hint = advice_for(leak)
     if leak.kind == PERSON_LIST:
         hint = translate_message(MOVE_NAMED_LIST).format(file=shlex.quote(leak.file))
     place = Place(leak.file, label=place_of(leak).strip())
-    return Finding(
-        leak.kind, place, translate_message(wording.message), translate_message(hint), leak.severity
-    )
+    return Finding(leak.kind, place, translate_message(wording.message), hint, leak.severity)
 
 
 def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:

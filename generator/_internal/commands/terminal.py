@@ -11,6 +11,7 @@ import click
 
 from generator._internal.messages import _, for_user
 from generator._internal.messages.languages import ASKED, SOURCE
+from generator._internal.privacy.printed_paths import without_personal_paths
 from generator._internal.system.console import Console
 from generator._internal.system.verbose import is_verbose
 
@@ -71,7 +72,7 @@ def _draw(text: str) -> None:
 
 
 def _print(text: str, colour: str, *, err: bool) -> None:
-    text = escaped(for_user(text))
+    text = escaped(without_personal_paths(for_user(text)))
     if (sys.stderr if err else sys.stdout).isatty():
         _draw("")
         text = _coloured(text, colour)

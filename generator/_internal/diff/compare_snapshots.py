@@ -19,7 +19,12 @@ from generator._internal.diff.file_diff import (
 )
 from generator._internal.diff.manual_changes import AmountChange, largest_of, weight_of
 from generator._internal.diff.moved_villages import moves_within_villages
-from generator._internal.diff.redaction import redact_difference, redact_manual_changes, redact_table
+from generator._internal.diff.redaction import (
+    redact_difference,
+    redact_manual_changes,
+    redact_table,
+    without_names,
+)
 from generator._internal.diff.snapshots import Snapshot
 from generator._internal.diff.table_diff import RowAt
 from generator._internal.diff.text_table import ZERO, CompareProblem
@@ -278,11 +283,12 @@ def _compared(
 def redacted(changes: FileChanges) -> FileChanges:
     """Return a file's changes with apparent personal data redacted, as every report requires."""
     tables = []
-    for table in changes.tables:
+    has_titles = any(table.titles for table in changes.tables)
+    for table in (without_names(changes) if has_titles else changes).tables:
         difference = redact_difference(table.difference)
         manual = redact_manual_changes(table.entered, difference.columns.names)
         # Reports read the whole table only when a column was added.
-        after = redact_table(table.after) if difference.columns.added else table.after
+        after = redact_table(table.after, table.titles) if difference.columns.added else table.after
         tables.append(replace(table, difference=difference, entered=manual, after=after))
     return replace(changes, tables=tuple(tables))
 

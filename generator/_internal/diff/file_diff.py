@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from decimal import Decimal
 
 from generator._internal.config.yaml_document import read_yaml
@@ -31,6 +31,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.model.size_limits import oversized_finding
+from generator._internal.privacy.extractors.titles import table_titles
 from generator._internal.records.canonical_form import looks_canonical
 from generator._internal.records.commitment_file import read_commitment
 from generator._internal.records.csv_file import saved_table
@@ -66,6 +67,8 @@ class TableChange:
     entered: ManualChanges
     after: TextTable = field(default=EMPTY, repr=False)
     is_list_summary: bool = False
+    # The titles of both versions, which may tie a name in any row to an illness or to welfare.
+    titles: tuple[str, ...] = field(default=(), repr=False)
 
     @property
     def is_of_fields(self) -> bool:
@@ -175,8 +178,14 @@ def compare_read(
             return FileChanges(refusal=difference)
         if difference:
             entered = find_manual_changes(difference, earlier, later, schema, item)
-            changes.append(TableChange(part, schema, difference, entered, later, is_list))
+            titles = _titles(subject, old, new)
+            changes.append(TableChange(part, schema, difference, entered, later, is_list, titles))
     return FileChanges(tuple(changes))
+
+
+def _titles(subject: RecordPath, old: Tables, new: Tables) -> tuple[str, ...]:
+    of_versions = (title for table in (*old.values(), *new.values()) for title in table.titles)
+    return tuple(dict.fromkeys((*table_titles(subject.path), *of_versions)))
 
 
 def _wrapped_like(earlier: TextTable, later: TextTable) -> TextTable:
@@ -246,7 +255,10 @@ def tables_by_part(
     if not is_plain or subject.schema.rows.label_field:
         table = _with_public_accounts(table, subject.schema)
     table = _known_columns(table, subject.schema)
-    return table if isinstance(table, CompareProblem) else {"": table}
+    if isinstance(table, CompareProblem):
+        return table
+    titles = table_titles(subject.stored_as or subject.path, "" if is_plain else text)
+    return {"": replace(table, titles=titles) if titles else table}
 
 
 def _with_public_accounts(table: TextTable, schema: TableSchema) -> TextTable:

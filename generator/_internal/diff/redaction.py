@@ -13,9 +13,9 @@ from generator._internal.diff.table_diff import CellChange, RowAt, RowChange, Ta
 from generator._internal.diff.text_table import Row, TextTable
 from generator._internal.messages import N_, translate_message
 from generator._internal.privacy.detectors.detect_personal_data import detect
-from generator._internal.privacy.detectors.named_facts import revealing_cells
+from generator._internal.privacy.detectors.masking import NO_OFFICES, revealing_cells
+from generator._internal.privacy.detectors.named_facts import TITLE
 
-NO_OFFICES: frozenset[str] = frozenset()
 HIDDEN = N_("(looks like personal information, not shown)")
 _Rows = TypeVar("_Rows", TableDiff, ManualChanges)
 
@@ -38,8 +38,10 @@ def without_names(changes: FileChanges) -> FileChanges:
     tables = []
     for table in changes.tables:
         names = table.difference.columns.names
-        difference = _without_names(table.difference, names)
-        entered = _without_names(table.entered, names)
+        row = partial(_row_without_names, names=names, titles=table.titles)
+        change = partial(_change_without_names, names=names, titles=table.titles)
+        difference = _each(table.difference, row, change)
+        entered = _each(table.entered, row, change)
         tables.append(replace(table, difference=difference, entered=entered))
     return replace(changes, tables=tuple(tables)) if tables else changes
 
@@ -88,16 +90,13 @@ def _each(rows: _Rows, row: Callable[[RowAt], RowAt], change: Callable[[RowChang
     return replace(rows, added=added, removed=removed, changed=tuple(map(change, rows.changed)))
 
 
-def _without_names(rows: _Rows, names: Sequence[str]) -> _Rows:
-    return _each(rows, partial(_row_without_names, names=names), partial(_change_without_names, names=names))
+def _row_without_names(row: RowAt, names: Sequence[str], titles: Sequence[str] = ()) -> RowAt:
+    return _hide(row, _revealing_indexes(names, row.cells, titles))
 
 
-def _row_without_names(row: RowAt, names: Sequence[str]) -> RowAt:
-    return _hide(row, _revealing_indexes(names, row.cells))
-
-
-def _change_without_names(change: RowChange, names: Sequence[str]) -> RowChange:
-    revealing = _revealing_indexes(names, change.before.cells) | _revealing_indexes(names, change.after.cells)
+def _change_without_names(change: RowChange, names: Sequence[str], titles: Sequence[str] = ()) -> RowChange:
+    revealing = _revealing_indexes(names, change.before.cells, titles)
+    revealing |= _revealing_indexes(names, change.after.cells, titles)
     if not revealing:
         return change
     columns = {names[index] for index in revealing}
@@ -105,8 +104,9 @@ def _change_without_names(change: RowChange, names: Sequence[str]) -> RowChange:
     return RowChange(_hide(change.before, revealing), _hide(change.after, revealing), cells)
 
 
-def _revealing_indexes(names: Sequence[str], cells: Row) -> set[int]:
-    return revealing_cells(list(zip(names, cells, strict=True)))
+def _revealing_indexes(names: Sequence[str], cells: Row, titles: Sequence[str]) -> set[int]:
+    row = [*zip(names, cells, strict=True), *((TITLE, title) for title in titles)]
+    return {index for index in revealing_cells(row) if index < len(cells)}
 
 
 def _hide(row: RowAt, indexes: set[int]) -> RowAt:
@@ -138,14 +138,14 @@ def redact_manual_changes(entered: ManualChanges, names: Sequence[str]) -> Manua
     return replace(redacted, renumbered=tuple(map(_cell, entered.renumbered)))
 
 
-def redact_table(table: TextTable) -> TextTable:
+def redact_table(table: TextTable, titles: Sequence[str] = ()) -> TextTable:
     """Return a table with apparent personal data redacted."""
-    rows = [_row(RowAt(0, tuple(row)), table.columns).cells for row in table.rows()]
+    rows = [_row(RowAt(0, tuple(row)), table.columns, titles).cells for row in table.rows()]
     return TextTable(table.columns, rows, table.lines)
 
 
-def _row(row: RowAt, names: Sequence[str]) -> RowAt:
-    row = _row_without_names(row, names)
+def _row(row: RowAt, names: Sequence[str], titles: Sequence[str] = ()) -> RowAt:
+    row = _row_without_names(row, names, titles)
     return _hide(row, {n for n, cell in enumerate(row.cells) if cell and detect(cell, names[n])})
 
 

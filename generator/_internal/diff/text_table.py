@@ -47,6 +47,8 @@ class TextTable:
     atoms: Sequence[RawRow]
     lines: Sequence[int]
     has_quotes: bool = False
+    # The name of the file and the lines above the heading, where they matter to the privacy of the rows.
+    titles: tuple[str, ...] = ()
 
     def cells(self, index: int) -> Row:
         """Return the cells of one row."""

@@ -45,6 +45,7 @@ class Piece:
 
     ``starts`` holds the offset and the number of each further source line. ``is_raw`` marks bytes read
     without knowing the format; a value found elsewhere in the file is not reported again from them.
+    ``is_prose`` marks a paragraph as it is read, which repeats other pieces in the same way.
     ``beside`` are the keys and values of the other fields of a document's record.
     """
 
@@ -57,6 +58,7 @@ class Piece:
     starts: tuple[tuple[int, int], ...] = ()
     is_raw: bool = False
     beside: tuple[tuple[str, str], ...] = ()
+    is_prose: bool = False
 
     def line_at(self, offset: int) -> int | None:
         """Return the line on which the character at ``offset`` stands."""
@@ -66,9 +68,13 @@ class Piece:
 
 @frozen
 class Row:
-    """The pieces of one row, scanned together because a name makes the words beside it personal."""
+    """The pieces of one row, scanned together because a name makes the words beside it personal.
+
+    ``titles``, such as the name of the file, say something about every row, as a column would.
+    """
 
     pieces: tuple[Piece, ...]
+    titles: tuple[Piece, ...] = ()
 
 
 @frozen
@@ -98,11 +104,13 @@ def with_location(location: str, lifted: Iterable[Extracted]) -> Iterator[Extrac
     """Yield the pieces extracted from a part of a file, with ``location`` prefixed to their positions."""
     for extracted in lifted:
         if isinstance(extracted, Row):
-            yield Row(
-                tuple(replace(piece, where=joined(location, piece.where)) for piece in extracted.pieces)
-            )
+            yield Row(_located(location, extracted.pieces), _located(location, extracted.titles))
         else:
             yield replace(extracted, where=joined(location, extracted.where))
+
+
+def _located(location: str, pieces: Iterable[Piece]) -> tuple[Piece, ...]:
+    return tuple(replace(piece, where=joined(location, piece.where)) for piece in pieces)
 
 
 def joined(location: str, where: str | None) -> str:

@@ -183,24 +183,39 @@ def blob_at(root: Path, commit: str, path: str) -> str | None:
     return _hook_output(root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{commit}:{path}")
 
 
-def blobs_before(root: Path, added: AddedBlob) -> list[str]:
-    """Return what stood at a file's path before its commit, and the files that the commit took away."""
-    compared: list[tuple[str, ...]]
-    if added.commit:
-        parents = (_hook_output(root, "rev-parse", f"{added.commit}^@") or "").split()
-        compared = [("diff-tree", "-r", parent, added.commit) for parent in parents]
-    else:
-        heads = (
-            _hook_output(root, "rev-parse", "--verify", "--quiet", name) for name in ("HEAD", "MERGE_HEAD")
+def files_before(root: Path, added: AddedBlob) -> list[tuple[str, str]]:
+    """Return path and blob of what a file's path held before its commit, and of the files that it deleted."""
+    parents = _parents_of(root, added)
+    files = [(added.path, blob) for parent in parents if (blob := blob_at(root, parent, added.path))]
+    for parent in parents:
+        command = (
+            ("diff-tree", "-r", parent, added.commit) if added.commit else ("diff-index", "--cached", parent)
         )
-        parents = [head for head in heads if head]
-        compared = [("diff-index", "--cached", parent) for parent in parents]
-    blobs = [blob for parent in parents if (blob := blob_at(root, parent, added.path))]
-    for command in compared:
-        # A line is ":mode mode blob blob D", a tab and the path.
-        gone = _hook_run(root, *command, "--raw", "--no-abbrev", "--no-renames", "--diff-filter=D", "--")
-        blobs += [line.split()[2].decode() for line in gone.splitlines()]
-    return blobs
+        gone = _hook_run(
+            root, *command, "--raw", "-z", "--no-abbrev", "--no-renames", "--diff-filter=D", "--"
+        )
+        # The fields alternate between ":mode mode blob blob D" and the path.
+        fields = gone.decode("utf-8", "surrogateescape").split("\0")
+        files += [(path, head.split()[2]) for head, path in zip(fields[::2], fields[1::2], strict=False)]
+    return files
+
+
+def folder_before(root: Path, added: AddedBlob) -> str:
+    """Return the innermost folder of a file's path that existed before its commit; "" for the top."""
+    parents = _parents_of(root, added)
+    folder = added.path.rpartition("/")[0]
+    while folder:
+        if any(_hook_output(root, "rev-parse", "--verify", "--quiet", f"{one}:{folder}") for one in parents):
+            break
+        folder = folder.rpartition("/")[0]
+    return folder
+
+
+def _parents_of(root: Path, added: AddedBlob) -> list[str]:
+    if added.commit:
+        return (_hook_output(root, "rev-parse", f"{added.commit}^@") or "").split()
+    heads = (_hook_output(root, "rev-parse", "--verify", "--quiet", name) for name in ("HEAD", "MERGE_HEAD"))
+    return [head for head in heads if head]
 
 
 def list_commits(root: Path, revisions: Iterable[str]) -> frozenset[str]:

@@ -24,6 +24,11 @@ def _words() -> Mapping[str, str]:
     return dict(line.split("\t") for line in lines)
 
 
+def named_words() -> Collection[str]:
+    """Return the Chinese columns, lists and choices that have an English name."""
+    return _words().keys()
+
+
 def english_word(word: str) -> str:
     """Return a choice as it is written in English, such as "Rental income"; unchanged if it has no name."""
     return _words().get(word, word)

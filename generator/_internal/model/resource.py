@@ -228,6 +228,8 @@ class Publication:
     receipts: str = ""
     # The first day of an online display according to the publication log; set only for pages.
     first_online: date | None = None
+    # Whether personal data is masked in one of its texts; set only for pages.
+    is_masked: bool = False
 
     @property
     def first_day(self) -> date | None:

@@ -14,6 +14,16 @@ LISTED_NAME = "listed-name"
 PERSON_LIST = "person-list"
 PARTY_COLUMN = "party-column"
 UNUSED = "allowance-unused"
+ACCOUNT = "account"
+CONTACT = "contact"
+HEALTH = "health"
+MINOR = "minor"
+WELFARE = "welfare"
+# The kinds of leak that link a name to a keyword. Where several apply, the first is reported.
+NAMED_KINDS = (HEALTH, MINOR, WELFARE)
+# The places of a leak that is in the name of a file or folder, or in no file at all.
+FILENAME = "filename"
+COMMIT_MESSAGE = "commit-message"
 
 
 @frozen
@@ -21,7 +31,7 @@ class Match:
     """A span of a text that looks personal, with its kind and severity.
 
     A match carries no value, so that no message, log or report can repeat one. ``mask`` is its replacement
-    on pages; only a name linked to an illness, welfare or a minor has one. Such a match is an error in
+    on pages; see ``detectors/masking.py`` for the matches that have one. Such a match is an error in
     newly submitted text, and a warning in text that is already stored. Detectors call a match a "hit".
     """
 
@@ -42,6 +52,7 @@ class Leak:
     """Personal data in a file: its position, kind and severity.
 
     A leak in a commit message has no file. A file name or heading that itself holds a value is redacted.
+    ``is_maskable`` means that the leak is an error only where it is new.
     """
 
     file: str
@@ -52,6 +63,7 @@ class Leak:
     cell: str | None = None
     sheet: str | None = None
     where: str | None = None
+    is_maskable: bool = False
 
     @property
     def is_error(self) -> bool:

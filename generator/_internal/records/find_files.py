@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import field, replace
 from functools import partial
@@ -17,7 +17,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import MAPPING_FILE, WORDS
-from generator._internal.model.village import Township, Village
+from generator._internal.model.village import Contact, Township, Village
 from generator._internal.records.guest_tables import is_guest
 from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.source_file import SourceFile
@@ -121,11 +121,17 @@ class County:
 
 
 def office_phones(config: CountyConfig, county: County) -> list[str]:
-    """Return the contact phone numbers of the county, its townships and its villages, which are public."""
+    """Return the public phone numbers of the county, its townships and villages, and its e-mail address."""
     contacts = [*config.settings.contacts]
     contacts += [contact for township in county.townships for contact in township.contacts]
     contacts += [contact for village in county.villages for contact in village.contacts]
-    return [contact.phone for contact in contacts]
+    return public_contacts(config, contacts)
+
+
+def public_contacts(config: CountyConfig, contacts: Iterable[Contact]) -> list[str]:
+    """Return the phone numbers of ``contacts``, and the address to which villagers may send questions."""
+    email = config.settings.asking.email
+    return [*(contact.phone for contact in contacts), *([email] if email else [])]
 
 
 def walk_county(config: CountyConfig, memory: object = None) -> County:

@@ -43,6 +43,8 @@ class RecordPath:
     # The county in which a public table's mappings are looked up, unless those of one version are given.
     config: CountyConfig | None = field(default=None, compare=False, repr=False)
     mappings: Sequence[ColumnMapping] | None = field(default=None, compare=False, repr=False)
+    # The path of the version that is read, if that is not ``path``.
+    stored_as: str = field(default="", compare=False, repr=False)
 
     def holding(self, content: bytes | None) -> RecordPath:
         """Return a copy assigned to the ``guest`` item if ``content`` has its columns; else this path."""
@@ -74,19 +76,16 @@ class RecordPath:
         return record_title(self.item, self.stem)
 
     def saved_as(self, path: str) -> RecordPath:
-        """Return a copy with the suffix of ``path``, to read a version that was stored in another format.
+        """Return a copy with the name and format of ``path``, to read a version that was stored there.
 
         The path is returned unchanged if its item is unknown or private, or does not accept that format.
         """
         suffix = format_of(path)
-        if (
-            self.item is None
-            or self.item.is_private
-            or suffix not in self.item.formats
-            or suffix == format_of(self.path)
-        ):
+        if self.item is None or self.item.is_private or suffix not in self.item.formats or path == self.path:
             return self
-        return replace(self, path=f"{self.path.rpartition('.')[0]}.{suffix}")
+        if suffix == format_of(self.path):
+            return replace(self, stored_as=path)
+        return replace(self, path=f"{self.path.rpartition('.')[0]}.{suffix}", stored_as=path)
 
 
 def record_title(item: DisclosureItem, stem: str) -> str:

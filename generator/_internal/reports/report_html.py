@@ -7,6 +7,7 @@ from itertools import groupby
 from pathlib import Path
 
 from generator._internal.model.finding import Finding
+from generator._internal.privacy.printed_paths import without_personal_paths
 from generator._internal.reports.finding_text import severity_word, where_of
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.system.text_templates import render_template
@@ -32,4 +33,4 @@ def html_report(findings: Collection[Finding], title: str, summary: str) -> str:
 
 def printable_text(text: str) -> str:
     """Return text that XML and every viewer can hold; ``format`` words it for a report's reader."""
-    return _UNPRINTABLE.sub("\ufffd", format(text))
+    return _UNPRINTABLE.sub("\ufffd", without_personal_paths(format(text)))

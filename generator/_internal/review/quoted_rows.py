@@ -13,13 +13,14 @@ from generator._internal.config.county_config import mask_digits
 from generator._internal.diff.file_diff import LIST_COUNT, LIST_DIGEST, TableChange, list_total_title
 from generator._internal.diff.manual_changes import largest_of, with_typed_openings
 from generator._internal.diff.plain_cells import amounts_in, is_plain
-from generator._internal.diff.redaction import NO_OFFICES, redact_text
+from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
 from generator._internal.formats.cells.article_numbers import read_label
 from generator._internal.formats.cells.header_names import SERIAL
 from generator._internal.history.corrections.cell_values import value_text
 from generator._internal.messages import N_, NP_, _, join_texts, translate_message, translate_term
 from generator._internal.model.item import STATUTORY_POSTS, DisclosureItem, Field, TableSchema
+from generator._internal.privacy.detectors.masking import NO_OFFICES
 
 _NO_LETTERS = re.compile(r"[\W\d]+")
 _FREE_TEXT = Field("", "string", {})

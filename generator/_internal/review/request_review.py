@@ -13,7 +13,7 @@ from generator._internal.messages import _, ngettext
 from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.model.reading import Reading
 from generator._internal.model.resource import MAPPING_FILE, WORDS
-from generator._internal.privacy.detectors.named_facts import without_any_name
+from generator._internal.privacy.detectors.masking import without_any_name
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.record_path import RecordPath, parse_record_path, stored_subject
 from generator._internal.reports.brought_findings import Proposal

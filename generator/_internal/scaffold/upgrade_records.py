@@ -27,9 +27,9 @@ from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource, only_held_back
 from generator._internal.model.shown_records import READER, VILLAGE, read_aspects
 from generator._internal.model.village import Village
-from generator._internal.privacy.scan.privacy_gate import finding_of
+from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator._internal.records.commitment_file import commitment_text
-from generator._internal.records.find_files import VillageFiles, list_files, walk_county
+from generator._internal.records.find_files import County, VillageFiles, list_files, walk_county
 from generator._internal.records.row_doubts import NOTE
 from generator._internal.records.stored_files import format_of
 from generator._internal.reports.county_check import CheckJob, CheckWorker
@@ -61,6 +61,8 @@ class RecordsUpgrade:
     doubts: tuple[Finding, ...] = ()
     # The paths of the published texts and tallies whose pages someone should compare with their files.
     to_review: tuple[str, ...] = ()
+    # Stored personal text that pages mask, and that only a purge removes from the history.
+    to_purge: tuple[Finding, ...] = ()
 
 
 def upgraded_config(root: Path, upgrade: Upgrade) -> CountyConfig:
@@ -93,7 +95,14 @@ def plan_records(config: CountyConfig, as_of: date) -> RecordsUpgrade:
         tuple(table for plan in plans for table in plan.reread),
         tuple(doubt for plan in plans for doubt in plan.doubts),
         tuple(path for plan in plans for path in plan.to_review),
+        _to_purge(config, county, as_of),
     )
+
+
+def _to_purge(config: CountyConfig, county: County, as_of: date) -> tuple[Finding, ...]:
+    """Return the maskable text in the public files, whether or not a publication has logged them."""
+    leaks = PrivacyGate(config, county.townships, as_of).maskable_leaks(county.villages)
+    return tuple(map(finding_of, leaks))
 
 
 def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgrade:

@@ -18,7 +18,7 @@ from generator._internal.checks.books.named_party import is_business, is_go_betw
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, ngettext, translate_message
 from generator._internal.model.table import ZERO
-from generator._internal.privacy.detectors.named_facts import masked_text
+from generator._internal.privacy.detectors.masking import masked_text
 from generator._internal.records.marks_file import Mark
 from generator._internal.reports.report_html import render_report
 from generator._internal.system.lazy_regex import lazy_regex

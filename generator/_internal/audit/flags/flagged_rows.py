@@ -25,7 +25,7 @@ from generator._internal.model.receipt import ROLE
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.privacy.detectors.detect_personal_data import detect
-from generator._internal.privacy.detectors.named_facts import masked_cells, named_hits, without_any_name
+from generator._internal.privacy.detectors.masking import maskable_hits, masked_cells, without_any_name
 from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
 _MOST_TABLES = 1_000
@@ -181,7 +181,7 @@ def without_names_of(rows: Iterable[Row], message: str) -> str:
         for row in rows:
             fields = row.table.schema.fields
             cells = [(field.name, row.text(field.name)) for field in fields if field.type == "string"]
-            for index, hit in named_hits(cells):
+            for index, hit in maskable_hits(cells):
                 message = masked_message(message, cells[index][1][hit.start : hit.end], hit.mask)
             if row.resource.item.is_private and len(name := row.role("person")) > 1:
                 message = masked_message(message, name, "某某")

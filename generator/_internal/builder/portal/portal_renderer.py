@@ -15,6 +15,7 @@ from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
 from generator._internal.model.site import TITLES, File, Page, Site, page_path
 from generator._internal.model.village import Township, Village
+from generator._internal.privacy.redact.mask_pages import PageMasker
 from generator._internal.reports.village_summaries import VillageSummary, digest_of_villages
 from generator._internal.site.audit_editions import AuditEdition, audit_editions
 from generator._internal.site.cached_parts import CachedPageGroup, LazyPage, Remember
@@ -148,9 +149,9 @@ class PortalRenderer:
         return tuple({file.path: file for file in (*linked, *self._assets, *ours)}.values())
 
     def _own_pages(self, site: Site) -> CachedPageGroup:
-        return CachedPageGroup(
-            f"{site.top}own pages", site.nav, lambda: own_pages(self._page_renderer.own_site, site.top)
-        )
+        masker = PageMasker(self._config, self._context.as_of)
+        pages = partial(own_pages, self._page_renderer.own_site, site.top, masker)
+        return CachedPageGroup(f"{site.top}own pages", (site.nav, masker.exceptions), pages)
 
     def _titles(self, prefix: str) -> TitlesOf:
         return partial(self._titles_at, self._context.site / prefix)

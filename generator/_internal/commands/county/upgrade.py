@@ -215,6 +215,13 @@ def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
         )
     for doubt in records.doubts:
         yield "  " + line_with_file(masked(doubt))
+    if records.to_purge:
+        yield _(
+            "These places hold personal data that this version refuses in new text. "
+            "The tables and pages stay online without it:"
+        )
+    for leak in records.to_purge:
+        yield "  " + line_with_file(masked(leak))
     if records.errors:
         yield _(
             "These published records fail the new version's checks "

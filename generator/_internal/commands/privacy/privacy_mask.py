@@ -12,6 +12,7 @@ from generator._internal.commands.terminal import say, warn
 from generator._internal.config.staff_language import county_around
 from generator._internal.messages import N_, _
 from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.county_context import offices_at
 from generator._internal.privacy.redact.mask_files import masked_file
 from generator._internal.system.atomic_write import write_atomic
 
@@ -34,7 +35,7 @@ def mask(files: tuple[Path, ...]) -> None:
         root = county_around(path.parent) or path.parent
         is_allowed = load_allowances(root).of_file(path.relative_to(root).as_posix(), day)
         content = path.read_bytes()
-        masked = masked_file(path.name, content, is_allowed)
+        masked = masked_file(path.name, content, is_allowed, offices_at(root))
         if masked is None:
             needs_manual_edit = True
             warn(

@@ -21,10 +21,10 @@ from generator._internal.messages import WORDING, _, join_texts, translate_messa
 from generator._internal.messages.findings.privacy_findings import describe_location
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import detect, office_lines
-from generator._internal.privacy.detectors.named_facts import masked_text
+from generator._internal.privacy.detectors.masking import masked_text
 from generator._internal.privacy.detectors.person_names import names_person
 from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.leaks import NAMED_KINDS, Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.listed_names import names_listed
 from generator._internal.privacy.scan.scan_message import names_listed_person, scan_message
@@ -87,7 +87,8 @@ def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
         raise GitRefusedError(
             _("{what} contains line breaks or invisible characters; write it on one line").format(what=what)
         )
-    if (masked := masked_text(line)) != line and not detect(masked):
+    masked = masked_text(line)
+    if any(hit.kind in NAMED_KINDS for hit in detect(line)) and not detect(masked):
         message = _(
             "{what} names somebody who is ill, receives relief or is a child, "
             "and would stay in the history for good. You could write: {masked}"
@@ -161,8 +162,8 @@ def reject_personal_data(
     scanner = LeakScanner(office_lines([*office_phones(config, county), *phones]))
     candidates: list[Leak] = []
     for name, content in files.items():
-        candidates += scanner.scan_name(name)
         is_new = new_against_file(config.root / name)
+        candidates += scanner.scan_name(name, is_new=is_new)
         candidates += scanner.scan(name, read_file(name, content), is_content=True, is_new=is_new)
     candidates += scan_message(message)
     leaks = [leak for leak in allowlist.keep(candidates, day) if leak.is_error]

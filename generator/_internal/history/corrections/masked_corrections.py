@@ -19,7 +19,7 @@ from generator._internal.messages import translate_message
 from generator._internal.privacy.detectors.named_facts import names_and_facts
 from generator._internal.system.lazy_regex import lazy_regex
 
-MASK = lazy_regex("(?:[某*＊×Xx○〇□■]|不公开)+")
+MASK = lazy_regex("(?:[某*＊×Xx○〇□■]|不公开|withheld)+")
 _WORDS = lazy_regex("[\u3400-\u9fff·]+")
 _LEAST_SIMILARITY = 0.3
 

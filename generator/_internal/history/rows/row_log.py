@@ -32,7 +32,8 @@ from generator._internal.model.resource import Package, without_lists
 from generator._internal.model.spoken_references import is_sayable
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
-from generator._internal.privacy.detectors.named_facts import names_and_facts, without_any_name
+from generator._internal.privacy.detectors.masking import without_any_name
+from generator._internal.privacy.detectors.named_facts import names_and_facts
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.record_path import RecordPath, parse_record_path

@@ -35,10 +35,13 @@ from generator._internal.model.table import Table
 from generator._internal.model.village import Township, Village
 from generator._internal.privacy.allowlist import Allowlist
 from generator._internal.privacy.detectors.detect_personal_data import detect_row, office_lines
+from generator._internal.privacy.detectors.named_facts import TITLE
+from generator._internal.privacy.extractors.titles import table_titles
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
+from generator._internal.records.find_files import public_contacts
 from generator._internal.records.overlapping_ledgers import overlap_finding
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.stated_books import with_book_in_name
@@ -67,11 +70,11 @@ class StagedTable:
 def public_phone_numbers(
     village: Village | None, townships: Sequence[Township], config: CountyConfig
 ) -> frozenset[str]:
-    """Return the office telephone numbers that are public for ``village``."""
+    """Return the offices' phone numbers and e-mail address that are public for ``village``."""
     contacts = [*config.settings.contacts]
     contacts += [c for t in townships for c in t.contacts if village is None or t.folder == village.township]
     contacts += village.contacts if village is not None else ()
-    return office_lines([contact.phone for contact in contacts])
+    return office_lines(public_contacts(config, contacts))
 
 
 def privacy_findings(
@@ -80,10 +83,14 @@ def privacy_findings(
     """Yield each leak in the cells of a draft: the finding, the record's index and the column."""
     names = [column.name for column in draft.item.schema.fields]
     is_new = new_against_file(target.path)
+    titles = [(TITLE, title) for title in table_titles(target.display_path)]
     for index, record in enumerate(draft.records):
         cells = [(name, record.cells[name]) for name in names]
         reported: set[Leak] = set()
-        for position, hit in detect_row(cells, offices=offices):
+        for position, hit in detect_row(cells, offices=offices, beside=titles):
+            # The scan of the commit reports a name in the file's name.
+            if position >= len(cells):
+                continue
             severity = Severity.ERROR if hit.mask and is_new(cells[position][1]) else hit.severity
             leak = Leak(target.display_path, hit.kind, severity, index + 2, names[position])
             if (hit.mask and leak in reported) or not list(allowlist.keep([leak], day)):

@@ -16,7 +16,7 @@ from generator._internal.messages import translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import detect
-from generator._internal.privacy.detectors.named_facts import IsAllowed, masked_cells
+from generator._internal.privacy.detectors.masking import IsAllowed, masked_cells
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 
 

@@ -12,10 +12,10 @@ _CONFIRM = N_(
     "Delete it. If it really must be published, the person responsible should check it and add it to site_config/privacy_allow.yaml, with the reason and their role"
 )
 _NO_NAME = N_(
-    "Replace the name with “某某” (a placeholder): press “Mask the names” at the desk, import with --mask-names, or run cunwu privacy mask on the file. If this is not a name, or it must be public, the person responsible should add it to site_config/privacy_allow.yaml"
+    "Replace the name with “(name withheld)”, or with “某某” in Chinese: press “Mask the names” at the desk, import with --mask-names, or run cunwu privacy mask on the file. If this is not a name, or it must be public, the person responsible should add it to site_config/privacy_allow.yaml"
 )
 _NO_NAME_AT_DESK = N_(
-    "Replace the name with “某某”; if this is not a name, or it must be public, tell the county"
+    "Replace the name with “(name withheld)”, or with “某某” in Chinese; if this is not a name, or it must be public, tell the county"
 )
 _MASK = N_("Use the same format for the whole column, or delete the column")
 MOVE_LIST = N_(
@@ -65,6 +65,13 @@ KINDS: dict[str, Wording] = {
         at_desk=N_(
             "If it is a home number, delete it; if it is an office number, enter it under “List a number”"
         ),
+    ),
+    "contact": Wording(
+        N_("Contains an e-mail address, a WeChat ID or a foreign phone number"),
+        N_(
+            "Delete it. To publish an office's phone number, add it under contacts in village.yaml. To publish an office's e-mail address, set asking.email or add it to site_config/privacy_allow.yaml"
+        ),
+        at_desk=N_("Delete it; if it belongs to an office and must be public, tell the county"),
     ),
     "plate": Wording(N_("Contains a licence plate number"), _NUMBER),
     "masked-id": Wording(
@@ -215,6 +222,13 @@ PREFIXES: dict[str, str] = {
 
 IN_PICTURE = N_(
     "Black it out first, either at the desk when you attach the receipt or with cunwu attach --redact. If it cannot be blacked out in a PDF, save that page as an image and attach the image"
+)
+IN_FILE_NAME = N_(
+    "Rename it with git mv, and leave the person out, as in “2026-10 special account.csv”. A file's name stays in the history"
+)
+IN_MESSAGE = N_("Leave the person out of the message, and say only what was changed")
+IF_STORED = N_(
+    "Pages do not show it, but once it is pushed it stays in the repository's history; ask the administrator to remove it with cunwu privacy purge"
 )
 
 

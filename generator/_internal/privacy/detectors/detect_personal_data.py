@@ -9,7 +9,7 @@ import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
-from itertools import accumulate, pairwise
+from itertools import accumulate, chain, pairwise
 
 from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.privacy.detectors.bank_cards import claim_account, claim_card
@@ -19,20 +19,22 @@ from generator._internal.privacy.detectors.check_digits import (
     is_mobile,
     is_old_citizen_id,
 )
+from generator._internal.privacy.detectors.contact_details import office_key
 from generator._internal.privacy.detectors.digit_runs import CELL, FAR, WIDE
-from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
+from generator._internal.privacy.detectors.english.addresses import address_hits
 from generator._internal.privacy.detectors.false_positives import is_part_of_date_or_amount, without_codes
 from generator._internal.privacy.detectors.id_documents import paper_hits, plate_hits
 from generator._internal.privacy.detectors.identity_numbers import Numbers, claim_identity
 from generator._internal.privacy.detectors.masked_values import MaskStyles, mask_hits
-from generator._internal.privacy.detectors.named_facts import Cells, possible_hits
+from generator._internal.privacy.detectors.masking import possible_hits
+from generator._internal.privacy.detectors.named_facts import Cells
 from generator._internal.privacy.detectors.normalise import normalise
 from generator._internal.privacy.detectors.number_labels import FREE_HEADING, NumberLabel, label_of_heading
 from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.privacy.detectors.personal_facts import people_hits
 from generator._internal.privacy.detectors.prefilter import may_match
 from generator._internal.privacy.detectors.telephones import claim_landline, claim_mobile
-from generator._internal.privacy.leaks import Match, error
+from generator._internal.privacy.leaks import ACCOUNT, CONTACT, NAMED_KINDS, Match, error
 
 __all__ = ["MaskStyles", "Match", "detect", "detect_row", "office_lines"]
 
@@ -73,54 +75,47 @@ Row = Sequence[tuple[str, str]]
 
 
 def office_lines(phones: Sequence[str]) -> frozenset[str]:
-    """Return office telephone numbers as bare digits, the form that ``offices`` arguments take."""
-    return frozenset(digits for phone in phones if (digits := re.sub("[^0-9]", "", normalise(phone))))
+    """Return the offices' phone numbers and e-mail addresses in the form that ``offices`` arguments take."""
+    return frozenset(filter(None, map(office_key, phones)))
 
 
 def detect(
     text: str, heading: str = "", *, offices: frozenset[str] = frozenset(), beside: Cells = ()
 ) -> list[Match]:
-    """Return what is personal in ``text``, in reading order.
-
-    ``heading`` is its column or key; ``offices`` are public telephones, as :func:`office_lines` puts them.
-    ``beside`` are the other fields of its record.
-    """
-    name_hits = [hit for index, hit in possible_hits([(heading, text), *beside]) if index == 0]
-    if not _needs_detectors(heading, text):
-        return name_hits
-    hits = _detect(text, heading, offices, has_person=is_person_heading(heading))
-    if not name_hits:
-        return hits
-    return sorted(
-        [*name_hits, *(hit for hit in hits if hit.kind not in NAMED_KINDS)], key=lambda hit: hit.start
-    )
+    """Return what :func:`detect_row` finds in one text, whose column or key is ``heading``."""
+    return [hit for index, hit in detect_row([(heading, text)], offices=offices, beside=beside) if index == 0]
 
 
 def detect_row(
-    cells: Sequence[tuple[str, str]], *, offices: frozenset[str] = frozenset()
+    cells: Cells, *, offices: frozenset[str] = frozenset(), beside: Cells = ()
 ) -> list[tuple[int, Match]]:
     """Return what is personal in a row of (heading, text), each hit with the index of its cell.
 
-    A number that is cut over neighbouring cells is a hit in each of them.
+    This is the verdict on every text, whatever carries it. ``offices`` are the public contacts, as
+    :func:`office_lines` returns them. ``beside`` are titles, or the other fields of a record. They count as
+    further cells, but only for what can be masked. A number that is cut over cells is a hit in each of them.
     """
     row = CELL.join(text for _, text in cells)
     is_sensitive = any(_is_sensitive_by_heading(heading, text) for heading, text in cells)
-    name_hits = possible_hits(cells)
+    maskable = possible_hits([*cells, *beside], offices)
     if not is_sensitive and not may_match(row):
-        return name_hits
+        return maskable
     has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
+    named_cells = {index for index, hit in maskable if hit.kind not in (ACCOUNT, CONTACT)}
     found: list[tuple[int, Match]] = []
     for index, (heading, text) in enumerate(cells):
         if (has_person and text) or _needs_detectors(heading, text):
             hits = _detect(text, heading, offices, has_person=has_person or is_person_heading(heading))
-            found.extend((index, hit) for hit in hits)
-    named_cells = {index for index, _hit in name_hits}
-    found = [
-        *name_hits,
-        *(pair for pair in found if pair[0] not in named_cells or pair[1].kind not in NAMED_KINDS),
-    ]
+            found += [(index, hit) for hit in hits if index not in named_cells or hit.kind not in NAMED_KINDS]
     cells_with_error = {index for index, hit in found if hit.is_error}
-    found.extend((index, hit) for index, hit in split_hits(cells, offices) if index not in cells_with_error)
+    if len(cells) > 1:
+        found += [(index, hit) for index, hit in split_hits(cells, offices) if index not in cells_with_error]
+    # A number that is refused anyway needs no second finding as a contact detail.
+    refused = {(index, at) for index, hit in found if hit.is_error for at in range(hit.start, hit.end)}
+    for index, hit in maskable:
+        is_contact = hit.kind in (ACCOUNT, CONTACT)
+        if not is_contact or refused.isdisjoint((index, at) for at in range(hit.start, hit.end)):
+            found.append((index, hit))
     return sorted(found, key=lambda key: (key[0], key[1].start))
 
 
@@ -146,7 +141,8 @@ def _needs_detectors(heading: str, text: str) -> bool:
 def _detect(text: str, heading: str, offices: frozenset[str], *, has_person: bool) -> list[Match]:
     normalised = without_codes(normalise(text))
     label = label_of_heading(heading)
-    return _without_overlaps(_all_hits(normalised, heading, label, offices, has_person=has_person))
+    hits = _all_hits(normalised, heading, label, offices, has_person=has_person)
+    return _without_overlaps(chain(hits, address_hits(text, heading, has_person=has_person)))
 
 
 def _all_hits(

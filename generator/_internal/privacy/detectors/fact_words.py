@@ -1,4 +1,4 @@
-"""Keywords that indicate sensitive facts: an illness, welfare status, or being a minor.
+"""Chinese keywords that indicate sensitive facts: an illness, welfare status, or being a minor.
 
 In the names of this module, a "fact" is one occurrence of such a keyword.
 """
@@ -6,17 +6,12 @@ In the names of this module, a "fact" is one occurrence of such a keyword.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator
 
+from generator._internal.privacy.detectors.english.keywords import may_have_keyword
 from generator._internal.privacy.detectors.word_search import by_rare_char
-from generator._internal.privacy.leaks import Match, warning
+from generator._internal.privacy.leaks import HEALTH, MINOR, WELFARE, Match, warning
 from generator._internal.system.lazy_regex import lazy_regex
-
-HEALTH = "health"
-MINOR = "minor"
-WELFARE = "welfare"
-# The kinds of leak that link a name to a keyword. Where several apply, the first is reported.
-NAMED_KINDS = (HEALTH, MINOR, WELFARE)
 
 _CHILD_AGE = "(?:1[0-7]|[0-9]|十[一二三四五六七]?|[一二两三四五六七八九])"
 _WORDS = {
@@ -65,23 +60,23 @@ _PERSONAL_PAYMENT = lazy_regex(".{0,8}(?:报销|理赔|赔付|阳性)")
 
 
 def may_state_facts(text: str) -> bool:
-    """Return whether a text, even a whole file, may contain a keyword."""
-    return _TRACE.search(text) is not None
+    """Return whether a text, even a whole file, may contain a keyword of either language."""
+    return _TRACE.search(text) is not None or may_have_keyword(text)
 
 
-def rows_with_facts(columns: Iterable[Sequence[str]]) -> list[int]:
-    """Return the rows of a table that may contain a keyword; most columns are ruled out whole."""
-    likely = [column for column in columns if may_state_facts("\n".join(set(column)))]
-    return sorted({row for column in likely for row, text in enumerate(column) if may_state_facts(text)})
-
-
-def lines_with_facts(text: str) -> Iterator[str]:
-    """Yield the lines of a file that may contain a keyword."""
+def lines_with_facts(text: str) -> list[str]:
+    """Return the lines of a file that may contain a keyword of either language."""
+    if may_have_keyword(text):
+        # A phrase may be broken over the lines of a quoted cell, so those lines are returned too.
+        lines = (f"{line}\n" for line in text.split("\n"))
+        return [line for line in lines if may_state_facts(line) or line.count('"') % 2]
+    found = []
     end = 0
     while match := _TRACE.search(text, end):
         start = text.rfind("\n", 0, match.start()) + 1
         end = text.find("\n", match.end()) + 1 or len(text)
-        yield text[start:end]
+        found.append(text[start:end])
+    return found
 
 
 def stated_facts(text: str) -> Iterator[Match]:

@@ -50,8 +50,20 @@ _TABLE: dict[int, str] = {
     **dict.fromkeys(map(ord, _LETTER_X), "X"),
     0xFF0D: "-",
 }
+# The traditional forms of the commonest characters of these words, and of names.
+_SIMPLIFIED = str.maketrans(
+    "殘傷療癱聾貧兒歲難術癲結腎腦發級學養對問戶領張劉陳楊黃趙吳孫馬羅鄭謝許"
+    "韓馮鄧蕭葉蘇呂盧鍾譚陸賈韋鄒龍萬錢嚴國華偉東軍強麗鳳蘭紅雲榮貴興義順慶寶豔",
+    "残伤疗瘫聋贫儿岁难术癫结肾脑发级学养对问户领张刘陈杨黄赵吴孙马罗郑谢许"
+    "韩冯邓萧叶苏吕卢钟谭陆贾韦邹龙万钱严国华伟东军强丽凤兰红云荣贵兴义顺庆宝艳",
+)
 
 
 def normalise(text: str) -> str:
     """Return ``text`` normalised, with its length unchanged."""
     return text.translate(_TABLE)
+
+
+def plain_text(text: str) -> str:
+    """Return a text as Chinese words and names are searched in it, with its length unchanged."""
+    return normalise(text).translate(_SIMPLIFIED)

@@ -6,9 +6,9 @@ from bisect import bisect_right
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from generator._internal.privacy.detectors.fact_words import WELFARE, stated_facts
+from generator._internal.privacy.detectors.fact_words import stated_facts
 from generator._internal.privacy.detectors.person_names import named_persons
-from generator._internal.privacy.leaks import Match, warning
+from generator._internal.privacy.leaks import WELFARE, Match, warning
 from generator._internal.system.lazy_regex import lazy_regex
 
 _SCHOOL = lazy_regex(

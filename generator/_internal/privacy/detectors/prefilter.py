@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 
-from generator._internal.privacy.detectors.fact_words import may_state_facts
+from generator._internal.privacy.detectors.english.addresses import may_have_address
 from generator._internal.privacy.detectors.id_documents import PLATE_PROVINCES
+from generator._internal.privacy.detectors.masking import may_need_mask
 from generator._internal.privacy.detectors.personal_facts import has_house_number
 from generator._internal.privacy.detectors.word_search import by_rare_char
 from generator._internal.system.lazy_regex import lazy_regex
@@ -103,8 +104,8 @@ _STAR, _LETTER, _LETTER_X = b"*AX"
 
 
 def may_match(text: str) -> bool:
-    """Return whether ``text`` may hold personal data, however it is split into cells."""
-    if _WORD.search(text) or "×" in text or _may_hold_number(text):
+    """Return whether ``text`` may hold personal data that has no mask, however it is split into cells."""
+    if _WORD.search(text) or "×" in text or _may_hold_number(text) or may_have_address(text):
         return True
     return any(
         has_house_number(text[max(0, match.start() - 16) : match.end() + 16])
@@ -157,4 +158,4 @@ def is_suspicious(text: str) -> bool:
 
     Meant for a whole file: when the answer is false, its cells need no scan.
     """
-    return "*" in text or may_match(text) or may_state_facts(text)
+    return "*" in text or may_match(text) or may_need_mask(text)

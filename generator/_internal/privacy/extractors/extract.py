@@ -25,8 +25,9 @@ from generator._internal.formats.text_piece import (
     with_location,
 )
 from generator._internal.model.site import AFTER
-from generator._internal.privacy.detectors.name_prefilter import may_name
+from generator._internal.privacy.detectors.masking import may_need_mask
 from generator._internal.privacy.detectors.prefilter import is_suspicious, may_match
+from generator._internal.privacy.detectors.row_prefilter import may_mask_table
 from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
 from generator._internal.privacy.extractors.html_text import hides_numbers, read_markup
 from generator._internal.privacy.extractors.json_text import (
@@ -36,6 +37,8 @@ from generator._internal.privacy.extractors.json_text import (
     without_repeats,
 )
 from generator._internal.privacy.extractors.markdown_text import read_as_shown, read_markdown
+from generator._internal.privacy.extractors.titles import name_title, with_titles
+from generator._internal.privacy.extractors.wrapped_text import read_wrapped, wrapped_paragraphs
 from generator._internal.privacy.extractors.yaml_text import read_yaml_masks, read_yaml_text
 from generator._internal.system.program_files import is_program_file
 
@@ -71,7 +74,9 @@ def read_file(
 
     Text that the cache ``clean_texts`` knows to be clean is skipped.
     """
-    yield from _FileExtractor(limits or Limits(), clean_texts, parse_yaml).read(name, content, 0)
+    extracted = _FileExtractor(limits or Limits(), clean_texts, parse_yaml).read(name, content, 0)
+    # A built site has only the rows of records, and these were scanned with their titles.
+    yield from with_titles(name, extracted) if clean_texts is None else extracted
 
 
 class _FileExtractor:
@@ -152,7 +157,7 @@ def extract_text(
     """Yield the pieces of a text that may hold personal data; the suffix of ``name`` picks the parser."""
     suffix = _suffix(name)
     if suffix in _JSON:
-        if _is_worth_reading(unescaped(text) if hides_letters(text) else text):
+        if is_suspicious(unescaped(text)):
             yield from read_json(without_repeats(text, is_suspicious), is_clean)
         return
     if suffix in (*_MARKDOWN, "txt"):
@@ -160,24 +165,26 @@ def extract_text(
     is_markup = suffix in _MARKUP or text[:200].lstrip().lower().startswith(
         ("<?xml", "<!doctype", "<html", "<svg")
     )
-    if is_markup or suffix in _MARKDOWN:
-        if _is_worth_reading(text) or hides_numbers(text):
-            yield from read_markup(text) if is_markup else read_markdown(text)
-        return
-    is_table = suffix in ("csv", "tsv")
-    may_hold_leak = may_match(text if is_table else _without_digests(text)) or may_name(
-        text, is_table=is_table
-    )
-    if suffix in ("yaml", "yml"):
-        if may_hold_leak or "\\" in text:
+    # Tags, emphasis, escapes and line breaks can part any word, so no shortcut can judge such a source.
+    if is_markup:
+        yield from read_markup(text)
+    elif suffix in _MARKDOWN:
+        yield from read_markdown(text)
+    elif suffix in ("csv", "tsv"):
+        if name_title(name) or may_match(text) or may_mask_table(text):
+            yield from read_csv_cells(text, is_tsv=suffix == "tsv")
+        elif "*" in text:
+            yield from read_masks(text, is_tsv=suffix == "tsv")
+    elif suffix in ("yaml", "yml"):
+        plain = _without_digests(text)
+        if "\\" in text or name_title(name) or may_match(plain) or may_need_mask(plain):
             yield from read_yaml_text(text, parse_yaml)
         elif "*" in text:
             yield from read_yaml_masks(text)
-    elif is_table:
-        if may_hold_leak or "*" in text:
-            yield from (read_csv_cells if may_hold_leak else read_masks)(text, is_tsv=suffix == "tsv")
-    elif may_hold_leak or "*" in text:
-        yield from lines_of(text)
+    elif is_suspicious(_without_digests(text)):
+        yield from read_wrapped(text) if suffix == "txt" else lines_of(text)
+    elif suffix == "txt":
+        yield from wrapped_paragraphs(text)
 
 
 def _without_digests(text: str) -> str:
@@ -204,10 +211,6 @@ def _suffix(name: str) -> str:
 def may_hold_personal_data(text: str, prefilter: Callable[[str], bool] = may_match) -> bool:
     """Return whether a text may hold more than masked names, even split by tags or written as escapes."""
     return prefilter(text) or hides_numbers(text) or hides_letters(text)
-
-
-def _is_worth_reading(text: str) -> bool:
-    return "*" in text or may_match(text)
 
 
 def _is_image(content: bytes) -> bool:

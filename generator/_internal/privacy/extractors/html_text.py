@@ -11,6 +11,7 @@ from html import unescape
 from typing import NamedTuple
 
 from generator._internal.formats.text_piece import Extracted, Piece, Row
+from generator._internal.privacy.detectors.masking import may_need_mask
 from generator._internal.system.lazy_regex import lazy_regex
 
 # Tags inside a line of text: a number goes on across them.
@@ -59,8 +60,8 @@ def _read_tag(inside: str) -> _Tag:
     if "=" in inside:
         for match in _ATTRIBUTE.finditer(inside):
             value = match[2] or match[3] or match[4]
-            # ASCII without digits is a class or a file name, not personal data.
-            if value and not (value.isascii() and _DIGIT_OR_MARK.search(value) is None):
+            # ASCII without digits is mostly a class or a file name, not personal data.
+            if value and (not value.isascii() or _DIGIT_OR_MARK.search(value) or may_need_mask(value)):
                 texts.append((unescape(value), match.start(), f"attribute:{match[1]}"))
         rest = _ATTRIBUTE.sub(" ", inside)
     if _DIGITS.search(rest):

@@ -8,8 +8,9 @@ from urllib.parse import unquote
 from generator._internal.formats.text_piece import Extracted, Piece, Row
 from generator._internal.model.size_limits import LIMITS
 from generator._internal.model.text_layout import styled_characters
-from generator._internal.privacy.detectors.prefilter import may_match
+from generator._internal.privacy.detectors.prefilter import is_suspicious
 from generator._internal.privacy.extractors.html_text import hides_numbers, read_markup
+from generator._internal.privacy.extractors.wrapped_text import wrapped_paragraphs
 from generator._internal.system.lazy_regex import lazy_regex
 
 # One pair of marks around a stretch of one line; stars that mask a number stand four together and stay.
@@ -21,6 +22,11 @@ _RULER = lazy_regex(r"\s*+\|?\s*+:?-++:?\s*+(?:\|\s*+:?-++:?\s*+)*+\|?\s*+$")
 
 def read_markdown(text: str) -> Iterator[Extracted]:
     """Yield the lines of a Markdown text; one with tags in it is read as markup as well."""
+    yield from _lines_and_rows(text)
+    yield from wrapped_paragraphs(_without_emphasis(text))
+
+
+def _lines_and_rows(text: str) -> Iterator[Extracted]:
     if "<!--" in text or "</" in text or hides_numbers(text):
         yield from read_markup(_without_emphasis(text))
         return
@@ -64,10 +70,10 @@ def read_as_shown(text: str) -> Iterator[Piece]:
         links |= {style.link: number for style in dict.fromkeys(line.layout.styles) if style.link}
         characters = styled_characters(line.text, line.layout)
         shown = "".join(character for character, style in characters if not style.is_address)
-        if shown not in sources[number - 1 : number] and may_match(shown):
-            yield Piece(shown, number, is_raw=True)
+        if shown not in sources[number - 1 : number] and is_suspicious(shown):
+            yield Piece(shown, number, is_raw=True, is_prose=True)
     for link, number in links.items():
-        yield Piece(unquote(link), number, is_raw=True)
+        yield Piece(unquote(link), number, is_raw=True, is_prose=True)
 
 
 def _without_emphasis(text: str) -> str:

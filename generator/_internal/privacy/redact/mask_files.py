@@ -1,4 +1,4 @@
-"""Rewrites a data file with sensitive names masked, leaving everything else unchanged."""
+"""Rewrites a data file with sensitive names and contact details masked, leaving everything else unchanged."""
 
 from __future__ import annotations
 
@@ -8,39 +8,60 @@ from generator._internal.formats.csv_text import format_csv, rows_as_written, sp
 from generator._internal.formats.decode_text import decode_or_none, encoded_like
 from generator._internal.formats.text_piece import Piece
 from generator._internal.model.item import FORMATS
-from generator._internal.privacy.detectors.named_facts import IsAllowed, hits_beside, masked_cells
+from generator._internal.privacy.detectors.masking import NO_OFFICES, IsAllowed, masked_cells
+from generator._internal.privacy.detectors.named_facts import TITLE
 from generator._internal.privacy.extractors.markdown_text import read_markdown
+from generator._internal.privacy.extractors.titles import table_titles, with_titles
 from generator._internal.privacy.extractors.yaml_text import read_yaml_text
 from generator._internal.privacy.leaks import Match
+from generator._internal.privacy.piece_hits import hits_in
 from generator._internal.records.stored_files import format_of
 
 _BOM = "\ufeff"
 
 
-def masked_file(name: str, content: bytes, is_allowed: IsAllowed) -> bytes | None:
-    """Return the file of a record with its names masked; None if it cannot be rewritten safely."""
+def masked_file(
+    name: str, content: bytes, is_allowed: IsAllowed, offices: frozenset[str] = NO_OFFICES
+) -> bytes | None:
+    """Return the file of a record, masked; None if it cannot be rewritten safely."""
     text = decode_or_none(content)
     suffix = format_of(name)
     if text is None or suffix not in FORMATS:
         return None
     text = text.removeprefix(_BOM)
-    masked = _masked_csv(text, is_allowed) if suffix == "csv" else _masked_document(text, suffix, is_allowed)
+    if suffix == "csv":
+        masked = _masked_csv(name, text, is_allowed, offices)
+    else:
+        masked = masked_document(name, text, is_allowed, offices)
     if masked is None or masked == text:
         return None if masked is None else content
     return encoded_like(masked, content)
 
 
-def _masked_csv(text: str, is_allowed: IsAllowed) -> str | None:
+def _masked_csv(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[str]) -> str | None:
     table = split_table(text)
     if table is None:
         return None
     separator, rows, position = table
     labels = rows[position] if position >= 0 else []
-    output = []
-    for index, (row, source) in enumerate(rows_as_written(text, separator)):
+    titles = [(TITLE, title) for title in table_titles(name, text)]
+    written = list(rows_as_written(text, separator))
+    masked_rows = []
+    masked_titles: dict[str, str] = {}
+    for index, (row, _source) in enumerate(written):
         headings = labels if index > position else []
         cells = [(headings[n] if n < len(headings) else "", cell) for n, cell in enumerate(row)]
-        if (masked := masked_cells(cells, is_allowed)) == row:
+        beside = titles if index > position else []
+        masked = masked_cells([*cells, *beside], is_allowed, offices)
+        masked_rows.append(masked[: len(row)])
+        for (_heading, title), masked_title in zip(beside, masked[len(row) :], strict=True):
+            if masked_title != title:
+                masked_titles[title] = masked_title
+    for index in range(position):
+        masked_rows[index] = [masked_titles.get(cell, cell) for cell in masked_rows[index]]
+    output = []
+    for masked, (row, source) in zip(masked_rows, written, strict=True):
+        if masked == row:
             output.append(source)
             continue
         line = format_csv([masked], "\r\n", separator=separator).removesuffix("\r\n")
@@ -48,13 +69,15 @@ def _masked_csv(text: str, is_allowed: IsAllowed) -> str | None:
     return "".join(output)
 
 
-def _masked_document(text: str, suffix: str, is_allowed: IsAllowed) -> str | None:
+def masked_document(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[str]) -> str | None:
+    """Return a YAML, Markdown or plain text, masked; None if it cannot be rewritten safely."""
     lines = text.split("\n")
-    for piece, hit in _hits(text, suffix, is_allowed):
+    for piece, hit in _hits(name, text, is_allowed, offices):
         value = piece.text[hit.start : hit.end]
         first = (piece.line_at(hit.start) or 1) - 1
         # The line of a part of a folded or quoted text is not always known.
-        number = next((n for n in range(first, len(lines)) if value in lines[n]), None)
+        last = first + 1 if piece.is_prose else len(lines)
+        number = next((n for n in range(first, last) if value in lines[n]), None)
         if number is not None:
             before, found, after = lines[number].partition(f"{piece.column}:")
             if value in after:
@@ -63,13 +86,16 @@ def _masked_document(text: str, suffix: str, is_allowed: IsAllowed) -> str | Non
                 lines[number] = lines[number].replace(value, hit.mask, 1)
     masked = "\n".join(lines)
     # A name that is broken over two lines, or written as escapes, is still there.
-    return None if any(_hits(masked, suffix, is_allowed)) else masked
+    return None if any(_hits(name, masked, is_allowed, offices)) else masked
 
 
-def _hits(text: str, suffix: str, is_allowed: IsAllowed) -> Iterator[tuple[Piece, Match]]:
+def _hits(
+    name: str, text: str, is_allowed: IsAllowed, offices: frozenset[str]
+) -> Iterator[tuple[Piece, Match]]:
     # In a record, a row of a Markdown table is one line of text.
-    for piece in read_yaml_text(text) if suffix == "yaml" else read_markdown(text.replace("|", " ")):
-        if isinstance(piece, Piece):
-            for hit in hits_beside(piece.text, piece.column or "", piece.beside):
-                if not is_allowed(piece.column or "", hit.kind):
+    pieces = read_yaml_text(text) if format_of(name) == "yaml" else read_markdown(text.replace("|", " "))
+    for extracted in with_titles(name, pieces):
+        if isinstance(extracted, Piece):
+            for piece, hit in hits_in(extracted, offices):
+                if hit.mask and not is_allowed(piece.column or "", hit.kind):
                     yield piece, hit

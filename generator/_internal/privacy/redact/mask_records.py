@@ -1,4 +1,4 @@
-"""Masks the names in a village's data that are linked to an illness, welfare or a minor.
+"""Masks contact details in a village's data, and names that are linked to an illness, welfare or a minor.
 
 Pages, search, feeds, downloads, posters and exports all take their text from what this returns. The checks
 run before it, on the true text, so that masking holds no table back.
@@ -19,24 +19,28 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Publication, Resource
 from generator._internal.model.table import Table
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
-from generator._internal.privacy.detectors.fact_words import NAMED_KINDS, may_state_facts, rows_with_facts
-from generator._internal.privacy.detectors.name_prefilter import may_name
-from generator._internal.privacy.detectors.named_facts import (
-    NO_NAME,
+from generator._internal.privacy.county_context import offices_at
+from generator._internal.privacy.detectors.contact_details import may_hold_contact
+from generator._internal.privacy.detectors.masking import (
+    NO_OFFICES,
     IsAllowed,
+    maskable_hits,
     masked_cells,
     masked_text,
-    named_hits,
+    may_need_mask,
     without_any_name,
 )
-from generator._internal.privacy.leaks import LISTED_NAME
+from generator._internal.privacy.detectors.named_facts import TITLE, Cells
+from generator._internal.privacy.detectors.row_prefilter import may_mask_table, rows_to_mask
+from generator._internal.privacy.extractors.titles import table_titles
+from generator._internal.privacy.leaks import ACCOUNT, CONTACT, LISTED_NAME, NAMED_KINDS
 from generator._internal.privacy.redact.mask_files import masked_file
 
 
 def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillage:
     """Return the village as it may be shown, by the allowlist of the county at ``root``."""
     package = checked_village.package
-    masker = _VillageMasker(root, checked_village.as_of)
+    masker = _VillageMasker(root, package.village.folder, checked_village.as_of)
     resources = [masker.resource(resource) for resource in package.resources]
     lists = {resource.item.name for resource in package.resources if resource.item.is_private}
     lines = {
@@ -77,14 +81,20 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
 class _VillageMasker:
     """Masks the data of one village; the allowlist is read only if there is something to mask."""
 
-    def __init__(self, root: Path, day: date) -> None:
-        self._root, self._day = root, day
+    def __init__(self, root: Path, folder: str, day: date) -> None:
+        self._root = root
+        self._folder = folder
+        self._day = day
         self.has_hits = False
-        self._masked_values: set[str] = set()
+        self._masks: dict[str, str] = {}
 
     @cached_property
     def _allowlist(self) -> Allowlist:
         return load_allowances(self._root)
+
+    @cached_property
+    def _offices(self) -> frozenset[str]:
+        return offices_at(self._root, self._folder)
 
     def _is_allowed(self, path: str) -> IsAllowed:
         def is_allowed(column: str, kind: str) -> bool:
@@ -99,36 +109,34 @@ class _VillageMasker:
         ends = [
             entry.until
             for entry in entries
-            if entry.kind in (*NAMED_KINDS, LISTED_NAME) and entry.until is not None
+            if entry.kind in (*NAMED_KINDS, ACCOUNT, CONTACT, LISTED_NAME) and entry.until is not None
         ]
         return [end + timedelta(days=1) for end in ends if self._day <= end < date.max]
 
     def resource(self, resource: Resource) -> Resource:
         """Return a resource with its cells, and the bytes that are offered for download, masked."""
         content = resource.committed
-        is_table = not resource.item.is_document
-        # Only a canonical file has the headings and cells that are shown.
-        text = decode_or_none(content) if content and resource.table.written is None else None
-        # A document may write its text as escapes.
-        if text and (is_table or "\\" not in text) and not may_name(text, is_table=is_table):
+        titles = _titles_of(resource)
+        if not titles and _is_clean(resource):
             return resource
         is_allowed = self._is_allowed(resource.path)
-        table = self._table(resource.table, is_allowed)
-        parts = {name: self._table(part_table, is_allowed) for name, part_table in resource.parts.items()}
+        table = self._table(resource.table, titles, is_allowed)
+        parts = {name: self._table(part, titles, is_allowed) for name, part in resource.parts.items()}
         is_masked = table is not resource.table or any(parts[n] is not resource.parts[n] for n in parts)
-        if content and (is_masked or (not is_table and b"#" in content)):
-            content = masked_file(resource.path, content, is_allowed) or None
+        if content and (is_masked or (resource.item.is_document and b"#" in content)):
+            offices = self._offices_for(decode_or_none(content) or "")
+            content = masked_file(resource.path, content, is_allowed, offices) or None
         if not is_masked and content is resource.committed:
             return resource
         return replace(resource, table=table, parts=parts, committed=content, is_masked=True)
 
-    def _table(self, table: Table, is_allowed: IsAllowed) -> Table:
+    def _table(self, table: Table, titles: Cells, is_allowed: IsAllowed) -> Table:
         names = [f.name for f in table.schema.fields if f.type == "string" and f.name in table.texts]
         texts: dict[str, list[str]] = {}
         values: dict[str, list[object]] = {}
-        for row in rows_with_facts(table.texts[name] for name in names):
+        for row in range(len(table)) if titles else rows_to_mask(table.texts[name] for name in names):
             cells = [(name, table.texts[name][row]) for name in names]
-            for (name, text), masked in zip(cells, self._cells(cells, is_allowed), strict=True):
+            for (name, text), masked in zip(cells, self._cells([*cells, *titles], is_allowed), strict=False):
                 if masked != text:
                     if name not in texts:
                         texts[name] = list(table.texts[name])
@@ -138,24 +146,33 @@ class _VillageMasker:
             return table
         return replace(table, texts={**table.texts, **texts}, values={**table.values, **values})
 
-    def _cells(self, cells: list[tuple[str, str]], is_allowed: IsAllowed) -> list[str]:
-        hits = named_hits(cells)
-        self._masked_values.update(cells[index][1][hit.start : hit.end] for index, hit in hits)
-        return masked_cells(cells, is_allowed) if hits else [text for _name, text in cells]
+    def _cells(self, cells: Cells, is_allowed: IsAllowed) -> list[str]:
+        texts = [text for _name, text in cells]
+        if not maskable_hits(cells):
+            return texts
+        offices = self._offices_for("\n".join(texts))
+        for index, hit in maskable_hits(cells, offices):
+            self._masks[texts[index][hit.start : hit.end]] = hit.mask
+        return masked_cells(cells, is_allowed, offices)
+
+    def _offices_for(self, text: str) -> frozenset[str]:
+        """Return the public contacts; their files are read only for a text that may hold one."""
+        return self._offices if may_hold_contact(text) else NO_OFFICES
 
     def line(self, line: Publication, path: str, *, is_of_list: bool) -> Publication:
         """Return a line of publications.csv with its free texts masked; the note on a list names nobody."""
         note = without_any_name(line.note) if is_of_list and line.note else line.note
         if note != line.note and not self._is_allowed(path)("说明", LISTED_NAME):
-            line = replace(line, note=note)
+            line = replace(line, note=note, is_masked=True)
         texts = [line.prepared_by, line.reviewed_by, line.location, line.note, line.receipts]
-        if not may_state_facts("".join(texts)):
+        if not may_need_mask("\n".join(texts)):
             return line
         cells = list(zip(("编制", "审核", "地点", "说明", "票据"), texts, strict=True))
         prepared, reviewed, place, note, receipts = self._cells(cells, self._is_allowed(path))
-        return replace(
+        masked = replace(
             line, prepared_by=prepared, reviewed_by=reviewed, location=place, note=note, receipts=receipts
         )
+        return line if masked == line else replace(masked, is_masked=True)
 
     def findings(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """Return findings without what they quote of masked cells: pages show some, the audit site all."""
@@ -177,6 +194,28 @@ class _VillageMasker:
         )
 
     def _mask_quotation(self, text: str) -> str:
-        for value in sorted(self._masked_values, key=lambda value: (-len(value), value)):
-            text = text.replace(value, NO_NAME) if value in text else text
-        return masked_text(text) if may_state_facts(text) else text
+        for value in sorted(self._masks, key=lambda value: (-len(value), value)):
+            text = text.replace(value, self._masks[value]) if value in text else text
+        return masked_text(text, self._offices_for(text)) if may_need_mask(text) else text
+
+
+def _titles_of(resource: Resource) -> Cells:
+    """Return the titles of a public record's file, as further cells of its rows."""
+    if resource.item.is_private:
+        return ()
+    # A canonical file has no line above its heading.
+    has_lines_above = resource.table.written is not None and not resource.item.is_document
+    text = decode_or_none(resource.committed or b"") if has_lines_above else ""
+    return [(TITLE, title) for title in table_titles(resource.path, text or "")]
+
+
+def _is_clean(resource: Resource) -> bool:
+    """Return whether a look at a record's whole file shows that nothing in it needs a mask."""
+    # Only a canonical file has the headings and cells that are shown.
+    text = decode_or_none(resource.committed or b"") if resource.table.written is None else None
+    if not text:
+        return False
+    if not resource.item.is_document:
+        return not may_mask_table(text)
+    # A document may write its text as escapes.
+    return "\\" not in text and not may_need_mask(text)

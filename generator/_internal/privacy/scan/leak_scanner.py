@@ -24,16 +24,22 @@ from generator._internal.formats.text_piece import (
     joined,
 )
 from generator._internal.model.finding import Severity
-from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect, detect_row
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect
 from generator._internal.privacy.detectors.person_names import is_person
-from generator._internal.privacy.leaks import UNREADABLE, Leak, Match
+from generator._internal.privacy.file_names import name_hits, path_hits, starred, without_maskable
+from generator._internal.privacy.leaks import CONTACT, FILENAME, UNREADABLE, Leak, Match
+from generator._internal.privacy.piece_hits import hits_in
 from generator._internal.privacy.scan.shipped_schemas import is_shipped_schema
 from generator._internal.privacy.scan.stored_names import IsNew, never_new
 
 # Not the 某 of 张某: it stands for a name in every example and newspaper, and hides no number.
 _MASK = re.compile("[*＊×xX•●]")
 _NON_WORD = re.compile(r"\W+")
-_FILENAME = "filename"
+# These files name those who commit, sign or review, by the addresses that git's author lines have too.
+_OF_AUTHORS = re.compile(
+    rf"(?:.*/)?(?:site_config/(?:allowed_signers|people\.yaml)|CODEOWNERS|\.mailmap|{LOG}|purges/[^/]+|[^/]+\.pub)"
+)
 _MAX_CLEAN_HASHES = 100_000
 # The offices' numbers and the SHA-256 of each schema in which this process found neither a leak nor a mask.
 _clean_schemas: set[tuple[frozenset[str], bytes]] = set()
@@ -68,7 +74,7 @@ class LeakScanner:
     ) -> list[Leak]:
         """Return the leaks in the pieces extracted from ``file``, in reading order.
 
-        An unreadable part is an error in the county's records and a warning elsewhere. A name that can be
+        An unreadable part is an error in the county's records and a warning elsewhere. What can be
         masked is an error in a text that ``is_new``, since git would never forget it.
         """
         redacted_path = self.shown(file)
@@ -89,7 +95,7 @@ class LeakScanner:
                         redacted_path, extracted.kind, severity, where=self._redacted_cached(extracted.where)
                     )
                 )
-            elif isinstance(extracted, Piece) and extracted.is_raw:
+            elif isinstance(extracted, Piece) and (extracted.is_raw or extracted.is_prose):
                 raw.append(extracted)
             else:
                 # Clean texts are remembered: a schema's texts and headings recur in a hundred tables.
@@ -104,9 +110,12 @@ class LeakScanner:
             for hit in detect(piece.text, offices=self._offices):
                 key = (hit.kind, _matched_value(piece, hit))
                 # In raw bytes words occur by chance, so only whole identifiers count.
-                if hit.is_error and key not in reported:
+                counts = piece.is_prose if hit.mask else piece.is_raw and hit.is_error
+                if counts and key not in reported:
                     reported.add(key)
-                    found.append(self._leak(redacted_path, piece, hit))
+                    found.append(self._judged(redacted_path, piece, hit, is_new))
+        if found and _OF_AUTHORS.fullmatch(file):
+            return [leak for leak in found if leak.kind != CONTACT]
         return found
 
     def scan_schema(
@@ -130,15 +139,15 @@ class LeakScanner:
         """Return the error of a record that is not scanned, because it has too many rows to be published."""
         return Leak(self.shown(file), UNREADABLE, Severity.ERROR, where=TOO_MANY_ROWS)
 
-    def scan_name(self, file: str, where: str | None = None) -> Iterator[Leak]:
+    def scan_name(self, file: str, where: str | None = None, is_new: IsNew = never_new) -> Iterator[Leak]:
         """Yield the leaks in the name of a file and of its folders."""
-        for part in file.split("/"):
-            for hit in _name_hits(part, self._offices):
-                location = f"{where};{_FILENAME}" if where else _FILENAME
-                yield Leak(self.shown(file), hit.kind, hit.severity, where=location)
+        parts = file.split("/")
+        for index, hit in path_hits(file, self._offices):
+            piece = Piece(parts[index], where=joined(where or "", FILENAME))
+            yield self._judged(self.shown(file), piece, hit, is_new)
 
     def shown(self, file: str) -> str:
-        """Return a path with its personal data redacted."""
+        """Return a path with its identifiers redacted. Names are hidden only when a path is printed."""
         return "/".join(map(self._redacted_cached, file.split("/")))
 
     def scan_mask_styles(self) -> Iterator[Leak]:
@@ -157,12 +166,18 @@ class LeakScanner:
         is_new: IsNew,
     ) -> bool:
         """Add the leaks in a piece or a row to ``found``; return whether it has a leak or a mask."""
-        before = len(found)
-        for piece, hit in self._hits(extracted):
-            reported.add((hit.kind, _matched_value(piece, hit)))
-            leak = self._leak(redacted_path, piece, hit)
-            if hit.mask and is_new(piece.text):
-                leak = replace(leak, severity=Severity.ERROR)
+        has_hits = False
+        titles = extracted.titles if isinstance(extracted, Row) else ()
+        for piece, hit in hits_in(extracted, self._offices):
+            has_hits = True
+            key = (hit.kind, _matched_value(piece, hit))
+            # A name in a title is found again with every row that states a fact.
+            if piece in titles and key in reported:
+                continue
+            reported.add(key)
+            leak = self._judged(redacted_path, piece, hit, is_new)
+            if piece in titles:
+                leak = _without_title_name(leak, piece.text[hit.start : hit.end])
             # The names of one cell are masked together.
             if not hit.mask or found[-1:] != [leak]:
                 found.append(leak)
@@ -170,18 +185,16 @@ class LeakScanner:
             redacted_path, extracted.pieces if isinstance(extracted, Row) else (extracted,)
         )
         self._masked += is_masked
-        return is_masked or len(found) > before
+        return is_masked or has_hits
 
-    def _hits(self, extracted: Piece | Row) -> Iterator[tuple[Piece, Match]]:
-        if isinstance(extracted, Piece):
-            for hit in detect(
-                extracted.text, extracted.column or "", offices=self._offices, beside=extracted.beside
-            ):
-                yield extracted, hit
-            return
-        cells = [(piece.column or "", piece.text) for piece in extracted.pieces]
-        for index, hit in detect_row(cells, offices=self._offices):
-            yield extracted.pieces[index], hit
+    def _judged(self, file: str, piece: Piece, hit: Match, is_new: IsNew) -> Leak:
+        """Return the leak of a hit; one that can be masked is an error only in new text."""
+        leak = self._leak(file, piece, hit)
+        if not hit.mask:
+            return leak
+        return replace(
+            leak, severity=Severity.ERROR if is_new(piece.text) else leak.severity, is_maskable=True
+        )
 
     def _collect_masks(self, file: str, pieces: Sequence[Piece]) -> bool:
         """Collect the masked values of ``pieces`` for comparison; return whether there are any."""
@@ -202,31 +215,37 @@ class LeakScanner:
             hit.kind if hit else "",
             hit.severity if hit else Severity.ERROR,
             piece.line_at(hit.start if hit else 0),
-            self._redacted_cached(piece.column) if piece.column else None,
+            self.label(piece.column),
             piece.cell,
-            self._redacted_cached(piece.sheet) if piece.sheet else None,
-            self._redacted_cached(piece.where) if piece.where else None,
+            self.label(piece.sheet),
+            self.label(piece.where),
         )
+
+    def label(self, text: str | None) -> str | None:
+        """Return a heading, a sheet's name or a place as a finding may print it."""
+        return without_maskable(self._redacted_cached(text)) if text else None
 
     def _redacted(self, text: str) -> str:
         """Return a name with its identifiers replaced by stars."""
-        for hit in reversed(_name_hits(text, self._offices)):
+        for hit in name_hits(text, self._offices):
             if hit.is_error:
-                text = text[: hit.start] + "*" * (hit.end - hit.start) + text[hit.end :]
+                text = starred(text, hit)
         return text
 
 
 def _hash_of(extracted: Piece | Row) -> int:
     """Return a hash of all that the detectors receive of a piece or a row."""
     if isinstance(extracted, Row):
-        return hash(tuple([(piece.column, piece.text) for piece in extracted.pieces]))
+        return hash(tuple([(piece.column, piece.text) for piece in extracted.pieces + extracted.titles]))
     return hash((extracted.column, extracted.text, extracted.beside))
 
 
-# Every village has the same folder and period names.
-@lru_cache(maxsize=16_384)
-def _name_hits(name: str, offices: frozenset[str]) -> tuple[Match, ...]:
-    return tuple(detect(name, offices=offices))
+def _without_title_name(leak: Leak, name: str) -> Leak:
+    """Hide a name in the place of a leak. Only a row shows that the name in a title is personal."""
+    stars = "*" * len(name)
+    return replace(
+        leak, file=leak.file.replace(name, stars), sheet=leak.sheet and leak.sheet.replace(name, stars)
+    )
 
 
 def _person_among(pieces: Sequence[Piece]) -> str:

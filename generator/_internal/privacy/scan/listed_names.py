@@ -12,7 +12,7 @@ from generator._internal.formats.decode_text import decode_damaged, decode_or_no
 from generator._internal.model.english_names import english_name
 from generator._internal.model.finding import Severity
 from generator._internal.model.item import TableSchema
-from generator._internal.privacy.detectors.named_facts import without_any_name
+from generator._internal.privacy.detectors.masking import without_any_name
 from generator._internal.privacy.detectors.person_names import names_person
 from generator._internal.privacy.leaks import LISTED_NAME, Leak
 from generator._internal.records.publications_file import NOTE, item_by_name

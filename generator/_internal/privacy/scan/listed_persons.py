@@ -15,7 +15,7 @@ from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.run_git import git_lines, git_output
 from generator._internal.model.finding import SetupError
-from generator._internal.privacy.detectors.named_facts import NO_NAME
+from generator._internal.privacy.detectors.placeholders import NO_NAME
 from generator._internal.privacy.scan.listed_names import persons_in
 from generator._internal.records.source_file import read_bytes
 

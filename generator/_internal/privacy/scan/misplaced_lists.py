@@ -10,27 +10,31 @@ import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache, cached_property, partial
+from itertools import islice
 from typing import Any
 
 from generator._internal.config.config_reader import read_yaml_cached
+from generator._internal.config.county_config import printable
 from generator._internal.config.schema_files import is_schema, item_name
 from generator._internal.config.vocabulary import VOCABULARY_PATH, MergedSchema, fields_of, mapping_at
 from generator._internal.formats.cells.normalise_label import folded, normalise_label, without_brackets
 from generator._internal.formats.cells.party_headings import POLITICAL_PARTY
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Limits, Piece, Row
+from generator._internal.model.finding import Severity
 from generator._internal.model.item import Field, TableSchema
+from generator._internal.privacy.county_context import SETTINGS
 from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.leaks import PARTY_COLUMN, PERSON_LIST
+from generator._internal.privacy.leaks import PARTY_COLUMN, PERSON_LIST, Leak
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.party_columns import (
+    column_of_names,
     csv_rows,
     filled_party_columns,
-    has_column_of_names,
     is_party_heading,
 )
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
-SETTINGS = "site_config/county.yaml"
 SCHEMAS = "schemas/"
 _SETUP = re.compile(rf"(.*/)?(?:({SETTINGS})|{SCHEMAS}[^/]+\.(?:ya?ml|json))")
 _VOCABULARY = re.compile(rf"(.*/)?{SCHEMAS}{VOCABULARY_PATH.pattern}")
@@ -38,6 +42,7 @@ _SHEETS = (".csv", ".tsv", ".xlsx", ".xlsm", ".xls", ".et", ".ods")
 _TABLES = (*_SHEETS, ".txt", ".docx")
 _SEPARATOR = re.compile(r'[,，;|"\t\r\n]')
 _HEAD_LINES = 20
+_HEAD_CELLS = 500
 # English has one word for the name of a person (姓名) and of a thing (名称). Beside a public item's own
 # columns, as in a ledger headed "date,name,amount", the word does not make a table a list of persons.
 _ANY_NAME = "name"
@@ -116,24 +121,33 @@ class PublicFolders:
             elif not _VOCABULARY.fullmatch(path) and is_schema(path, files, partial(bytes, content)):
                 self._schemas.setdefault(item_name(path), []).append(_SchemaFile(path, files))
 
-    def leak_in(self, path: str, read: Callable[[], bytes | None]) -> str:
-        """Return the kind of leak that the file at ``path`` is by its place and columns, or ""."""
+    def leak_in(self, path: str, read: Callable[[], bytes | None]) -> Leak | None:
+        """Return the error that the file at ``path`` is by its place and columns, if it is one."""
         read = cache(read)
         if self.holds_list(path, read):
-            return PERSON_LIST
-        return PARTY_COLUMN if self._names_parties(path.lower(), read) else ""
+            content = read() or b""
+            row = self._row_of_name(path, content)
+            return _refusal(path, PERSON_LIST, row, self._heading_of_persons(path, content))
+        column = self._column_of_parties(path.lower(), read)
+        return _refusal(path, PARTY_COLUMN, None, column) if column else None
 
-    def row_of_name(self, path: str, content: bytes) -> int | None:
+    def _row_of_name(self, path: str, content: bytes) -> int | None:
         """Return the row for which a table of totals is refused; None for any other file."""
         from generator._internal.privacy.scan.named_totals import named_row
 
         totals = self._totals_schema(posixpath.basename(posixpath.dirname(path)))
         return named_row(content, totals) if totals else None
 
-    def _names_parties(self, path: str, read: Callable[[], bytes | None]) -> bool:
-        """Return whether a public table has a column of private persons that its item does not publish."""
+    def _heading_of_persons(self, path: str, content: bytes) -> str:
+        """Return what a list calls its column of persons; "" if it has no known heading for one."""
+        of_persons = {word for words, _of_amounts in self._list_headings for word in words}
+        texts = islice(_texts(path, content), _HEAD_CELLS) if path.lower().endswith(_TABLES) else ()
+        return next((text.strip() for text in texts if _word(text) in of_persons), "")
+
+    def _column_of_parties(self, path: str, read: Callable[[], bytes | None]) -> str:
+        """Return a public table's column of private persons that its item does not publish, or ""."""
         if not path.startswith(tuple(self._roots)) or not path.endswith(_SHEETS):
-            return False
+            return ""
         content = read() or b""
         text = decode_or_none(content)
         rows = csv_rows(text or "")
@@ -143,13 +157,11 @@ class PublicFolders:
             headings = set(filled_party_columns(rows))
         versions = [one for folder in path.split("/") for one in self._schemas.get(folder, ())]
         own = {word for one in versions for word in one.column_words} if headings else set()
-        if not own.issuperset(map(_word, headings)):
-            return True
+        if unknown := [heading for heading in headings if _word(heading) not in own]:
+            return min(unknown)
         if not any(one.is_ledger for one in versions):
-            return False
-        return has_column_of_names(
-            rows, lambda heading: any(one.may_name_people(heading) for one in versions)
-        )
+            return ""
+        return column_of_names(rows, lambda heading: any(one.may_name_people(heading) for one in versions))
 
     def holds_list(self, path: str, read: Callable[[], bytes | None]) -> bool:
         """Return whether the file at ``path`` is a list of persons in a public folder."""
@@ -234,6 +246,11 @@ class PublicFolders:
         """Return whether a table has what a list calls its persons, and what it calls their amounts."""
         texts = set(map(_word, _texts(name, content)))
         return self._are_headings(texts, texts)
+
+
+def _refusal(path: str, kind: str, row: int | None, column: str) -> Leak:
+    scanner = LeakScanner()
+    return Leak(scanner.shown(printable(path)), kind, Severity.ERROR, row, scanner.label(column))
 
 
 def _mapping(content: bytes) -> Mapping[str, Any]:

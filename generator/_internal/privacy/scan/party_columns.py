@@ -3,16 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from itertools import takewhile
 
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
+from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.party_headings import names_private_party
 from generator._internal.formats.csv_text import split_table
+from generator._internal.system.lazy_regex import lazy_regex
 
 _Rows = Sequence[Sequence[str]]
 
 _HEAD_ROWS = 60
 _LONGEST_HEADING = 30
+_PLACE_HEADING = lazy_regex(
+    "地[点名块]|位置|片区|区域|自然村|村[庄名]|\\b(?:place|location|site|area|hamlet)s?\\b"
+)
+_PLACE_ENDINGS = frozenset("村镇乡组队社湾坝沟坪岭坡庄屯寨洼路街巷桥岗塘冲堡营嘴垭口河溪场渠库")
 
 
 def is_party_heading(text: str) -> bool:
@@ -35,17 +42,37 @@ def filled_party_columns(rows: _Rows) -> Iterator[str]:
                 yield heading
 
 
-def has_column_of_names(rows: _Rows, may_name: Callable[[str], bool]) -> bool:
-    """Return whether a ledger's entries have names in a column, unless its heading ``may_name`` them."""
+def column_of_names(rows: _Rows, may_name: Callable[[str], bool]) -> str:
+    """Return the heading or letter of a ledger's column of names, unless its heading ``may_name`` them."""
     headers = [row for row in rows[:_HEAD_ROWS] if not any(map(read_amount, row))]
     for column in range(max(map(len, rows), default=0)):
         if any(may_name(heading) for row in headers for heading in row[column : column + 1]):
             continue
+        filled = [row for row in rows if any(map(str.isalpha, "".join(row[column : column + 1])))]
         # A row without an amount is not an entry. It may be the line where officials sign.
-        named = (row for row in rows if any(map(_is_only_names, row[column : column + 1])))
-        if any(read_amount(cell) for row in named for cell in row):
-            return True
-    return False
+        cells = [row[column] for row in filled if any(map(read_amount, row))]
+        if not any(map(_is_only_names, cells)):
+            continue
+        heading = _heading_of(rows, column)
+        if not _are_places(heading, cells):
+            return heading or cell_name(0, column).rstrip("1")
+    return ""
+
+
+def _heading_of(rows: _Rows, column: int) -> str:
+    """Return the last text in a column above the first row that has an amount."""
+    above = takewhile(lambda row: not any(map(read_amount, row)), rows[:_HEAD_ROWS])
+    texts = [text.strip() for row in above for text in row[column : column + 1]]
+    return next(filter(None, reversed(texts)), "")
+
+
+def _are_places(heading: str, cells: Sequence[str]) -> bool:
+    """Return whether a column is of places. Some are written like names, so the whole column decides."""
+    if _PLACE_HEADING.search(heading.lower()):
+        return True
+    distinct = set(map(normalise_label, cells))
+    places = [cell for cell in distinct if cell[-1:] in _PLACE_ENDINGS]
+    return len(places) > sum(map(_is_only_names, distinct.difference(places)))
 
 
 def _is_only_names(cell: str) -> bool:

@@ -13,9 +13,7 @@ from generator._internal.config.own_site.mkdocs_file import FILE, THEME, MkDocsF
 from generator._internal.formats.ocr.reader import use_models
 from generator._internal.messages import WORDING, translate_message
 from generator._internal.messages.findings.privacy_findings import (
-    IN_PICTURE,
     describe_location,
-    is_in_picture,
 )
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.site import AFTER, File
@@ -24,12 +22,13 @@ from generator._internal.privacy.allowed_in_pages import page_allowances
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.leak_advice import advice_for
 from generator._internal.privacy.leaks import PERSON_LIST, Leak, oversized_as_warning
 from generator._internal.privacy.redact.clean_own_file import shown_content
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.listed_names import listed_name_leaks, notes_in
 from generator._internal.privacy.scan.scan_folder import scan_entries
-from generator._internal.records.find_files import County, VillageFiles, list_files
+from generator._internal.records.find_files import County, VillageFiles, list_files, public_contacts
 from generator._internal.records.receipt_store import ReceiptFolder
 
 _SETUP_FOLDERS = ("site_config", "schemas")
@@ -108,21 +107,35 @@ class PrivacyGate:
 
         Raises SetupError for a PDF or picture of those pages that cannot be cleaned.
         """
-        root = self._config.root
-        folders = [root / name for name in _SETUP_FOLDERS if (root / name).is_dir()]
-        own = MkDocsFile(root)
-        paths = [*own.files.values(), *([root / FILE] if own.menu or own.copyright else [])]
-        others = [path for path in paths if not any(map(path.is_relative_to, folders))]
+        own = MkDocsFile(self._config.root)
+        paths = self._published_paths(own)
         # The theme and the custom pages are published, so none of their files may go unscanned.
         published = (f"{THEME}/", *map(self._config.display_path, paths))
         leaks = [
             leak if leak.file.startswith(published) else oversized_as_warning(leak)
-            for leak in self._scan_paths([*folders, *others], self._offices(None))
+            for leak in self._scan_paths(self._setup_paths(paths), self._offices(None))
         ]
         if not any(leak.is_error for leak in leaks):
             for path in own.files.values():
                 shown_content(path)
         return leaks
+
+    def maskable_leaks(self, villages: Iterable[Village]) -> list[Leak]:
+        """Return the text in the public records, settings and custom pages that is refused when it is new."""
+        config = self._config
+        setup = self._setup_paths(self._published_paths(MkDocsFile(config.root)))
+        leaks = self._scan_paths(setup, self._offices(None))
+        for village in villages:
+            leaks += self._scan_paths([config.settings.content / village.folder], self._offices(village))
+        return [leak for leak in leaks if leak.is_maskable]
+
+    def _published_paths(self, own: MkDocsFile) -> list[Path]:
+        return [*own.files.values(), *([self._config.root / FILE] if own.menu or own.copyright else [])]
+
+    def _setup_paths(self, published: Sequence[Path]) -> list[Path]:
+        root = self._config.root
+        folders = [root / name for name in _SETUP_FOLDERS if (root / name).is_dir()]
+        return [*folders, *(path for path in published if not any(map(path.is_relative_to, folders)))]
 
     def leaks_beside(self, county: County) -> list[Leak]:
         """Return the leaks in files that lie in the content roots but in no village."""
@@ -155,7 +168,7 @@ class PrivacyGate:
         from generator._internal.privacy.scan.scan_pictures import Picture, scan_pictures
 
         contacts = (contact for village in villages for contact in self._contacts_of(village))
-        offices = office_lines([contact.phone for contact in contacts])
+        offices = office_lines(public_contacts(self._config, contacts))
         paths = [folder / name for name in ReceiptFolder(folder).names()]
         pictures = [Picture(str(path), is_content=True, sha256=path.stem) for path in paths]
         leaks_by_path = scan_pictures(pictures, offices, progress)
@@ -204,7 +217,7 @@ class PrivacyGate:
         return list(self._allowlist.keep(leaks, self._day))
 
     def _offices(self, village: Village | None) -> frozenset[str]:
-        return office_lines([contact.phone for contact in self._contacts_of(village)])
+        return office_lines(public_contacts(self._config, self._contacts_of(village)))
 
     def _contacts_of(self, village: Village | None) -> list[Contact]:
         contacts: list[Contact] = [*self._config.settings.contacts]
@@ -222,8 +235,7 @@ def finding_of(leak: Leak) -> Finding:
     wording = WORDING[f"private-{leak.kind}"]
     place = Place(leak.file, leak.line, leak.cell or leak.column)
     message = describe_location(leak.sheet, leak.where) + translate_message(wording.message)
-    hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
-    return Finding(f"private-{leak.kind}", place, message, translate_message(hint), leak.severity)
+    return Finding(f"private-{leak.kind}", place, message, advice_for(leak), leak.severity)
 
 
 def _links_to(contact: Contact) -> tuple[bytes, bytes]:

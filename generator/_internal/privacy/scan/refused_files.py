@@ -7,10 +7,9 @@ from functools import partial
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.schema_files import schema_files
-from generator._internal.model.finding import Severity
+from generator._internal.privacy.county_context import SETTINGS
 from generator._internal.privacy.leaks import Leak
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.misplaced_lists import SETTINGS, PublicFolders
+from generator._internal.privacy.scan.misplaced_lists import PublicFolders
 from generator._internal.records.source_file import read_bytes
 
 
@@ -27,5 +26,5 @@ def refused_files(paths: Iterable[str], config: CountyConfig) -> Iterator[Leak]:
     for path in paths:
         read = read_bytes(str(config.root / path), path)
         content = read if isinstance(read, bytes) else b""
-        if kind := folders.leak_in(path, partial(bytes, content)):
-            yield Leak(LeakScanner().shown(path), kind, Severity.ERROR, folders.row_of_name(path, content))
+        if leak := folders.leak_in(path, partial(bytes, content)):
+            yield leak

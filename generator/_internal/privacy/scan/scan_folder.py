@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import posixpath
 import stat
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -15,8 +14,6 @@ from pathlib import Path
 from types import MappingProxyType
 
 from generator._internal.config.county_config import printable
-from generator._internal.config.yaml_document import read_yaml
-from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import (
     DAMAGED,
     FORMAT,
@@ -27,7 +24,6 @@ from generator._internal.formats.text_piece import (
     Limits,
     unreadable,
 )
-from generator._internal.model.finding import Severity
 from generator._internal.model.frozen import frozen
 from generator._internal.model.size_limits import (
     LIMITS,
@@ -35,13 +31,13 @@ from generator._internal.model.size_limits import (
     ReadLimits,
     size_limit,
 )
-from generator._internal.privacy.detectors.detect_personal_data import office_lines
+from generator._internal.privacy.county_context import NAMES, CountyContext, read_county_context
 from generator._internal.privacy.detectors.prefilter import may_match
 from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
 from generator._internal.privacy.extractors.extract import may_hold_personal_data, read_file
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.misplaced_lists import SETTINGS, PublicFolders, is_setup
+from generator._internal.privacy.scan.misplaced_lists import PublicFolders, is_setup
 from generator._internal.privacy.scan.shipped_schemas import is_schema_path
 from generator._internal.privacy.scan.tally import Tally
 from generator._internal.records.find_files import FolderEntries, VillageFiles, sorted_entries
@@ -51,25 +47,9 @@ from generator._internal.records.source_file import SourceFile
 # still published when it is in the wrong folder.
 _GIT_FOLDER = ".git"
 _PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
-# Files whose contacts are telephones of offices.
-NAMES = frozenset(("village.yaml", "township.yaml", "county.yaml"))
 # The program writes these itself, and they grow with the county. SQLite reads at most 2 GB from memory.
 _DOWNLOADS = ("downloads/county.sqlite", "downloads/county.zip")
 _DOWNLOAD_LIMITS = Limits(file_bytes=2_000_000_000, unpacked_bytes=2_000_000_000)
-_PHONES = ("phone", "office_phone")
-_ROOTS = {"content": "content", "private_content": ""}
-
-
-@frozen
-class CountyContext:
-    """The telephones that are public, and the folders that hold records."""
-
-    offices: frozenset[str]
-    roots: tuple[str, ...]
-
-    def holds(self, file: str) -> bool:
-        """Return whether a file is one of the county's records."""
-        return any(file.startswith(root) for root in self.roots)
 
 
 @frozen
@@ -110,9 +90,8 @@ def _misplaced_lists(entries: Sequence[_Entry]) -> Iterator[Leak]:
 
     folders = PublicFolders((one.display_path, read(one)) for one in entries if is_setup(one.display_path))
     for entry in entries:
-        if kind := folders.leak_in(entry.display_path, partial(read, entry)):
-            row = folders.row_of_name(entry.display_path, read(entry))
-            yield Leak(LeakScanner().shown(entry.display_path), kind, Severity.ERROR, row)
+        if leak := folders.leak_in(entry.display_path, partial(read, entry)):
+            yield leak
 
 
 def _scanned_pictures(
@@ -311,34 +290,3 @@ def _entry(path: Path) -> _Entry:
 
 def _name(path: str) -> str:
     return path.rpartition(os.sep)[2]
-
-
-def read_county_context(files: Iterable[tuple[str, bytes]]) -> CountyContext:
-    """Return the office telephones and content roots that the settings ``files`` state.
-
-    ``files`` are (path, bytes) of the files named as in NAMES; a broken file is ignored.
-    """
-    phones: list[str] = []
-    roots: list[str] = []
-    for path, content in files:
-        value = read_yaml(decode_or_none(content) or "").value
-        if not isinstance(value, dict):
-            continue
-        phones.extend(_phones(value))
-        if path == SETTINGS or path.endswith(f"/{SETTINGS}"):
-            roots.extend(_roots(path.removesuffix(SETTINGS), value))
-    return CountyContext(office_lines(phones), tuple(roots))
-
-
-def _phones(value: Mapping[str, object]) -> Iterator[str]:
-    contacts = value.get("contacts")
-    for entry in (value, *(contacts if isinstance(contacts, list) else ())):
-        if isinstance(entry, dict):
-            yield from (entry[key] for key in _PHONES if isinstance(entry.get(key), str))
-
-
-def _roots(top_folder: str, value: Mapping[str, object]) -> Iterator[str]:
-    for key, usual in _ROOTS.items():
-        folder = value.get(key) or usual
-        if isinstance(folder, str) and folder:
-            yield posixpath.normpath(f"{top_folder}{folder}") + "/"

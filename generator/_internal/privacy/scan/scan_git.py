@@ -4,19 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import field
+from dataclasses import field, replace
 from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from generator._internal.config.county_config import load_config, printable
 from generator._internal.formats.cells.text_file import has_too_many_rows
-from generator._internal.formats.text_piece import Limits, joined, lines_of, with_location
+from generator._internal.formats.text_piece import Limits, joined, with_location
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.queries import (
     AddedBlob,
     GitMessage,
-    blobs_before,
+    files_before,
+    folder_before,
     list_all_blobs,
     list_changes,
     list_commits,
@@ -35,16 +36,13 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.size_limits import scan_limit
 from generator._internal.privacy.allowlist import FILE, Allowlist, load_allowances
+from generator._internal.privacy.county_context import NAMES, SETTINGS, CountyContext, read_county_context
 from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.leaks import LISTED_NAME, Leak
+from generator._internal.privacy.extractors.titles import name_title
+from generator._internal.privacy.leaks import COMMIT_MESSAGE, LISTED_NAME, Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.misplaced_lists import SCHEMAS, SETTINGS, PublicFolders, is_setup
-from generator._internal.privacy.scan.scan_folder import (
-    NAMES,
-    CountyContext,
-    read_county_context,
-)
-from generator._internal.privacy.scan.scan_message import COMMIT_MESSAGE, names_listed_person
+from generator._internal.privacy.scan.misplaced_lists import SCHEMAS, PublicFolders, is_setup
+from generator._internal.privacy.scan.scan_message import message_pieces, names_listed_person
 from generator._internal.privacy.scan.shipped_schemas import is_shipped_schema
 from generator._internal.privacy.scan.stored_names import IsNew, always_new, never_new, new_against
 from generator._internal.privacy.scan.tally import Tally
@@ -177,8 +175,9 @@ def _new_listed_names(root: Path, registers: Sequence[AddedBlob]) -> Iterator[Le
 
     config_of = cache(load_config)
     for change, content in _contents(root, registers):
-        before = filter(None, _bytes_of(root, blobs_before(root, change)))
-        stored = [cells for earlier in before for _line, cells in notes_in(earlier)]
+        stored = [
+            cells for _path, earlier in _replaced_by(root, change) for _line, cells in notes_in(earlier)
+        ]
         notes = [row for row in notes_in(content) if row[1] not in stored]
         path = root / change.path
         county = next((folder for folder in path.parents if (folder / SETTINGS).is_file()), None)
@@ -225,10 +224,8 @@ def _misplaced_lists(root: Path, changes: Sequence[AddedBlob], commit: str) -> I
         contents = (content or b"" for content in reader.read_all(setup.values()))
         folders = PublicFolders(zip(setup, contents, strict=True))
         for change in changes:
-            if kind := folders.leak_in(change.path, partial(reader.read, change.blob)):
-                name = LeakScanner().shown(printable(change.path))
-                row = folders.row_of_name(change.path, reader.read(change.blob) or b"")
-                yield Leak(name, kind, Severity.ERROR, row, where=_location("commit", change.commit))
+            if leak := folders.leak_in(change.path, partial(reader.read, change.blob)):
+                yield replace(leak, where=_location("commit", change.commit))
 
 
 def allowances_at(root: Path, commit: str) -> Allowlist:
@@ -260,12 +257,15 @@ def _contents(root: Path, changes: Iterable[AddedBlob]) -> Iterator[tuple[AddedB
 
 
 def _opened(root: Path, changes: Iterable[AddedBlob]) -> Iterator[tuple[AddedBlob, bytes | int]]:
-    """Yield each blob once, with its bytes; with its size if it is too large to be opened."""
-    first: dict[str, AddedBlob] = {}
+    """Yield each blob once, with its bytes; with its size if it is too large to be opened.
+
+    A blob is yielded again under a name that says something about its rows.
+    """
+    first: dict[tuple[str, str], AddedBlob] = {}
     for change in changes:
-        first.setdefault(change.blob, change)
+        first.setdefault((change.blob, name_title(change.path)), change)
     with BlobReader(root, in_hook=True) as reader:
-        contents = reader.read_within((blob, scan_limit(change.path)) for blob, change in first.items())
+        contents = reader.read_within((change.blob, scan_limit(change.path)) for change in first.values())
         for change, content in zip(first.values(), contents, strict=True):
             if content is not None:
                 yield change, content
@@ -300,7 +300,8 @@ def _scan_files(
     for change in changes:
         names.setdefault(printable(change.path), change)
     for name, change in names.items():
-        yield from scanner.scan_name(name, _location("commit", change.commit))
+        is_new = _new_in(root, change, additions.is_coming)
+        yield from scanner.scan_name(name, _location("commit", change.commit), is_new)
     limits = Limits()
     for change, content in _opened(root, changes):
         name = printable(change.path)
@@ -327,8 +328,17 @@ def _scan_files(
 
 
 def _new_in(root: Path, change: AddedBlob, is_coming: _IsIncoming) -> IsNew:
-    is_new = new_against(change.path, lambda: filter(None, _bytes_of(root, blobs_before(root, change))))
+    is_new = new_against(change.path, partial(_replaced_by, root, change))
     return lambda text: is_coming(change.commit) and is_new(text)
+
+
+def _replaced_by(root: Path, change: AddedBlob) -> Iterator[tuple[str, bytes]]:
+    """Yield the paths and bytes of the files that a change may replace, and of its existing folder."""
+    files = files_before(root, change)
+    contents = _bytes_of(root, [blob for _path, blob in files])
+    for (path, _blob), content in zip(files, contents, strict=True):
+        yield printable(path), content or b""
+    yield printable(folder_before(root, change)), b""
 
 
 def _scan_messages(
@@ -341,7 +351,7 @@ def _scan_messages(
     for message in messages:
         location = joined(_location(object_type, message.commit) or object_type, kind)
         is_new = partial(_is_new_message, message.commit, is_coming)
-        yield from scanner.scan("", lines_of(message.text, location), is_content=False, is_new=is_new)
+        yield from scanner.scan("", message_pieces(message.text, location), is_content=False, is_new=is_new)
 
 
 def _is_new_message(commit: str, is_coming: _IsIncoming, _text: str) -> bool:

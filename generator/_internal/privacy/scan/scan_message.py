@@ -2,22 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 
 from generator._internal.formats.cells.find_names import find_names
-from generator._internal.formats.text_piece import lines_of
+from generator._internal.formats.text_piece import Piece
 from generator._internal.model.finding import Severity
-from generator._internal.privacy.detectors.named_facts import plain_text
-from generator._internal.privacy.leaks import LISTED_NAME, Leak
+from generator._internal.privacy.detectors.normalise import plain_text
+from generator._internal.privacy.extractors.wrapped_text import read_wrapped
+from generator._internal.privacy.leaks import COMMIT_MESSAGE, LISTED_NAME, Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.stored_names import always_new
 from generator._internal.privacy.scan.tally import Tally
 from generator._internal.system.lazy_regex import lazy_regex
 
-COMMIT_MESSAGE = "commit-message"
 # A line such as "Signed-off-by: Name <address>" names an author, who may also receive a subsidy.
 _AUTHOR_LINE = lazy_regex(r"(?im)^(?:[a-z-]+-by:|# ).*<\S*>$")
+# The address in such a line, or in one that git writes into the draft of a message or into a squashed one.
+_AUTHOR_ADDRESS = lazy_regex(
+    r"(?im)^(?P<start>[ \t]*+(?:[a-z-]+-by|(?:# )?(?:author|committer|作者|提交者)) ?[:：][^@\n]*+)@"
+)
 # Two capitalised words. A message's first word is capitalised anyway.
 _LATIN_NAME = lazy_regex(r"(?a)(?!\A)\b(?=([A-Z][a-z]+ [A-Z][A-Za-z]+))")
 
@@ -27,12 +31,22 @@ def scan_message(text: str, *, tally: Tally | None = None, county: Path | None =
 
     With the folder of a ``county``, the name of a person on its lists is a leak too.
     """
-    leaks = LeakScanner().scan("", lines_of(text, COMMIT_MESSAGE), is_content=False, is_new=always_new)
+    pieces = list(message_pieces(text, COMMIT_MESSAGE))
+    leaks = LeakScanner().scan("", pieces, is_content=False, is_new=always_new)
+    if leaks and county is not None:
+        from generator._internal.privacy.county_context import offices_at
+
+        leaks = LeakScanner(offices_at(county)).scan("", pieces, is_content=False, is_new=always_new)
     if county is not None and names_listed_person([text], county):
         leaks.append(Leak("", LISTED_NAME, Severity.ERROR, where=COMMIT_MESSAGE))
     if tally is not None:
         tally.count(leaks)
     return leaks
+
+
+def message_pieces(text: str, where: str) -> Iterator[Piece]:
+    """Yield the text of a commit message, in which the addresses of its authors are not personal data."""
+    return read_wrapped(_AUTHOR_ADDRESS.sub(r"\g<start> ", text), where)
 
 
 def names_listed_person(messages: Iterable[str], county: Path, changed: Collection[str] = ()) -> bool:

@@ -1,4 +1,4 @@
-"""Distinguishes newly added sensitive names (rejected) from already stored ones (masked)."""
+"""Distinguishes newly added personal text, which is refused, from stored text, which is masked."""
 
 from __future__ import annotations
 
@@ -6,13 +6,14 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from pathlib import Path
 
-from generator._internal.formats.text_piece import Piece, Row
-from generator._internal.privacy.detectors.named_facts import hits_beside, named_hits
+from generator._internal.formats.text_piece import Notice
+from generator._internal.privacy.file_names import path_hits
+from generator._internal.privacy.piece_hits import hits_in
 
 # Whether the text of a cell, a value or a line is not stored yet.
 IsNew = Callable[[str], bool]
-# On a picture or in an office file nothing can be reworded: there a name is only a warning.
-_REWORDABLE = (".csv", ".yaml", ".yml", ".md", ".txt")
+# A wheel holds a version of this program, whose manual and messages quote made-up examples.
+_PROGRAM = ".whl"
 
 
 def never_new(_text: str) -> bool:
@@ -25,28 +26,34 @@ def always_new(_text: str) -> bool:
     return True
 
 
-def new_against(name: str, earlier: Callable[[], Iterable[bytes]]) -> IsNew:
-    """Return the ``IsNew`` test for the file ``name``; its ``earlier`` versions are read only on demand."""
-    stored = cache(
-        lambda: {text for content in earlier() for text in _texts_with_sensitive_names(name, content)}
-    )
-    return (lambda text: text not in stored()) if name.lower().endswith(_REWORDABLE) else never_new
+def new_against(path: str, earlier: Callable[[], Iterable[tuple[str, bytes]]]) -> IsNew:
+    """Return the ``IsNew`` test for the file at ``path``, and for the parts of that path.
+
+    ``earlier`` returns the paths and bytes of what the file replaces. It is called only on demand.
+    """
+    if path.endswith(_PROGRAM):
+        return never_new
+    stored = cache(lambda: {text for old in earlier() for text in _maskable_texts(*old)})
+    return lambda text: text not in stored()
 
 
 def new_against_file(path: Path) -> IsNew:
     """Return the ``IsNew`` test for content that is about to replace the file at ``path``."""
-    return new_against(path.name, lambda: [path.read_bytes()] if path.is_file() else [])
+
+    def earlier() -> list[tuple[str, bytes]]:
+        if path.is_file():
+            return [(path.as_posix(), path.read_bytes())]
+        return [(next(filter(Path.is_dir, path.parents), Path()).as_posix(), b"")]
+
+    return new_against(path.name, earlier)
 
 
-def _texts_with_sensitive_names(name: str, content: bytes) -> Iterator[str]:
+def _maskable_texts(path: str, content: bytes) -> Iterator[str]:
     # The scan of a commit message imports this module, and reads no file.
     from generator._internal.privacy.extractors.extract import read_file
 
-    for extracted in read_file(name, content):
-        if isinstance(extracted, Row):
-            cells = [(piece.column or "", piece.text) for piece in extracted.pieces]
-            yield from (cells[index][1] for index, _hit in named_hits(cells))
-        elif isinstance(extracted, Piece) and hits_beside(
-            extracted.text, extracted.column or "", extracted.beside
-        ):
-            yield extracted.text
+    parts = path.split("/")
+    yield from (parts[index] for index, hit in path_hits(path) if hit.mask)
+    for extracted in read_file(path, content):
+        if not isinstance(extracted, Notice):
+            yield from (piece.text for piece, hit in hits_in(extracted) if hit.mask)

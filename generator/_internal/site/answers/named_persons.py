@@ -8,7 +8,7 @@ from functools import lru_cache
 from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.formats.cells.find_names import find_names
 from generator._internal.model.item import TableSchema
-from generator._internal.privacy.detectors.named_facts import plain_text
+from generator._internal.privacy.detectors.normalise import plain_text
 from generator._internal.site.answers.answer import Answer
 
 # 付 is a surname too, and 保洁 could be a given name.

@@ -10,19 +10,20 @@ from urllib.parse import quote, urlsplit
 from generator._internal.config.own_site.mkdocs_file import MkDocsFile
 from generator._internal.config.own_site.own_files import linked_name, page_url
 from generator._internal.model.site import Page
+from generator._internal.privacy.redact.mask_pages import PageMasker
 from generator._internal.site.cached_parts import LazyPage
 
 # Only a page with an admonition or a footnote loads it.
 NOTES_STYLE = "assets/admonitions.css"
 
 
-def own_pages(own: MkDocsFile, prefix: str) -> Iterator[LazyPage]:
+def own_pages(own: MkDocsFile, prefix: str, masker: PageMasker) -> Iterator[LazyPage]:
     """Yield the pages below a language's ``prefix``; their text is the same in every language."""
     for name in own.pages:
-        yield prefix + page_url(name), partial(_page, own, name, prefix)
+        yield prefix + page_url(name), partial(_page, own, name, prefix, masker)
 
 
-def _page(own: MkDocsFile, name: str, prefix: str) -> Page:
+def _page(own: MkDocsFile, name: str, prefix: str, masker: PageMasker) -> Page:
     # Loading Markdown is slow, and most builds convert no page.
     from generator._internal.site.mkdocs.markdown_html import page_html
 
@@ -36,6 +37,8 @@ def _page(own: MkDocsFile, name: str, prefix: str) -> Page:
         return "../" * url.count("/") + quote(path) + (f"#{fragment}" if fragment else "")
 
     title, text = own.read_page(name)
+    title = masker.masked(own.files[name], title)
+    text = masker.masked(own.files[name], text)
     html = page_html(text, address, address)
     if "<h1" not in html:
         html = f"<h1>{escape(title)}</h1>\n{html}"

@@ -12,7 +12,7 @@ from generator._internal.desk.web.stores.desk_flags import ListedRecord
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
-from generator._internal.privacy.detectors.named_facts import masked_cells
+from generator._internal.privacy.detectors.masking import masked_cells
 from generator._internal.records.record_path import RecordPath
 
 # A number that is not part of a date or of a voucher's number.

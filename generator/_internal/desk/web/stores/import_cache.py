@@ -40,7 +40,7 @@ from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village, distinct_names
-from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
+from generator._internal.privacy.leaks import NAMED_KINDS
 from generator._internal.records.find_files import County
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.proposals.propose_mappings import PROPOSED

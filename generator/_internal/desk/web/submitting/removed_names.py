@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
 from generator._internal.desk.web.submitting.build_submission import needs_reason
-from generator._internal.privacy.detectors.named_facts import plain_text
+from generator._internal.privacy.detectors.normalise import plain_text
 from generator._internal.records.csv_file import canonical_csv
 from generator._internal.site.answers.named_persons import names_in
 

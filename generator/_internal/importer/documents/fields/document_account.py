@@ -14,7 +14,7 @@ from generator._internal.importer.account.source_lines import LEFT_OUT, OPEN, TA
 from generator._internal.importer.documents.document_fields import is_long, tidy_cell
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
-from generator._internal.privacy.detectors.named_facts import masked_text
+from generator._internal.privacy.detectors.masking import masked_text
 
 
 def text_field_of(item: DisclosureItem) -> str:

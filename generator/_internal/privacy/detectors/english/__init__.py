@@ -1,0 +1,1 @@
+"""Finds names, sensitive facts and home addresses in English text."""

@@ -1,0 +1,55 @@
+"""Says whether an English word is more often a name or an ordinary word.
+
+The frequency lists of zxcvbn have each word once, in the list where it ranks highest.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from enum import Enum, auto
+from functools import cache
+
+
+class Usage(Enum):
+    """How a word is mostly used."""
+
+    GIVEN_NAME = auto()
+    SURNAME = auto()
+    ORDINARY = auto()
+    # A common password, which may be a name or an ordinary word.
+    EITHER = auto()
+    UNKNOWN = auto()
+
+
+_LISTS = {
+    "male_names": Usage.GIVEN_NAME,
+    "female_names": Usage.GIVEN_NAME,
+    "surnames": Usage.SURNAME,
+    "english_wikipedia": Usage.ORDINARY,
+    "us_tv_and_film": Usage.ORDINARY,
+    "passwords": Usage.EITHER,
+}
+_ENDINGS = ("s", "es", "ed", "ing", "er", "ers", "ly")
+_ABSTRACT_ENDINGS = ("tion", "sion", "ment", "ness", "ship", "ity", "able", "ive")
+
+
+def usage_of(word: str) -> Usage:
+    """Return how a word in lower case is mostly used."""
+    usages = _usages()
+    if word in usages:
+        return usages[word]
+    stems = (word.removesuffix(ending) for ending in _ENDINGS)
+    if any(usages.get(stem) is Usage.ORDINARY for stem in stems):
+        return Usage.ORDINARY
+    return Usage.ORDINARY if word.removesuffix("s").endswith(_ABSTRACT_ENDINGS) else Usage.UNKNOWN
+
+
+@cache
+def _usages() -> Mapping[str, Usage]:
+    # The lists are slow to import, and few texts need them.
+    from zxcvbn.frequency_lists import FREQUENCY_LISTS
+
+    usages: dict[str, Usage] = {}
+    for name, usage in _LISTS.items():
+        usages.update(dict.fromkeys(FREQUENCY_LISTS[name], usage))
+    return usages

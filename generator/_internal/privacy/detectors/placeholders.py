@@ -1,0 +1,20 @@
+"""The words that take the place of masked text. They are stored in records, and never translated."""
+
+from __future__ import annotations
+
+# Not 李某某: in a village a surname and an illness are enough to tell who is meant.
+NO_NAME = "某某"
+NO_FACT = "（不公开）"
+NO_ENGLISH_NAME = "(name withheld)"
+NO_ENGLISH_FACT = "(withheld)"
+_FIRST_CHINESE = "\u3400"
+
+
+def name_placeholder(name: str) -> str:
+    """Return what replaces a name, in the name's own script."""
+    return NO_NAME if max(name) >= _FIRST_CHINESE else NO_ENGLISH_NAME
+
+
+def text_placeholder(text: str) -> str:
+    """Return what replaces any other part of ``text``, in its language."""
+    return NO_FACT if max(text) >= _FIRST_CHINESE else NO_ENGLISH_FACT

@@ -1,0 +1,73 @@
+"""Gives each row the titles that say something about it: the names of its file and sheet, and lines above."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from generator._internal.formats.csv_text import split_table
+from generator._internal.formats.text_piece import Extracted, Piece, Row
+from generator._internal.privacy.detectors.analyse_text import analyse_text
+from generator._internal.privacy.detectors.masking import masked_text
+from generator._internal.privacy.detectors.named_facts import TITLE
+from generator._internal.privacy.leaks import FILENAME
+from generator._internal.records.stored_files import record_stem
+
+# Each title is compared with every row, so a file cannot have any number of them.
+_MOST_TITLES = 12
+_LONGEST_TITLE = 300
+
+
+def name_title(path: str) -> str:
+    """Return a file's name as a title; "" if it has neither a keyword nor a person's name."""
+    stem = path.rpartition("/")[2].rpartition(".")[0]
+    # Most records are named after their period alone.
+    return _as_title(stem) if stem.strip("0123456789-QH") else ""
+
+
+def table_titles(path: str, text: str = "") -> tuple[str, ...]:
+    """Return the titles of a CSV file: its name, and the cells above the heading in ``text``."""
+    _separator, rows, position = split_table(text) or (",", [], -1)
+    above = (_as_title(cell) for row in rows[: max(position, 0)] for cell in row if cell)
+    return tuple(filter(None, (name_title(path), *above)))[:_MOST_TITLES]
+
+
+def with_titles(path: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
+    """Yield what was extracted from a file, each row with its titles, and a record's fields with its name."""
+    name = name_title(path)
+    of_file: tuple[Piece, ...] = (Piece(name, where=FILENAME),) if name else ()
+    is_named_record = bool(name and record_stem(path))
+    sheet = None
+    titles = of_file
+    # The last row before the first that has headings is the heading itself.
+    above: tuple[Piece, ...] = ()
+    for extracted in lifted:
+        if isinstance(extracted, Row) and extracted.pieces:
+            if extracted.pieces[0].sheet != sheet:
+                sheet = extracted.pieces[0].sheet
+                titles = of_file + _title_pieces([Piece(sheet or "", sheet=sheet, where="sheet-name")])
+                above = ()
+            if not any(piece.column for piece in extracted.pieces):
+                titles = (titles + _title_pieces(above))[:_MOST_TITLES]
+                above = extracted.pieces
+                yield Row(extracted.pieces, of_file)
+                continue
+            above = ()
+            yield Row(extracted.pieces, titles) if titles else extracted
+        elif is_named_record and isinstance(extracted, Piece) and extracted.column:
+            yield replace(extracted, beside=(*extracted.beside, (TITLE, name)))
+        else:
+            yield extracted
+
+
+def _title_pieces(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
+    titles = ((piece, _as_title(piece.text)) for piece in pieces)
+    return tuple(replace(piece, text=title) for piece, title in titles if title)
+
+
+def _as_title(text: str) -> str:
+    """Return a title without what is reported in the title itself; "" if it cannot matter to any row."""
+    if len(text) > _LONGEST_TITLE:
+        return ""
+    analysis = analyse_text(text)
+    return masked_text(text) if analysis.facts or analysis.names else ""
