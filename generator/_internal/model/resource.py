@@ -93,6 +93,8 @@ class Resource:
     book_label: tuple[str, ...] = ()
     # The village's saved mapping for this file's headings, with the answers that all its ledgers share.
     mappings: tuple[ColumnMapping, ...] = ()
+    # The resource as the publication log digests it, if a page masks more of it.
+    digested: Resource | None = field(default=None, compare=False, repr=False)
 
     @property
     def mapping_digest(self) -> str:
@@ -228,8 +230,8 @@ class Publication:
     receipts: str = ""
     # The first day of an online display according to the publication log; set only for pages.
     first_online: date | None = None
-    # Whether personal data is masked in one of its texts; set only for pages.
-    is_masked: bool = False
+    # The line as the publication log digests it, if a page masks more of it.
+    digested: Publication | None = field(default=None, compare=False, repr=False)
 
     @property
     def first_day(self) -> date | None:

@@ -45,9 +45,6 @@ READER = "reader"
 READER_EDITION = "3"
 # The aspect of a document in Markdown, plain text or CSV: a digest of everything that was read from it.
 TEXT = "text"
-# The aspects of a record in whose cells, and in whose rows of publications.csv, personal data is masked.
-MASKED = "masked"
-UNNAMED = "unnamed"
 # The aspect of a record whose file an error stops, so that the page shows the version before it.
 WAITS = "waits"
 # The aspect of a village that lacks lists or receipts only because their repository could not be reached.

@@ -24,11 +24,11 @@ from generator._internal.privacy.detectors.detect_personal_data import detect, o
 from generator._internal.privacy.detectors.masking import masked_text
 from generator._internal.privacy.detectors.person_names import names_person
 from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.leaks import NAMED_KINDS, Leak
+from generator._internal.privacy.leaks import COMMIT_MESSAGE, NAMED_KINDS, Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.listed_names import names_listed
-from generator._internal.privacy.scan.scan_message import names_listed_person, scan_message
-from generator._internal.privacy.scan.stored_names import new_against_file
+from generator._internal.privacy.scan.scan_message import message_pieces, names_listed_person
+from generator._internal.privacy.scan.stored_names import always_new, new_against_file
 from generator._internal.records.find_files import office_phones
 from generator._internal.records.party_file import read_party_lines
 from generator._internal.records.stored_files import PARTIES_SUFFIX
@@ -154,6 +154,14 @@ def reject_personal_data(
 
     The error names the location, never the value.
     """
+    if leaks := [leak for leak in submitted_leaks(record_roots, files, message, day) if leak.is_error]:
+        raise _leak_error(leaks)
+
+
+def submitted_leaks(
+    record_roots: RecordRoots, files: Mapping[str, bytes], message: str, day: date
+) -> list[Leak]:
+    """Return the leaks in a submission that the county has not allowed."""
     config = record_roots.open()
     county = record_roots.counties()
     allowlist = load_allowances(config.root)
@@ -165,10 +173,10 @@ def reject_personal_data(
         is_new = new_against_file(config.root / name)
         candidates += scanner.scan_name(name, is_new=is_new)
         candidates += scanner.scan(name, read_file(name, content), is_content=True, is_new=is_new)
-    candidates += scan_message(message)
-    leaks = [leak for leak in allowlist.keep(candidates, day) if leak.is_error]
-    if leaks:
-        raise _leak_error(leaks)
+    candidates += scanner.scan(
+        "", message_pieces(message, COMMIT_MESSAGE), is_content=False, is_new=always_new
+    )
+    return list(allowlist.keep(candidates, day))
 
 
 def _leak_error(leaks: list[Leak]) -> GitRefusedError:

@@ -18,7 +18,6 @@ from generator._internal.model.shown_records import (
     CARRIES,
     CURRENCY,
     TEXT,
-    UNNAMED,
     UNSEALED,
     WHOLE,
     ShownState,
@@ -26,7 +25,7 @@ from generator._internal.model.shown_records import (
 from generator._internal.model.table import ZERO
 
 Aspects = Mapping[str, str]
-OF_REGISTER = frozenset(("register", "posted", "until", "declared", "signed", "followed", UNNAMED))
+OF_REGISTER = frozenset(("register", "posted", "until", "declared", "signed", "followed"))
 # The aspects that depend on how the program reads a file.
 READ_ASPECTS = frozenset(("money", "cells", "order", APART, TEXT))
 _HIDDEN_STATES = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING, ShownState.ENDED)

@@ -26,10 +26,8 @@ from generator._internal.model.shown_records import (
     CURRENCY,
     MAPPED,
     MAPPING,
-    MASKED,
     NIL,
     TEXT,
-    UNNAMED,
     UNSEALED,
     ShownState,
 )
@@ -89,11 +87,8 @@ class PageTransition:
             names.remove(APART)
         if "look" in names and self._is_template_retired():
             names.remove("look")
-        masked = self._newly_masked_aspects()
-        names = [name for name in names if name not in masked]
         yield from names
-        is_text_compared = READ_ASPECTS.isdisjoint(names) and TEXT not in masked
-        if is_text_compared and self._has_other_text() and self.is_reread([TEXT]):
+        if READ_ASPECTS.isdisjoint(names) and self._has_other_text() and self.is_reread([TEXT]):
             yield TEXT
         if self.content_before_hiding is not None:
             yield from changed_aspects(
@@ -101,16 +96,6 @@ class PageTransition:
                 content_of(self.after),
                 has_new_rules=self.rules_changed_while_hidden,
             )
-
-    def _newly_masked_aspects(self) -> set[str]:
-        """Return the digests that differ because stored text is masked now, which is not a correction."""
-        names: set[str] = set()
-        added = self.after.keys() - self.before.keys()
-        if MASKED in added and self.record not in self.line.files:
-            names |= {"cells", TEXT}
-        if UNNAMED in added and REGISTER_FILE not in self.line.files:
-            names |= {"register", "declared"}
-        return names
 
     def _only_explains_more(self) -> bool:
         """Return whether a newer reader sets more money apart, which contradicts no published total."""

@@ -5,7 +5,7 @@ digest of the row for the first publication, and ``declared`` has a digest for e
 
 ``signed`` has digests of the same rows without the dates and place of posting, which the desk fills in later.
 A digest ends in "-" while its row has no posting date. The first digest is "?" while a review may still be
-added. The aspect ``unnamed`` says that these digests are of masked text.
+added.
 """
 
 from __future__ import annotations
@@ -32,18 +32,13 @@ def register_aspects(lines: Sequence[Publication], *, is_required: bool = True) 
         register=aspect_digest(*map(_sign_off, others), *(line.receipts for line in others if line.receipts)),
         declared="+".join(aspect_digest(_sign_off(line), line.note, line.receipts) for line in corrections),
         signed="+".join((signed, *(_without_posting([line]) for line in corrections))),
-        unnamed=_unnamed(lines),
     )
 
 
 def nil_aspects(lines: Sequence[Publication]) -> str:
     """Return the aspects of a period that ``lines`` declare as "nothing to report" (本期无), otherwise ""."""
     nil = [_sign_off(line) + line.note for line in lines if line.kind == RegisterKind.NOTHING_TO_REPORT]
-    return aspects_text(nil="yes", register=aspect_digest(*nil), unnamed=_unnamed(lines)) if nil else ""
-
-
-def _unnamed(lines: Sequence[Publication]) -> str:
-    return "yes" if any(line.is_masked for line in lines) else ""
+    return aspects_text(nil="yes", register=aspect_digest(*nil)) if nil else ""
 
 
 def _sign_off(line: Publication) -> str:

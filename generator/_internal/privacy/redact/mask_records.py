@@ -34,6 +34,7 @@ from generator._internal.privacy.detectors.named_facts import TITLE, Cells
 from generator._internal.privacy.detectors.row_prefilter import may_mask_table, rows_to_mask
 from generator._internal.privacy.extractors.titles import table_titles
 from generator._internal.privacy.leaks import ACCOUNT, CONTACT, LISTED_NAME, NAMED_KINDS
+from generator._internal.privacy.redact.digested_masks import digested_line, digested_resource
 from generator._internal.privacy.redact.mask_files import masked_file
 
 
@@ -128,7 +129,10 @@ class _VillageMasker:
             content = masked_file(resource.path, content, is_allowed, offices) or None
         if not is_masked and content is resource.committed:
             return resource
-        return replace(resource, table=table, parts=parts, committed=content, is_masked=True)
+        masked = replace(resource, table=table, parts=parts, committed=content, is_masked=True)
+        if resource.item.is_private:
+            return masked
+        return replace(masked, digested=digested_resource(resource, masked))
 
     def _table(self, table: Table, titles: Cells, is_allowed: IsAllowed) -> Table:
         names = [f.name for f in table.schema.fields if f.type == "string" and f.name in table.texts]
@@ -161,18 +165,21 @@ class _VillageMasker:
 
     def line(self, line: Publication, path: str, *, is_of_list: bool) -> Publication:
         """Return a line of publications.csv with its free texts masked; the note on a list names nobody."""
+        masked = self._line(line, path, is_of_list=is_of_list)
+        return line if masked is line else replace(masked, digested=digested_line(line, masked))
+
+    def _line(self, line: Publication, path: str, *, is_of_list: bool) -> Publication:
         note = without_any_name(line.note) if is_of_list and line.note else line.note
         if note != line.note and not self._is_allowed(path)("说明", LISTED_NAME):
-            line = replace(line, note=note, is_masked=True)
+            line = replace(line, note=note)
         texts = [line.prepared_by, line.reviewed_by, line.location, line.note, line.receipts]
         if not may_need_mask("\n".join(texts)):
             return line
         cells = list(zip(("编制", "审核", "地点", "说明", "票据"), texts, strict=True))
         prepared, reviewed, place, note, receipts = self._cells(cells, self._is_allowed(path))
-        masked = replace(
+        return replace(
             line, prepared_by=prepared, reviewed_by=reviewed, location=place, note=note, receipts=receipts
         )
-        return line if masked == line else replace(masked, is_masked=True)
 
     def findings(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """Return findings without what they quote of masked cells: pages show some, the audit site all."""

@@ -126,7 +126,9 @@ class PrivacyGate:
         setup = self._setup_paths(self._published_paths(MkDocsFile(config.root)))
         leaks = self._scan_paths(setup, self._offices(None))
         for village in villages:
-            leaks += self._scan_paths([config.settings.content / village.folder], self._offices(village))
+            folder = config.settings.content / village.folder
+            if folder.is_dir():
+                leaks += self._scan_paths([folder], self._offices(village))
         return [leak for leak in leaks if leak.is_maskable]
 
     def _published_paths(self, own: MkDocsFile) -> list[Path]:

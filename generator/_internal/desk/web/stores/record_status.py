@@ -171,11 +171,11 @@ def _statuses(checked: CheckedVillage, config: CountyConfig) -> dict[RecordKey, 
     # As on the public page, a merely suggested period is asked only of the items that a village keeps.
     kept = {obligation.item.name for obligation in checked.obligations if not obligation.is_open}
     kept |= set(config.settings.items or (() if kept & set(BASIC_ITEMS) else BASIC_ITEMS))
-    # The site logs the register as it shows it: masked.
+    # The site logs the register with its masks.
     register_only = replace(checked, package=replace(checked.package, resources=()), obligations=())
     lines: dict[RecordKey, list[Publication]] = {}
     for line in masked_village(register_only, config.root).package.publications:
-        lines.setdefault((line.item, line.stem), []).append(line)
+        lines.setdefault((line.item, line.stem), []).append(line.digested or line)
     statuses = (
         _status(obligation, lines, config, checked.as_of)
         for obligation in checked.obligations

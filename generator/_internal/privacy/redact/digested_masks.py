@@ -1,0 +1,70 @@
+"""Says which masks the digests of the publication log include: only those that version 0.6 made.
+
+Those hide a Chinese name in a row that has a Chinese keyword. The digests are of the stored text in the place
+of all other masks, so that masking more in a published record does not log a correction.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.model.resource import Publication, Resource
+from generator._internal.model.table import Table
+from generator._internal.privacy.detectors.fact_words import stated_facts
+from generator._internal.privacy.detectors.normalise import plain_text
+from generator._internal.privacy.detectors.placeholders import NO_FACT, NO_NAME
+
+_LINE_TEXTS = ("prepared_by", "reviewed_by", "location", "note", "receipts")
+
+
+def digested_resource(stored: Resource, masked: Resource) -> Resource:
+    """Return a masked resource as the log digests it."""
+    table = _digested_table(stored.table, masked.table)
+    parts = {name: _digested_table(part, masked.parts[name]) for name, part in stored.parts.items()}
+    has_masked_cell = table is not stored.table or any(
+        parts[name] is not stored.parts[name] for name in parts
+    )
+    if not has_masked_cell and not _has_masked_comment(stored, masked):
+        return stored
+    return replace(masked, table=table, parts=parts)
+
+
+def digested_line(stored: Publication, masked: Publication) -> Publication:
+    """Return a masked line of publications.csv as the log digests it."""
+    kept = {
+        name: getattr(masked, name)
+        for name in _LINE_TEXTS
+        if _has_chinese_mask(getattr(stored, name), getattr(masked, name))
+    }
+    return replace(stored, **kept)
+
+
+def _digested_table(stored: Table, masked: Table) -> Table:
+    texts: dict[str, list[str]] = {}
+    for name, cells in masked.texts.items():
+        if cells is stored.texts[name]:
+            continue
+        for row, (before, after) in enumerate(zip(stored.texts[name], cells, strict=True)):
+            others = (column[row] for column in stored.texts.values())
+            if _has_chinese_mask(before, after) and _has_chinese_keyword(others):
+                if name not in texts:
+                    texts[name] = list(stored.texts[name])
+                texts[name][row] = after
+    return replace(stored, texts={**stored.texts, **texts}) if texts else stored
+
+
+def _has_masked_comment(stored: Resource, masked: Resource) -> bool:
+    before = decode_or_none(stored.committed or b"") or ""
+    after = decode_or_none(masked.committed or b"") or ""
+    return stored.item.is_document and _has_chinese_mask(before, after) and _has_chinese_keyword([before])
+
+
+def _has_chinese_mask(before: str, after: str) -> bool:
+    is_hidden_fact = after == NO_FACT and _has_chinese_keyword([before])
+    return is_hidden_fact or after.count(NO_NAME) > before.count(NO_NAME)
+
+
+def _has_chinese_keyword(texts: Iterable[str]) -> bool:
+    return any(any(stated_facts(plain_text(text))) for text in texts)
