@@ -143,7 +143,7 @@ def test_the_scan_before_a_publication_leaves_out_only_what_git_does_not_keep():
     assert {f"/{name}/" for name in excluded - {".git"}} <= kept_out
 
 
-@pytest.mark.parametrize("name", ["publish.sh", "check.sh"])
+@pytest.mark.parametrize("name", ["publish.sh", "check.sh", "clean.sh"])
 def test_a_script_is_one_that_any_shell_reads(name: str):
     assert subprocess.run(["sh", "-n", str(FILES / name)], check=False).returncode == 0
 

@@ -40,7 +40,9 @@ OLD, NEW, NEWER = b"1\n", b"1\n2\n", b"1\n2\n3\n"
         "behind a login",
     ],
 )
-def test_github_s_last_step(tmp_path: Path, logs, note: str, has_logged: bool, expected: tuple[int, str]):
+def test_github_s_step_after_deploying(
+    tmp_path: Path, logs, note: str, has_logged: bool, expected: tuple[int, str]
+):
     answers = iter(logs)
 
     def answer(request: BaseHTTPRequestHandler) -> None:
@@ -54,7 +56,8 @@ def test_github_s_last_step(tmp_path: Path, logs, note: str, has_logged: bool, e
     repo.commit("登记")
     if note:
         repo.write(PROBLEMS_NOTE, note.encode())
-    step = yaml.safe_load(template_text("github.yml"))["jobs"]["publish"]["steps"][-1]
+    steps = yaml.safe_load(template_text("github.yml"))["jobs"]["publish"]["steps"]
+    (step,) = [step for step in steps if "ci/served.sh" in step.get("run", "")]
     began_at = "0" * 40 if has_logged else repo.git("rev-parse", "HEAD").strip()
 
     with answering(answer) as address:

@@ -7,10 +7,14 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.config.engine_version import engine_version
 from generator._internal.model.finding import SetupError
 from generator._internal.scaffold.create_repository import EngineVersion, engine_files, write_repository_files
 from generator._internal.scaffold.engine_lock import FILE, EngineLock, read_lock, sha256
+from generator._internal.scaffold.template_files import PIPELINES
 from generator._internal.scaffold.upgrade_files import FileAction, apply_upgrade, plan_upgrade
+from tests.support.cli import cunwu
+from tests.support.git.released_counties import COUNTIES, unpack_county
 
 OLD, NEW = "0.0.9", "0.1.0"
 SCHEMA, SCRIPT, PIPELINE = "schemas/finance.yaml", "ci/publish.sh", ".gitlab-ci.yml"
@@ -132,3 +136,32 @@ def test_the_line_ends_of_a_windows_clone_are_no_edit(county: Path):
     (county / PIPELINE).write_bytes((county / PIPELINE).read_bytes().replace(b"\n", b"\r\n"))
 
     assert actions(county)[PIPELINE] is FileAction.CHANGED
+
+
+@pytest.mark.parametrize("release", COUNTIES)
+def test_the_unedited_pipelines_of_every_release_get_the_clean_up(release: str, tmp_path: Path):
+    root = unpack_county(release, tmp_path).root
+    plan = plan_upgrade(root, engine_version())
+
+    apply_upgrade(root, plan)
+
+    pipelines = [root / path for host in plan.old.hosts for path in PIPELINES[host].values()]
+    assert pipelines and plan.adds_clean_up
+    assert [path for path in pipelines if "sh ci/clean.sh" not in path.read_text("utf-8")] == []
+    assert (root / "ci/clean.sh").is_file()
+    assert list(plan.pipelines_without_clean_up()) == []
+
+
+def test_an_edited_pipeline_is_reported_until_it_runs_the_clean_up(tmp_path: Path):
+    root = unpack_county("1522c920f", tmp_path).root
+    edited = (root / PIPELINE).read_bytes() + b"# ours\n"
+    (root / PIPELINE).write_bytes(edited)
+    advice = f"{PIPELINE} 是本县改过的，仍会把名单留在 runner 上"
+
+    first = cunwu("upgrade", "--apply", root).stdout
+    again = cunwu("upgrade", root).stdout
+    (root / PIPELINE).write_bytes(edited + b".clean: {after_script: [sh ci/clean.sh]}\n")
+    fixed = cunwu("upgrade", root).stdout
+
+    assert [advice in output for output in (first, again, fixed)] == [True, True, False]
+    assert ["以前的作业文件夹" in output for output in (first, again)] == [True, False]

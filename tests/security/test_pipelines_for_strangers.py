@@ -79,6 +79,18 @@ def test_on_gitlab_the_check_is_given_no_variable_of_the_publication():
     assert document["存储桶"]["rules"] == [{"if": f"{on_main} && $CUNWU_BUCKET"}]
 
 
+def test_on_gitlab_no_job_keeps_the_artifact_that_has_the_lists():
+    """A job without ``dependencies`` downloads the artifacts of all earlier stages."""
+    document = yaml.safe_load(text_of("gitlab.yml"))
+    later = [job for job in document.values() if isinstance(job, dict) and job.get("stage") == ".post"]
+
+    assert document["variables"]["GIT_STRATEGY"] == "clone"
+    assert document["variables"]["FF_ENABLE_JOB_CLEANUP"] == "true"
+    downloading = [job for job in later if job.get("dependencies") != []]
+
+    assert [job.get("after_script") for job in downloading] == [["rm -rf public"]]
+
+
 def test_gitea_fetches_no_action():
     assert not [step for job in jobs_of("gitea.yml").values() for step in job["steps"] if "uses" in step]
 

@@ -21,11 +21,13 @@ from generator._internal.system.program_files import files_below
 _FILES = Path(__file__).parent / "files"
 # The folders that `cunwu upgrade` renews in every county.
 _KEPT_CURRENT = ("schemas", "site_config/profiles")
+CLEAN_SCRIPT = "ci/clean.sh"
 # Where each file of a host's pipeline belongs; "all" is for every county.
 PIPELINES: Mapping[str, Mapping[str, str]] = {
     "all": {
         "mkdocs.yml": "mkdocs.yml",
         "check.sh": "ci/check.sh",
+        "clean.sh": CLEAN_SCRIPT,
         "install.sh": "ci/install.sh",
         "publish.sh": "ci/publish.sh",
         "served.sh": "ci/served.sh",

@@ -30,6 +30,7 @@ from generator._internal.scaffold.engine_lock import (
     sha256,
 )
 from generator._internal.scaffold.engine_wheel import CarriedWheel, carried_wheels, wheel_to_carry
+from generator._internal.scaffold.template_files import CLEAN_SCRIPT, PIPELINES
 
 
 class FileAction(StrEnum):
@@ -88,6 +89,20 @@ class Upgrade:
     def is_needed(self) -> bool:
         """Return whether applying it would write anything."""
         return self.old != self.new or self.wheel is not None or any(step.is_taken for step in self.steps)
+
+    @property
+    def adds_clean_up(self) -> bool:
+        """Return whether the county's pipelines are from a version that left lists on their runners."""
+        return bool(self.old.hosts) and CLEAN_SCRIPT not in self.old.files
+
+    def pipelines_without_clean_up(self) -> Iterator[str]:
+        """Yield the paths of the edited pipelines that do not run the script which deletes the lists."""
+        pipelines = {path for host in self.new.hosts for path in PIPELINES[host].values()}
+        for step in self.steps:
+            if step.path not in pipelines or step.is_taken or step.before is None:
+                continue
+            if CLEAN_SCRIPT.encode() not in step.before:
+                yield step.path
 
 
 def plan_upgrade(root: Path, installed: str, wanted: str = "", *, carries: bool = False) -> Upgrade:

@@ -17,6 +17,7 @@ from typing import Protocol
 
 from generator._internal.builder.build_report import BuildReport
 from generator._internal.builder.write_output import require_own_output
+from generator._internal.config.settings import load_settings
 from generator._internal.git.remote.passwords import own_token_options
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.remote.receipt_refs import RECEIPTS
@@ -49,6 +50,7 @@ from generator._internal.publish.storage.release_folders import (
 from generator._internal.records.receipt_store import ERASED
 from generator._internal.reports.finding_text import line_with_file
 from generator._internal.server.deploy_job import PROBLEMS_NOTE, DeployJob, DeployResult, JobRun, StepError
+from generator._internal.server.fetched_folders import claim_folder
 from generator._internal.server.last_publication import (
     REFUSED,
     LastPublication,
@@ -333,9 +335,15 @@ class _Deployment(JobRun):
             return
         try:
             with self.step("", title=_("List") if job.lists_address else ""):
-                for notice in fetch_lists(
-                    job.root, lists, address=job.lists_address, branch=job.branch, is_server=job.is_server
-                ):
+                notices = fetch_lists(
+                    job.root,
+                    lists,
+                    address=job.lists_address,
+                    branch=job.branch,
+                    is_server=job.is_server,
+                    is_pipeline=job.is_pipeline,
+                )
+                for notice in notices:
                     self.console.warn(notice)
         except StepError:
             self._go_on_without_lists(translate_message(_UNREACHED))
@@ -386,6 +394,8 @@ class _Deployment(JobRun):
             state = hashlib.sha256(refs.stdout).hexdigest()
             is_known = examined and not job.is_night and state == clone.note("cunwu-receipts")
             if not is_known or clone.names_new_receipts(examined):
+                if job.is_pipeline and (receipts := load_settings(job.root).receipts):
+                    claim_folder(job.root, receipts)
                 self.verbs.fetch_receipts()
                 clone.write_note("cunwu-receipts", state)
 

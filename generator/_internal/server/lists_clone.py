@@ -7,12 +7,14 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
+from generator._internal.git.remote.passwords import own_token_options
 from generator._internal.git.remote.remote_sync import with_prompts
 from generator._internal.git.run_git import git_error_message, git_output, git_text, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import PURGES
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+from generator._internal.server.fetched_folders import MARK, claim_folder
 
 # What was pushed is plain files: it makes no link and runs no hook.
 _PLAIN = ("-c", "core.symlinks=false", "-c", "core.hooksPath=/dev/null")
@@ -28,7 +30,9 @@ def named_lists_folder(root: Path) -> Path | None:
     return root / name if name else None
 
 
-def fetch_lists(root: Path, lists: Path, *, address: str, branch: str, is_server: bool) -> Iterator[str]:
+def fetch_lists(
+    root: Path, lists: Path, *, address: str, branch: str, is_server: bool, is_pipeline: bool = False
+) -> Iterator[str]:
     """Bring the folder ``lists`` up to the repository at ``address``, yielding notices; raises SetupError."""
     top = lists.parent.resolve()
     top.mkdir(parents=True, exist_ok=True)
@@ -50,6 +54,11 @@ def fetch_lists(root: Path, lists: Path, *, address: str, branch: str, is_server
                     "remove that remote if it is no longer used"
                 ).format(folder=top)
         if address:
+            if is_pipeline and not claim_folder(root, top):
+                yield _(
+                    "{folder} was on this runner before the job, so its lists will not be deleted "
+                    "afterwards. If an earlier pipeline left it there, delete it by hand"
+                ).format(folder=top)
             is_local = os.path.isdir(root / address)  # noqa: PTH112 (no error for a long token)
             _follow(top, str(root / address) if is_local else address, branch)
         elif not lists.is_dir() and git_output(root, "ls-files", f"*{COMMITMENT_SUFFIX}"):
@@ -71,16 +80,17 @@ def _is_for_lists(top: Path, root: Path, name: str, *, is_server: bool) -> bool:
         return False
     if (top / ".git").is_dir():
         return True
-    if any(path.name not in (name, "README.md") for path in top.iterdir()):
+    if any(path.name not in (name, "README.md", MARK) for path in top.iterdir()):
         return False
     return not is_server or (top.parent == root.parent and not top.name.startswith("."))
 
 
 def _follow(top: Path, source: str, branch: str) -> None:
     """Move the clone to the main branch of ``source``, if anybody has pushed there; raises SetupError."""
+    options = (*_PLAIN, *own_token_options(top, source))
 
     def git(*arguments: str) -> str:
-        return git_text(top, *_PLAIN, *arguments, extra=with_prompts())
+        return git_text(top, *options, *arguments, extra=with_prompts())
 
     heads = git("ls-remote", "--", source, "HEAD", f"refs/heads/{branch}").split()
     if not heads:

@@ -53,7 +53,12 @@ class WorkflowRun:
         (self._machine / "gh").write_text(f'#!/bin/sh\n[ "$1" = api ] && {answer}\n', "utf-8")
         (self._machine / "gh").chmod(0o755)
         steps = self._workflow["jobs"]["publish"]["steps"]
-        return all(self._run_step(step) for step in steps if self._holds(step.get("if")))
+        is_green = True
+        for step in steps:
+            condition = step.get("if")
+            if condition == "always()" or (is_green and self._holds(condition)):
+                is_green &= self._run_step(step)
+        return is_green
 
     def _run_step(self, step: dict[str, Any]) -> bool:
         if "run" in step:
@@ -119,7 +124,7 @@ class WorkflowRun:
         return self._filled(written) | dict(line.split("=", 1) for line in added)
 
     def _holds(self, condition: str | None) -> bool:
-        """Return whether a step runs; the only conditions compare one value with a text."""
+        """Return whether a step runs; the conditions other than always() compare one value with a text."""
         if condition is None:
             return True
         name, operator, text = condition.split()

@@ -92,6 +92,8 @@ def upgrade(
     plan = plan_upgrade(folder, engine_version(), requirement, carries=carries)
     for line in _lines(plan, shows_diff=shows_diff):
         say(line)
+    for line in _runner_lines(plan):
+        say(line)
     if not is_pinned(plan.new.requirement):
         say(unpinned())
     elif (
@@ -176,6 +178,21 @@ def _already_upgraded(plan: Upgrade) -> str:
     else:
         message = _("Already version {engine}; nothing to change")
     return message.format(engine=plan.new.engine)
+
+
+def _runner_lines(plan: Upgrade) -> Iterator[str]:
+    """Yield what a person must do so that no runner keeps the private lists."""
+    if plan.adds_clean_up:
+        yield _(
+            "Earlier pipelines left the private lists on their runners. If you have your own runner, "
+            "delete its old job folders once; see the upgrade guide in cunwu docs"
+        )
+    for path in plan.pipelines_without_clean_up():
+        yield _(
+            "{file} has been edited, and still leaves the private lists on the runner. "
+            "Make its publishing job end with sh ci/clean.sh, even after a failure, "
+            "and copy the other changes that the upgrade guide in cunwu docs lists"
+        ).format(file=path)
 
 
 def _record_lines(records: RecordsUpgrade) -> Iterator[str]:

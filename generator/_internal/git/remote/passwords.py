@@ -14,7 +14,7 @@ from generator._internal.git.remote.remote_sync import is_attended, with_prompts
 from generator._internal.git.run_git import git_output, try_git
 from generator._internal.system.windows import IS_WINDOWS
 
-_WITH_ACCOUNT = re.compile(r"(?P<scheme>https?://)[^/]*@(?P<place>.+)")
+_WITH_ACCOUNT = re.compile(r"(?P<scheme>https?://)(?P<account>[^/]*)@(?P<place>.+)")
 
 
 @contextmanager
@@ -42,7 +42,7 @@ def asking_once() -> Iterator[dict[str, str]]:
 
 
 def own_token_options(clone: Path, address: str) -> tuple[str, ...]:
-    """Return the options with which git in ``clone`` sends the token that is written in ``address``.
+    """Return the options with which git in ``clone`` sends the token in ``address``, and saves it nowhere.
 
     GitHub's checkout leaves the job's token in the clone, as a header for the whole host. That header wins
     over the address, and the job's token opens no other repository.
@@ -50,8 +50,12 @@ def own_token_options(clone: Path, address: str) -> tuple[str, ...]:
     parts = _WITH_ACCOUNT.fullmatch(address)
     if parts is None:
         return ()
+    options: tuple[str, ...] = ()
+    if ":" in parts["account"]:
+        # Git hands a token that worked to the machine's credential helpers, which may write it to a file.
+        options += ("-c", "credential.helper=")
     url = parts["scheme"] + parts["place"]
     header = git_output(clone, "config", "--get-urlmatch", "http.extraheader", url) or ""
-    if not header.lower().startswith("authorization:"):
-        return ()
-    return ("-c", f"http.{url}.extraheader=")
+    if header.lower().startswith("authorization:"):
+        options += ("-c", f"http.{url}.extraheader=")
+    return options

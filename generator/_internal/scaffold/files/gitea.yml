@@ -94,12 +94,14 @@ jobs:
           TOKEN: ${{ secrets.CUNWU_TOKEN || github.token }}
           TARGET: ${{ vars.CUNWU_TARGET }}
         run: |
+          trap 'exit 1' INT TERM # 取消的时候等程序停下，不然它在清理以后还会写出名单
+          trap 'sh ci/clean.sh' EXIT # 旧版的 runner 取消作业以后，不运行后面的步骤
           git config user.name cunwu
           git config user.email role@desk.invalid
           if [ -n "$SIGNING_KEY" ]; then
-            CUNWU_KEY=$(mktemp)
+            mkdir -p build
+            CUNWU_KEY=$(mktemp "$PWD/build/key.XXXXXX")
             export CUNWU_KEY
-            trap 'rm -f "$CUNWU_KEY"' EXIT # 这台机器用完还在
             printf '%s\n' "$SIGNING_KEY" | tr -d '\r' >"$CUNWU_KEY"
           fi
           # 上一次生成的网站留在这台机器上，没有变的不再生成；没有成功的不留
@@ -110,6 +112,9 @@ jobs:
           sh ci/publish.sh "${TARGET:-/srv/cunwu}"
           mkdir -p "$kept" && mv site build/state "$kept" || :
           [ ! -f build/problems ] # 已经发布，但要有人处理，见上面
+      - name: 删去名单和密钥
+        if: always()
+        run: sh ci/clean.sh
       - name: 这次推送有没有带来错误（其余的已经发布）
         if: github.event_name == 'push'
         env:

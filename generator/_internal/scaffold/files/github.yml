@@ -123,6 +123,7 @@ jobs:
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
         run: |
+          trap 'exit 1' INT TERM # 取消的时候等程序停下，不然它在清理以后还会写出名单
           git config user.name "github-actions[bot]"
           git config user.email "41898282+github-actions[bot]@users.noreply.github.com"
           if [ -n "$SIGNING_KEY" ]; then
@@ -170,6 +171,11 @@ jobs:
           else
             exit $code
           fi
+      - name: 删去名单和密钥
+        if: always()
+        run: |
+          rm -rf public "$RUNNER_TEMP/www" "$RUNNER_TEMP/artifact.tar" "$RUNNER_TEMP/key"
+          sh ci/clean.sh
   pushed:
     name: 这次推送有没有带来错误
     needs: publish

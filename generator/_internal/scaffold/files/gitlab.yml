@@ -9,6 +9,9 @@ workflow:
 variables:
   CUNWU_IMAGE: python:3.12-bookworm # 取不到的，在项目的 Variables 里写自己的镜像
   GIT_DEPTH: "0" # 更正记录和公开日志都要全部历史
+  # 作业的文件夹用完就删，不留给合并请求的作业：public 里有正在公示的名单
+  GIT_STRATEGY: clone
+  FF_ENABLE_JOB_CLEANUP: "true"
   PIP_CACHE_DIR: $CI_PROJECT_DIR/.cache/pip
 default:
   interruptible: true
@@ -49,7 +52,7 @@ default:
       junit: build/check/junit.xml
 pages:
   stage: publish
-  timeout: 30 minutes
+  timeout: 40 minutes
   interruptible: false
   resource_group: publish
   rules:
@@ -62,6 +65,7 @@ pages:
   variables:
     CUNWU_STAGED: "1"
     CUNWU_PAGES: gitlab
+    RUNNER_SCRIPT_TIMEOUT: 30m # 整个作业超时，after_script 就不运行了
   before_script:
     # 最新的提交，不是触发这次运行的那一个
     - git fetch --quiet origin "refs/heads/$CI_DEFAULT_BRANCH"
@@ -73,13 +77,16 @@ pages:
     # GitLab 给的文件谁都能读，末尾也可能没有换行，ssh-keygen 不收
     - |
       if [ -n "$CUNWU_KEY" ]; then
-        key=$(mktemp)
+        mkdir -p build
+        key=$(mktemp "$PWD/build/key.XXXXXX")
         { cat "$CUNWU_KEY" && echo; } | tr -d '\r' >"$key"
         export CUNWU_KEY="$key"
       fi
-    - >-
-      [ -z "$CUNWU_TOKEN" ] || git remote set-url origin
-      "$(printf '%s' "$CI_PROJECT_URL.git" | sed "s#://#://cunwu:$CUNWU_TOKEN@#")"
+    - |
+      if [ -n "$CUNWU_TOKEN" ]; then
+        git remote set-url origin "$(printf '%s' "$CI_PROJECT_URL.git" | sed "s#://#://cunwu:$CUNWU_TOKEN@#")"
+        git config --replace-all credential.helper "" # 不让这台机器的凭据管理器存下令牌
+      fi
     - '[ -n "${CUNWU_BUCKET:-}" ] || export CUNWU_SITE_URL="$CI_PAGES_URL"'
     - CUNWU_BRANCH="$CI_DEFAULT_BRANCH" sh ci/publish.sh "$CI_PROJECT_DIR/build/www"
     - |
@@ -92,6 +99,11 @@ pages:
     - >-
       find public -type f -size +1024c ! -path 'public/assets/*' |
       grep -E '[.](html|css|js|jsonl?|csv|ics|xml|svg|yaml|txt|md)$' | tr '\n' '\0' | xargs -0 gzip -fkn
+  after_script:
+    # 成功的作业，随后还要上传 public
+    - case "${CI_JOB_STATUS:-}" in failed | canceled | timedout) rm -rf public ;; esac
+    - sh ci/clean.sh
+    - '[ -z "${CUNWU_TOKEN:-}" ] || git remote set-url origin "$CI_PROJECT_URL.git"'
   artifacts:
     paths: [public, build/problems] # 后一个只在发布留下问题时才有
     access: developer # 里面有正在公示的名单：只给开发者看，一天后删去；网站照常公开
@@ -116,6 +128,8 @@ pages:
     exit_codes: 2
   script:
     - sh ci/served.sh "$CI_PAGES_URL" || exit $?
+  after_script:
+    - rm -rf public
 这次推送有没有带来错误:
   stage: .post
   timeout: 20 minutes
@@ -131,6 +145,7 @@ pages:
   timeout: 5 minutes
   before_script: []
   cache: []
+  dependencies: []
   variables:
     GIT_STRATEGY: none
   rules:

@@ -26,9 +26,19 @@ target=${1:?$usage}
 program=${CUNWU:-cunwu} # 路径里可以有空格以外的任何字
 served=$(readlink "$target/current")
 status() { [ -t 1 ] && [ -z "${CI:-}" ] || echo "cunwu-status: $1"; } # 给别的程序读的
+if [ -n "${CI:-}" ]; then
+    # 临时文件里也有名单：放在 ci/clean.sh 找得到的地方，又不让 git 把它们当作本仓库的一部分。
+    export TMPDIR="$PWD/build/tmp"
+    export GIT_CEILING_DIRECTORIES="$TMPDIR"
+    mkdir -p "$TMPDIR"
+    rm -f build/published
+fi
 status started
 $program deploy -- "$target"
 code=$?
+if [ -n "${CI:-}" ] && [ $code -eq 0 ]; then
+    touch build/published # ci/clean.sh 见到它，才留下缓存
+fi
 
 # 结果由程序自己说；下面只管它没能说的。连程序都载入不了的时候，Python 的退出码也是 1。
 case $code in
