@@ -43,7 +43,7 @@ def _start_review(proposal: Proposal, day: date) -> RequestReview | Review:
     try:
         config = load_config(proposal.merged)
         use_models(load_settings(proposal.root).ocr_models)
-        if _has_leaks(proposal.root, f"{proposal.base}..{proposal.head}", day):
+        if has_leaks(proposal.root, f"{proposal.base}..{proposal.head}", day):
             return Review(
                 note=_("The changes are not shown, because the privacy scan failed; see the pipeline's log"),
                 has_leaks=True,
@@ -55,7 +55,7 @@ def _start_review(proposal: Proposal, day: date) -> RequestReview | Review:
         )
 
 
-def _has_leaks(root: Path, span: str, day: date) -> bool:
+def has_leaks(root: Path, span: str, day: date) -> bool:
     """Return whether the commits hold personal data, or bring back what a purge removed."""
     top = find_top(root) or root
     new_commits, erased = check_push(top, span)

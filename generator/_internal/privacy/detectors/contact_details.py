@@ -17,7 +17,7 @@ _EMAIL = lazy_regex(rf"(?<!{_LOCAL}){_LOCAL}{{1,64}}+@(?:[A-Z0-9-]{{1,63}}+\.){{
 # Domains that receive no mail.
 _NO_DOMAINS = frozenset(("INVALID", "LOCAL", "LOCALHOST", "SERVICE"))
 # An address in the name of a file is followed by the file's suffix, and logo@2x.png is not an address.
-_SUFFIX = lazy_regex(r"\.(?:PNG|JPE?G|GIF|SVG|WEBP|JS|CSS|CSV|YA?ML|TXT|XLSX?|PDF)\Z")
+_SUFFIX = lazy_regex(r"(?:\.(?:PNG|JPE?G|GIF|SVG|WEBP|JS|CSS|CSV|YA?ML|TXT|XLSX?|PDF)){1,2}\Z")
 # A login before a host's name, as in ssh://git@host/path and deploy@host:/srv/site.
 _LOGIN_BEFORE = lazy_regex(r"://(?:[^\s/]*:)?$")
 _PATH_AFTER = lazy_regex(r":(?:/|~|[A-Z0-9_.-]+(?:/|\.GIT))")
@@ -25,7 +25,7 @@ _LONGEST_LOGIN = 80
 
 _WECHAT_WORDS = ("wechat", "weixin", "wx", "vx")
 _WECHAT_LABEL = f"微信|(?<![A-Z])(?:{'|'.join(_WECHAT_WORDS).upper()})(?![A-Z])"
-_WECHAT_ID = r"(?P<id>[A-Z][A-Z0-9_-]{5,27}+)(?![A-Z0-9@]|\.[A-Z]|://)"
+_WECHAT_ID = r"(?P<id>[A-Z][A-Z0-9_-]{5,27}+)(?![A-Z0-9@]|\.(?:COM|CN|NET|ORG)|://)"
 _AFTER_LABEL = r"[ :=\"'“「(号是为]|[账帐]号|号码|联系|(?:ID|IS|AT|ACCOUNT|HANDLE|USERNAME)(?![A-Z])"
 _WECHAT = lazy_regex(
     rf"(?:{_WECHAT_LABEL})(?>(?:{_AFTER_LABEL}){{0,8}}){_WECHAT_ID}"
