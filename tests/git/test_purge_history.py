@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gzip
+import hashlib
 import shutil
 import subprocess
 from collections.abc import Callable
@@ -12,6 +13,7 @@ from random import Random
 
 import pytest
 
+from generator._internal.git.purge.cited_ids import CitedIds
 from generator._internal.git.purge.find_value import SearchResult, find_values
 from generator._internal.git.purge.purge_history import (
     PurgeRefusedError,
@@ -50,6 +52,10 @@ def clean(repository: Repo, *paths: str, spellings: ValuePatterns = SPELLINGS) -
     require_reachable(found)
     request = PurgeRequest(spellings, paths, "mobile", "县管理员", "误传", date(2026, 11, 22))
     return purge_history(repository.root, request, found, embedded_texts, None)
+
+
+def digest(object_id: str) -> str:
+    return hashlib.sha256(object_id.encode()).hexdigest()
 
 
 def short(commit: str) -> str:
@@ -239,14 +245,47 @@ def test_the_record_maps_every_rewritten_commit_and_holds_no_value(repository: R
     path = repository.root / outcome.record
     record = read_purge_record(path)
     after = repository.git("rev-parse", "HEAD~1")
-    assert set(record.commits) == {leaked, last}
-    assert kept not in record.commits
-    assert (record.head_before, record.head_after) == (last, after)
-    assert record.commits[last] == after
+    assert set(record.commits) == {digest(leaked), digest(last)}
+    assert digest(kept) not in record.commits
+    assert (record.head_before, record.head_after) == (digest(last), digest(after))
+    assert record.commits[digest(last)] == digest(after)
     assert (record.paths, record.kind, record.role) == (("b.csv",), "mobile", "县管理员")
     assert record.is_clean and not record.signer
     assert PHONE not in path.read_text(encoding="utf-8")
     assert repository.git("show", "--format=", "--name-only") == outcome.record
+
+
+def test_the_record_does_not_print_the_value_in_a_path(repository: Repo):
+    repository.commit(
+        **{"Quillon Varrow__a": "一", "quillon-varrow": "Quillon Varrow", "old__Quillon_Varrow": "二"}
+    )
+
+    outcome = clean(repository, "old", spellings=ValuePatterns.of(["Quillon Varrow"]))
+
+    record = read_purge_record(repository.root / outcome.record)
+    assert record.paths == (f"{REMOVED}.csv", f"{REMOVED}/a.csv")
+    assert record.removed == (f"old/{REMOVED}.csv",)
+    assert b"varrow" not in repository.stored().lower()
+
+
+def test_a_number_in_a_file_is_not_taken_for_an_abbreviated_id():
+    cited = CitedIds(["1234567" + "a" * 33])
+
+    assert cited.removed_from_text("1234567,1234567a", is_message=False) == f"1234567,{REMOVED}"
+    assert cited.removed_from_text("撤销1234567", is_message=True) == f"撤销{REMOVED}"
+
+
+def test_names_that_cite_a_replaced_commit_are_kept_and_reported(repository: Repo):
+    leaked = repository.commit(a=PHONE)
+    submission = f"desk/xi-finance-2026-10-01-{short(leaked)}"
+    repository.commit(f"通过\n\n提交编号: {submission}")
+    repository.git("branch", f"revert-{short(leaked)}")
+
+    outcome = clean(repository)
+
+    approval = repository.git("rev-parse", "HEAD^")
+    assert submission in repository.git("log", "-1", "--format=%B", approval)
+    assert outcome.citations == (f"refs/heads/revert-{short(leaked)}", short(approval))
 
 
 def test_a_second_purge_leaves_a_second_record_and_the_first_as_it_was(repository: Repo):

@@ -14,7 +14,9 @@ from datetime import date
 from pathlib import Path
 
 from generator._internal.config.county_config import load_config
+from generator._internal.git.purge.id_digest import id_digest
 from generator._internal.git.purge.purge_record import list_records, read_purge_record, record_digests
+from generator._internal.git.purge.replacements import Replacements, by_digest
 from generator._internal.git.queries import reaches
 from generator._internal.git.run_git import git_lines, git_output, git_text, run_git, try_git
 from generator._internal.messages import _
@@ -34,6 +36,7 @@ from generator._internal.server.lists_clone import fetch_lists, named_lists_fold
 
 # The trailers of a commit of the publication log.
 SOURCE = "Source"  # the commit of the records that was built
+# A purge of the lists cannot edit these messages, so this trailer has a digest. Up to 0.6.0 it had the id.
 LISTS = "Lists"  # the commit of the lists of persons that was built
 REFUSED = "Refused"  # the commit that was refused, if any
 _TRAILER = re.compile(r"^(\w+): ([0-9a-f]{40,64})$", re.MULTILINE)
@@ -49,7 +52,8 @@ def built_commits(root: Path) -> dict[str, str]:
         and (lists.parent / ".git").is_dir()
         and not (root / UNREACHED_NOTE).exists()
     ):
-        trailers[LISTS] = git_output(lists.parent, "rev-parse", "HEAD") or ""
+        commit = git_output(lists.parent, "rev-parse", "HEAD")
+        trailers[LISTS] = id_digest(commit) if commit else ""
     return trailers
 
 
@@ -85,6 +89,7 @@ class LastPublication:
             with suppress(SetupError):
                 if commit and address and self.served is None:
                     list(fetch_lists(self.root, lists, address=address, branch=branch, is_server=False))
+                    commit = _commits_by_digest(lists.parent).get(commit, commit)
                     if not run_git(lists.parent, "diff", "--name-only", commit, "HEAD", "--", PURGES):
                         run_git(lists.parent, "-c", "core.symlinks=false", "reset", "--hard", commit)
                         lists.mkdir(exist_ok=True)
@@ -136,11 +141,16 @@ def _log_commit(root: Path, tip: str) -> str:
     )
 
 
+def _commits_by_digest(root: Path, *tips: str) -> dict[str, str]:
+    """Return the commits of HEAD and of ``tips`` by their digests."""
+    return by_digest(git_lines(root, "rev-list", "HEAD", *filter(None, tips), "--"))
+
+
 def _check_out(root: Path, source: str, later: tuple[str, ...]) -> None:
     """Check out ``source`` as purges have left it, with the erasures that the ``later`` commits record."""
     try_git(root, "checkout", later[-1], "--", PURGES)
-    for record in map(read_purge_record, list_records(root)):
-        source = record.commits.get(source, source)
+    replacements = Replacements(map(read_purge_record, list_records(root)))
+    source = replacements.current(source, _commits_by_digest(root, *later)) or source
     run_git(root, "checkout", "--force", "--detach", source)
     for commit in later:
         try_git(root, "checkout", commit, "--", PURGES)

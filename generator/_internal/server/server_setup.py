@@ -13,10 +13,12 @@ from generator._internal.model.finding import SetupError
 from generator._internal.programs.run_program import run_program
 from generator._internal.system.atomic_write import write_atomic
 
-_RECEIVE_SETTINGS = {
+_GIT_SETTINGS = {
     "receive.fsckObjects": "true",
     "receive.denyDeleteCurrent": "refuse",
     "receive.advertisePushOptions": "true",
+    # A purge asks for a replaced commit. Over plain SSH, git would otherwise not say whether it has one.
+    "uploadpack.allowAnySHA1InWant": "true",
 }
 
 
@@ -34,7 +36,7 @@ def make_repository(folder: Path, settings: Mapping[str, str], peer: Path | None
         run_git(folder, "init", "--quiet", "--bare", "--initial-branch=main", hash_option(peer or folder))
     if git_output(folder, "rev-parse", "--is-bare-repository") != "true":
         raise SetupError(_("{folder} is not a repository that receives pushes (bare)").format(folder=folder))
-    for key, value in {**_RECEIVE_SETTINGS, **settings}.items():
+    for key, value in {**_GIT_SETTINGS, **settings}.items():
         run_git(folder, "config", key, value)
 
 

@@ -222,6 +222,7 @@ def test_a_purge_leaves_nothing_in_the_desks_clone_and_the_value_does_not_come_b
     county.push_by_hand(FINANCE, leaked)
     county.settle()
     with_it = county.desk.hand_in(county.desk.table(content=leaked + b"\n"))
+    assert county.desk.repo.git("rev-parse", with_it.name)[:7] not in with_it.name
     waiting = county.desk.hand_in(county.desk.table(MICRO))
     unsent = county.desk.hand_in(county.desk.table(NEIGHBOUR))
     county.settle()

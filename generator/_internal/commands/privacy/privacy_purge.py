@@ -26,6 +26,7 @@ from generator._internal.git.purge.purge_history import (
     require_rewritable,
 )
 from generator._internal.git.purge.purge_record import list_records
+from generator._internal.git.purge.replaced_commits import drop_fetched_again, readable_records
 from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns, ValueTooShortError
 from generator._internal.git.run_git import git_output
 from generator._internal.git.ssh_signatures import Signer
@@ -36,6 +37,7 @@ from generator._internal.privacy.scan.embedded_texts import embedded_texts
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.scan_message import scan_message
 from generator._internal.records.stored_files import PARTIES_SUFFIX
+from generator._internal.server.erasure.purge_host import host_has_forgotten
 from generator._internal.server.erasure.purge_lists import (
     county_beside,
     holds_lists,
@@ -51,8 +53,9 @@ from generator._internal.server.erasure.purge_push import (
     open_remote,
     push_purge,
 )
+from generator._internal.system.relative_paths import is_below
 
-_MAX_COMMITS_LISTED = 8
+_MAX_LISTED = 8
 _PUSH = ("git push --force --all", "git push --force --tags")
 _NO_KIND = ("unreadable", "allowance-unused")
 _KINDS = (*(kind for kind in KINDS if kind not in _NO_KIND), "name", "other")
@@ -144,8 +147,10 @@ def purge(
                 _("Servers reject unsigned purge records, so --push cannot be used with --unsigned")
             )
         remote = open_remote(root, key) if pushes and yes else None
+        if remote is not None:
+            drop_fetched_again(root)
         matches = find_values(root, patterns, paths, embedded_texts)
-        if matches.is_empty and not paths:
+        if matches.is_empty and _were_purged(root, matches.missing):
             _print_lines(_unread_lines(matches))
             _finish_without_matches(root, patterns, remote, today)
             return
@@ -175,6 +180,12 @@ def purge(
             )
         )
         _print_lines(f"       {command}" for command in push_commands(root) or _PUSH)
+        say(
+            _("Then run this command again with --push, to check that the remote has dropped the old commits")
+        )
+        # Nothing has shown that a remote no longer serves the commits that are still cited.
+        if outcome.citations and git_output(root, "remote"):
+            is_done = False
     is_done &= confirm_purge(root, patterns, today, TERMINAL, before)
     if changes_files and county_beside(root) is not None:
         say(
@@ -184,6 +195,12 @@ def purge(
     _print_lines(_follow_up_lines())
     if not (outcome.is_clean and is_done):
         raise SystemExit(1)
+
+
+def _were_purged(root: Path, paths: tuple[str, ...]) -> bool:
+    """Return whether earlier purges removed all of ``paths``, so that the command is being repeated."""
+    removed = [name for record in readable_records(root).values() for name in record.removed]
+    return all(any(is_below(name, (path,)) for name in removed) for path in paths)
 
 
 def _finish_without_matches(
@@ -202,6 +219,7 @@ def _finish_without_matches(
     # A repeated command must not report success until the server has published the earlier purge.
     if remote is not None and (records := list(list_records(root))):
         is_done &= is_published(root, remote, records[-1].relative_to(root).as_posix(), TERMINAL)
+        is_done &= host_has_forgotten(root, remote.name, TERMINAL)
         is_done &= has_no_old_site(root, TERMINAL)
     if not is_done:
         raise SystemExit(1)
@@ -321,7 +339,7 @@ def _found_lines(matches: SearchResult) -> Iterator[str]:
         yield "  " + _("File name: {name}").format(name=name)
     if matches.messages:
         yield "  " + _("Commit or tag messages and author details: {commits}").format(
-            commits=_first_commits(matches.messages)
+            commits=_first_few(matches.messages)
         )
     if matches.loose:
         yield "  " + _(
@@ -346,7 +364,7 @@ def _found_lines(matches: SearchResult) -> Iterator[str]:
 def _path_lines(locations: Mapping[str, tuple[str, ...]], heading: str) -> Iterator[str]:
     for path, commits in locations.items():
         yield "  " + _("{path} (commits {commits}): {what}").format(
-            path=path, commits=_first_commits(commits), what=heading
+            path=path, commits=_first_few(commits), what=heading
         )
 
 
@@ -357,10 +375,10 @@ def _unread_lines(matches: SearchResult) -> Iterator[str]:
         ).format(files=_(", ").join(matches.unread))
 
 
-def _first_commits(commits: tuple[str, ...]) -> str:
-    text = _(", ").join(commits[:_MAX_COMMITS_LISTED]) or _("None")
-    if len(commits) > _MAX_COMMITS_LISTED:
-        text += _(" and more, {count} in total").format(count=len(commits))
+def _first_few(names: tuple[str, ...]) -> str:
+    text = _(", ").join(names[:_MAX_LISTED]) or _("None")
+    if len(names) > _MAX_LISTED:
+        text += _(" and more, {count} in total").format(count=len(names))
     return text
 
 
@@ -378,7 +396,7 @@ def _plan_lines(matches: SearchResult, obstacle: str) -> Iterator[str]:
     yield _("  2. Delete old commits, logs and unreferenced content, then check the whole repository again")
     yield _(
         "  3. Commit a signed record, purges/date-number.json, with the time, role, reason, affected files, "
-        "and old and new commit hashes"
+        "and digests of the old and new commit IDs"
     )
     yield _(
         "     The record does not contain what was removed; "
@@ -455,4 +473,12 @@ def _outcome_lines(outcome: PurgeResult, signer: Signer | None) -> Iterator[str]
         yield _("Record signed and committed: {path} (signed by {name})").format(
             path=outcome.record, name=signer.name
         )
+    yield _("The IDs of the replaced commits are in {file}, for the host's support").format(
+        file=outcome.id_list
+    )
+    if outcome.citations:
+        yield _(
+            "These places could not be edited and still cite a replaced commit. "
+            "Their readers can fetch the old content until the host removes it: {places}"
+        ).format(places=_first_few(outcome.citations))
     yield ""

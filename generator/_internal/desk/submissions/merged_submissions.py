@@ -11,6 +11,7 @@ from generator._internal.desk.submissions.replay import commits_of_submission, r
 from generator._internal.desk.submissions.submission_contents import SubmissionContents, SubmittedVersions
 from generator._internal.desk.submissions.submission_index import SubmissionRecord
 from generator._internal.desk.submissions.submission_message import FORMERLY
+from generator._internal.desk.submissions.submission_name import submission_name
 from generator._internal.desk.submissions.submission_status import find_submission
 from generator._internal.git.remote.submission_refs import WAITING
 from generator._internal.git.repository import GitRefusedError, Repository
@@ -145,5 +146,5 @@ def wait_again(repository: Repository, records: Iterable[SubmissionRecord]) -> N
     for record in records:
         (submitted,) = commits_of_submission(repository, record.commit, 1)
         commit = replay(repository, submitted, submitted.parents[0], f"{FORMERLY}: {record.number}\n")
-        ref = f"{WAITING}{record.number.rpartition('-')[0]}-{commit[:7]}"
+        ref = WAITING + submission_name(record.number.rpartition("-")[0], commit)
         move_or_refuse(repository, [(ref, commit, repository.find(ref) or "")])

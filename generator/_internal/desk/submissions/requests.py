@@ -34,6 +34,7 @@ from generator._internal.desk.submissions.submission_message import (
     format_message,
     message_subject,
 )
+from generator._internal.desk.submissions.submission_name import submission_name
 from generator._internal.desk.submissions.submission_status import (
     LapsedError,
     SubmissionRecord,
@@ -134,7 +135,7 @@ def store_request(
     repository = roots.main_repository
     tip = repository.tip(repository.branch())
     commit = repository.commit(tip, {}, text, CommitAuthor(request.role, request.moment), parents=(tip,))
-    name = f"{BRANCH}{request.kind}-{request.moment:%Y-%m-%d}-{commit[:7]}"
+    name = submission_name(f"{BRANCH}{request.kind}-{request.moment:%Y-%m-%d}", commit)
     move_or_refuse(repository, [(f"{WAITING}{name}", commit, "")])
     return find_submission(repository, contents, name).submission
 

@@ -48,6 +48,7 @@ from generator._internal.desk.submissions.submission_message import (
     format_message,
     message_subject,
 )
+from generator._internal.desk.submissions.submission_name import submission_name
 from generator._internal.desk.submissions.submission_status import SubmissionRecord, list_waiting
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.init_repository import commit_new_files
@@ -486,7 +487,7 @@ def _commit_in_roots(
         files.setdefault(record_root.folder, {})[record_root.name(path)] = content
     commit = _commit(main_repository, files.get(main_repository.repo_root, {}), text, author)
     first = incoming[0].table
-    number = f"{BRANCH}{first.village.slug}-{first.item}-{author.moment:%Y-%m-%d}-{commit[:7]}"
+    number = submission_name(f"{BRANCH}{first.village.slug}-{first.item}-{author.moment:%Y-%m-%d}", commit)
     for record_root in record_roots.all():
         if record_root.folder == main_repository.repo_root or record_root.folder not in files:
             continue

@@ -30,8 +30,9 @@ from generator._internal.desk.submissions.submission_message import (
 )
 from generator._internal.desk.sync.hand_back import SET_ASIDE, Move, own_commits, with_kept
 from generator._internal.git.commit_messages import CommitMessage
-from generator._internal.git.purge.erased_history import prune, stale_refs, stored_remains
+from generator._internal.git.purge.erased_history import prune, stale_refs, stored_objects, stored_remains
 from generator._internal.git.purge.purge_record import PurgeRecord, read_purge_record
+from generator._internal.git.purge.replacements import Replacements, by_digest
 from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator._internal.git.repository import CommitAuthor, Repository
@@ -70,15 +71,14 @@ class Purge:
         self._repository = repository
         self._theirs = theirs
         self._records = records
-        self._rewritten = {old: new for record in records for old, new in record.commits.items()}
-        self._surviving = frozenset(git_lines(repository.repo_root, "rev-list", theirs))
+        self._replacements = Replacements(records)
+        self._surviving = by_digest(git_lines(repository.repo_root, "rev-list", theirs))
+        stored = stored_objects(repository.repo_root)
+        self._stored = by_digest(object_id for object_id, kind in stored.items() if kind == "commit")
 
     def unsent(self) -> list[CommitMessage]:
         """Return the own commits of the main branch that the server never had, oldest first."""
-        sent = (
-            commit for commit in self._line("HEAD") if commit in self._rewritten or commit in self._surviving
-        )
-        last = next(sent, None)
+        last = next(filter(self._was_sent, self._line("HEAD")), None)
         return own_commits(self._repository, "HEAD", f"^{last}") if last else []
 
     def follow(self, record_roots: RecordRoots, moment: datetime) -> bool:
@@ -117,26 +117,24 @@ class Purge:
     def _line(self, tip: str) -> Sequence[str]:
         return git_lines(self._repository.repo_root, "rev-list", "--first-parent", tip)
 
-    def _latest(self, commit: str) -> str:
-        """Return what the purges made of a commit."""
-        for _purge in self._records:
-            commit = self._rewritten.get(commit, commit)
-        return commit
+    def _was_sent(self, commit: str) -> bool:
+        return self._replacements.is_replaced(commit) or self._on_main(commit) is not None
+
+    def _on_main(self, commit: str) -> str | None:
+        """Return a commit, or what the purges made of it, if that is on the server's main branch."""
+        return self._replacements.current(commit, self._surviving)
 
     def _is_examined(self, commit: str) -> bool:
         """Return whether every purge has searched a commit, or what an earlier one made of it."""
-        versions = {commit}
-        for _purge in self._records:
-            versions |= {self._rewritten.get(version, version) for version in versions}
-        is_merged = not self._surviving.isdisjoint(versions)
-        return is_merged or all(any(map(record.has_seen, versions)) for record in self._records)
+        return self._on_main(commit) is not None or self._replacements.is_searched_by_all(commit)
 
     def _moved(self, tip: str, count: int) -> str | None:
         """Return a submission's commit in the new history; None if it may hold what was erased."""
         repository = self._repository
         if not self._is_examined(tip):
             return None
-        if tip in self._rewritten and (rewritten := repository.find(self._latest(tip))):
+        is_replaced = self._replacements.is_replaced(tip)
+        if is_replaced and (rewritten := self._replacements.current(tip, self._stored)):
             return rewritten
         commits = commits_of_submission(repository, tip, count)
         if not commits[0].parents:
@@ -144,12 +142,12 @@ class Purge:
         base = commits[0].parents[0]
         names = repository.changes(base, tip)
         for record in self._records:
-            if any(map(record.names, names)) or (record.messages and tip in record.commits):
+            if any(map(record.names, names)) or (record.messages and Replacements([record]).is_replaced(tip)):
                 return None
-        if base in self._surviving and tip not in self._rewritten:
+        if self._on_main(base) == base and not is_replaced:
             return tip
-        bases = (self._latest(commit) for commit in self._line(base))
-        moved = next((commit for commit in bases if commit in self._surviving), self._theirs)
+        bases = map(self._on_main, self._line(base))
+        moved = next(filter(None, bases), self._theirs)
         for entry in commits:
             moved = replay(repository, entry, moved)
         return moved
@@ -207,7 +205,8 @@ def _without_list(
 
 def sweep(repository: Repository, remains: set[str], records: Sequence[PurgeRecord]) -> set[str]:
     """Delete ``remains``, objects that ``records`` erased, and the refs to them; return what is left."""
-    stale = set(stale_refs(repository.repo_root, remains & {old for r in records for old in r.commits}))
+    commits = set(filter(Replacements(records).is_replaced, remains))
+    stale = set(stale_refs(repository.repo_root, commits))
     refs = refs_below(repository.repo_root)
     stale -= {repository.branch(), *(ref for ref in refs if ref.endswith("/HEAD"))}
     if stale:

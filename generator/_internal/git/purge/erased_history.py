@@ -14,6 +14,7 @@ from generator._internal.git.purge.purge_record import (
     read_purge_record,
     verify_record,
 )
+from generator._internal.git.purge.replacements import Replacements, by_digest
 from generator._internal.git.queries import commit_of, list_changes, reaches
 from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.run_git import git_lines, git_output, git_text
@@ -72,8 +73,7 @@ def check_push(repo_root: Path, pushed: str) -> tuple[str, list[Finding]]:
     has_base = bool(old.strip("0.") and commit_of(repo_root, old))
     if has_base and not reaches(repo_root, new, old):
         for record in proved_records(repo_root, new, old):
-            after = record.commits.get(old, "")
-            if after and reaches(repo_root, new, after):
+            if after := rewritten_commit(repo_root, record, old, new):
                 old = after
                 pushed = f"{after}..{new}"
                 break
@@ -83,18 +83,29 @@ def check_push(repo_root: Path, pushed: str) -> tuple[str, list[Finding]]:
     return pushed, list(_reintroduced(repo_root, records, [new, f"^{old if has_base else 'HEAD'}"]))
 
 
+def rewritten_commit(repo_root: Path, record: PurgeRecord, commit: str, tip: str) -> str | None:
+    """Return the commit in the history of ``tip`` into which the purge of ``record`` rewrote ``commit``."""
+    replacements = Replacements([record])
+    if not replacements.is_replaced(commit):
+        return None
+    return replacements.current(commit, by_digest(git_lines(repo_root, "rev-list", tip, "--")))
+
+
 def _reintroduced(repo_root: Path, records: Sequence[PurgeRecord], revisions: list[str]) -> Iterator[Finding]:
     commits = git_lines(repo_root, "rev-list", *revisions, "--")
-    for record in records:
-        if stale := next((commit for commit in commits if commit in record.commits), None):
+    purges = [(record, Replacements([record])) for record in records]
+    for record, replacements in purges:
+        if stale := next(filter(replacements.is_replaced, commits), None):
             yield Finding.of("push-erased", Place(PURGES), commit=stale[:_SHORT], day=record.day.isoformat())
             return
     with BlobReader(repo_root) as reader:
         for change in list_changes(repo_root, revisions):
-            for record in (record for record in records if record.names(change.path)):
+            for record, replacements in purges:
+                if not record.names(change.path):
+                    continue
                 digests = line_digests(reader.read(change.blob) or b"")
                 line = next((n for n, digest in enumerate(digests, 1) if digest in record.lines), None)
-                if line is not None or change.blob in record.objects:
+                if line is not None or replacements.is_erased(change.blob):
                     details = {"commit": change.commit[:_SHORT], "day": record.day.isoformat()}
                     yield Finding.of("push-erased", Place(change.path, line), **details)
                     break
@@ -113,12 +124,15 @@ def site_refs(repo_root: Path) -> list[str]:
         ]
 
 
+def stored_objects(repo_root: Path) -> dict[str, str]:
+    """Return the kind of every object that ``repo_root`` stores, reachable or not, by id."""
+    listing = ("--batch-all-objects", "--unordered", "--buffer", "--batch-check=%(objectname) %(objecttype)")
+    return dict(line.split() for line in git_text(repo_root, "cat-file", *listing).splitlines())
+
+
 def stored_remains(repo_root: Path, records: Sequence[PurgeRecord]) -> set[str]:
     """Return the ids of the erased commits, files and tags that ``repo_root`` still stores."""
-    ids = {name for record in records for name in (*record.commits, *record.objects)}
-    queries = "".join(f"{name}\n" for name in sorted(ids) if name.isalnum()).encode()
-    answers = git_text(repo_root, "cat-file", "--batch-check=%(objectname)", content=queries).split("\n")
-    return ids.intersection(answers)
+    return set(filter(Replacements(records).is_erased, stored_objects(repo_root)))
 
 
 def stale_refs(repo_root: Path, remains: set[str]) -> list[str]:
@@ -132,10 +146,11 @@ def stale_refs(repo_root: Path, remains: set[str]) -> list[str]:
 
 def unseen_refs(repo_root: Path, records: Sequence[PurgeRecord], *prefixes: str) -> list[str]:
     """Return the refs below ``prefixes`` that are from before a purge, and that none has searched."""
+    replacements = Replacements(records)
     return [
         ref
         for ref, tip in refs_below(repo_root, *prefixes).items()
-        if not any(record.has_seen(tip) for record in records)
+        if not replacements.is_searched_by_any(tip)
         and git_output(repo_root, "diff", "--name-only", "--diff-filter=A", tip, "HEAD", "--", PURGES)
     ]
 

@@ -33,8 +33,8 @@ class SearchResult:
     ``loose`` counts unreachable objects, and ``notes`` are git's own files. ``unread`` are packed
     files with an unreadable part. ``shared`` are other paths with the same content as ``files``;
     ``gone`` are the blob ids of ``files`` that are not shared. ``edited`` are the blob ids of ``texts``.
-    ``chained`` are the log and earlier purge records where they hold a value, and ``spared`` their blob ids:
-    hashes and signatures prove them, so they are never edited.
+    ``chained`` are the log and earlier purge records where they hold a value. ``spared`` are the blob ids of
+    all versions of the log and those records: hashes and signatures prove them, so they are never edited.
     """
 
     texts: Mapping[str, tuple[str, ...]]
@@ -86,11 +86,8 @@ def find_values(
     staying = [change for change in changes if not is_below(change.path, files)]
     leaving = [change for change in changes if is_below(change.path, files)]
     shared = {change.blob for change in leaving} & {change.blob for change in staying}
-    chained = [
-        change
-        for change in staying
-        if change.blob in matches.texts and (is_log_file(change.path) or is_below(change.path, (PURGES,)))
-    ]
+    prefix = git_output(root, "rev-parse", "--show-prefix") or ""
+    chained = [change for change in staying if _is_chained(change.path.removeprefix(prefix))]
     spared = frozenset(change.blob for change in chained)
     edited = frozenset(change.blob for change in staying if change.blob in matches.texts) - spared
     redact = patterns.removed_from_text
@@ -107,9 +104,13 @@ def find_values(
         shared=tuple(sorted({redact(change.path) for change in staying if change.blob in shared})),
         gone=frozenset(change.blob for change in leaving) - shared,
         edited=edited,
-        chained=tuple(sorted({change.path for change in chained})),
+        chained=tuple(sorted({change.path for change in chained if change.blob in matches.texts})),
         spared=spared,
     )
+
+
+def _is_chained(path: str) -> bool:
+    return is_log_file(path) or is_below(path, (PURGES,))
 
 
 @dataclass(slots=True)

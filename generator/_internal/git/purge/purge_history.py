@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
-import hashlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from pathlib import Path
 
 from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.git.cat_file import BlobReader
-from generator._internal.git.purge.erased_history import git_folder, prune, site_refs
-from generator._internal.git.purge.filter_repo import rewrite
+from generator._internal.git.purge.cited_ids import CitedIds
+from generator._internal.git.purge.erased_history import git_folder, prune, site_refs, stored_objects
+from generator._internal.git.purge.filter_repo import rewrite_refs
+from generator._internal.git.purge.find_citations import find_citations
 from generator._internal.git.purge.find_value import ExtractTexts, SearchResult, find_values
 from generator._internal.git.purge.purge_record import PurgeRecord, line_digests, write_record
+from generator._internal.git.purge.replaced_commits import published_ids, write_list
 from generator._internal.git.purge.value_patterns import ValuePatterns
+from generator._internal.git.queries import AddedBlob, list_changes
 from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.run_git import git_lines, git_output, git_text, has_git, run_git, try_git
 from generator._internal.git.ssh_signatures import PURGE, Signer
@@ -21,6 +24,7 @@ from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import PURGES
+from generator._internal.system.relative_paths import is_below
 
 _NO_HOOKS = ("-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false")
 _UNFINISHED = ("MERGE_HEAD", "CHERRY_PICK_HEAD", "REVERT_HEAD", "rebase-merge", "rebase-apply", "BISECT_LOG")
@@ -48,12 +52,18 @@ class PurgeRequest:
 
 @frozen
 class PurgeResult:
-    """What a purge did: the record's path, what a rescan still found, and the rewritten commits."""
+    """What a purge did: the record's path, what a rescan still found, and the rewritten commits.
+
+    ``id_list`` is the file with the ids of the replaced commits. ``citations`` are the places in the
+    repository that still cite one of those ids.
+    """
 
     record: str
     left: SearchResult
     is_clean: bool
     commits: Mapping[str, str]
+    id_list: Path | None = None
+    citations: tuple[str, ...] = ()
 
 
 def require_rewritable(root: Path, patterns: ValuePatterns) -> None:
@@ -145,26 +155,32 @@ def purge_history(
 ) -> PurgeResult:
     """Rewrite the history at ``root``, rescan it, and commit a purge record; raises SetupError."""
     head_before = git_text(root, "rev-parse", "HEAD")
-    versions, lines = _digests(root, before.edited, request.patterns)
-    for ref in site_refs(root):
-        run_git(root, "update-ref", "--no-deref", "-d", ref)
+    lines = _erased_lines(root, before.edited, request.patterns)
+    site_commits = _drop_sites(root)
     unmapped = _tips_and_notes(root)
-    rewritten = rewrite(root, request.patterns, request.files, tuple(before.spared))
-    commits = {old: new for old, new in rewritten.items() if old != new}
+    citable = _citable_ids(root, before)
+    staying = [
+        change for change in list_changes(root, ("--all",)) if not is_below(change.path, request.files)
+    ]
+    rewritten = rewrite_refs(root, request.patterns, request.files, tuple(before.spared), citable)
+    commits = {old: new for old, new in rewritten.commits.items() if old != new}
+    edited = before.edited | {change.blob for change in staying if change.blob in rewritten.edits}
     unmapped -= {*_tips_and_notes(root), *commits}
     if request.onto and try_git(root, *_NO_HOOKS, "rebase", "--quiet", request.onto).returncode:
         try_git(root, "rebase", "--abort")
     prune(root)
     left = find_values(root, request.patterns, request.files, extract_texts)
-    stored = set(git_lines(root, "cat-file", "--batch-all-objects", "--batch-check=%(objectname)"))
-    is_clean = left.is_empty and not (before.gone & stored)
+    is_clean = left.is_empty and before.gone.isdisjoint(stored_objects(root))
+    objects = before.gone | edited | unmapped
+    replaced = CitedIds([*commits, *objects, *site_commits])
     redact = request.patterns.removed_from_text
+    edited_paths = map(redact, _edited_paths(staying, edited, CitedIds(citable)))
     record = PurgeRecord(
         day=request.day,
         kind=request.kind,
-        role=redact(request.role),
-        reason=redact(request.reason),
-        paths=tuple(sorted({*before.texts, *before.names})),
+        role=replaced.removed_from_text(redact(request.role), is_message=True),
+        reason=replaced.removed_from_text(redact(request.reason), is_message=True),
+        paths=tuple(sorted({*before.texts, *before.names, *edited_paths})),
         removed=tuple(before.files),
         unread=before.unread,
         messages=len(before.messages),
@@ -173,11 +189,48 @@ def purge_history(
         head_after=git_text(root, "rev-parse", "HEAD"),
         commits=commits,
         signer=signer.name if signer else "",
-        versions=versions,
+        versions=dict(rewritten.edits[blob] for blob in sorted(edited) if blob in rewritten.edits),
         lines=tuple(sorted(lines)),
-        objects=tuple(sorted(before.gone | before.edited | unmapped)),
-        examined=tuple(sorted(git_lines(root, "rev-list", "--all", "--not", "HEAD", "--"))),
+        objects=tuple(objects),
+        examined=git_lines(root, "rev-list", "--all", "--not", "HEAD", "--"),
     )
+    path = _commit_record(root, record.with_digests(), signer)
+    id_list = write_list(root, root / path, {**commits, **dict.fromkeys(site_commits)})
+    citations = tuple(map(redact, find_citations(root, replaced)))
+    return PurgeResult(path, left, is_clean, commits, id_list, citations)
+
+
+def _drop_sites(root: Path) -> list[str]:
+    """Delete the branches of built sites, and return the first commit of each."""
+    first_commits: list[str] = []
+    for ref in site_refs(root):
+        first_commits += git_lines(root, "rev-list", "--max-parents=0", ref, "--")
+        run_git(root, "update-ref", "--no-deref", "-d", ref)
+    return first_commits
+
+
+def _citable_ids(root: Path, before: SearchResult) -> dict[str, str | None]:
+    """Map the ids that may lead to an erased value to the commits that now stand for them, or to None."""
+    citable: dict[str, str | None] = dict.fromkeys(before.gone | before.edited)
+    # Purges up to 0.6.0 left the ids that they replaced in commit messages.
+    for successors in published_ids(root).values():
+        citable.update(successors)
+    for object_id, kind in stored_objects(root).items():
+        if kind == "commit":
+            citable.setdefault(object_id, object_id)
+    return citable
+
+
+def _edited_paths(changes: Sequence[AddedBlob], edited: frozenset[str], citable: CitedIds) -> Iterator[str]:
+    """Yield the paths of the ``edited`` blobs and the paths that cite an id, without that id."""
+    for change in changes:
+        path = citable.removed_from_text(change.path, is_message=False)
+        if change.blob in edited or path != change.path:
+            yield path
+
+
+def _commit_record(root: Path, record: PurgeRecord, signer: Signer | None) -> str:
+    """Write, sign and commit ``record``, and return its path below ``root``."""
     try:
         written = write_record(root, record, signer)
     except SetupError as problem:
@@ -189,7 +242,7 @@ def purge_history(
         ) from None
     names = [path.relative_to(root).as_posix() for path in written]
     _commit(root, names)
-    return PurgeResult(names[0], left, is_clean, commits)
+    return names[0]
 
 
 def _tips_and_notes(root: Path) -> set[str]:
@@ -211,17 +264,15 @@ def push_commands(root: Path) -> list[str]:
     return commands
 
 
-def _digests(root: Path, blobs: frozenset[str], patterns: ValuePatterns) -> tuple[dict[str, str], set[str]]:
-    """Return the SHA-256 of ``blobs``, old → new, and the digests of the lines that lose a value."""
-    versions: dict[str, str] = {}
+def _erased_lines(root: Path, blobs: frozenset[str], patterns: ValuePatterns) -> set[str]:
+    """Return the digests of the lines of ``blobs`` that lose a value."""
     lines: set[str] = set()
     with BlobReader(root, most=None) as reader:
         for blob in sorted(blobs):
             old = reader.read(blob) or b""
             new = patterns.removed_from(old)
-            versions[hashlib.sha256(old).hexdigest()] = hashlib.sha256(new).hexdigest()
             lines |= set(line_digests(old)) - set(line_digests(new))
-    return versions, lines
+    return lines
 
 
 def _commit(root: Path, names: list[str]) -> None:

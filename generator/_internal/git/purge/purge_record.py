@@ -1,8 +1,8 @@
 """Purge records state who rewrote a history and why, but never the removed value.
 
-A record keeps the old commit ids, which distinguish an authorised rewrite from an unexplained one, and the
-digests of the old files and lines. A person who knows the rest of a line can test guesses against its
-digest, as against the log's, so a leaked value stays leaked.
+A record keeps digests of the old and new commit ids, which distinguish an authorised rewrite from an
+unexplained one, and the digests of the old files and lines. A person who knows the rest of a line can test
+guesses against its digest, as against the log's, so a leaked value stays leaked.
 """
 
 from __future__ import annotations
@@ -11,11 +11,12 @@ import hashlib
 import json
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict, field, fields
+from dataclasses import asdict, field, fields, replace
 from datetime import date, datetime
 from pathlib import Path
 from typing import Any
 
+from generator._internal.git.purge.id_digest import id_digest
 from generator._internal.git.purge.value_patterns import REMOVED
 from generator._internal.git.ssh_signatures import PURGE, Signer, Verdict, verify_signature
 from generator._internal.messages import _
@@ -24,7 +25,9 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import PURGES
 
 ALLOWED = "site_config/allowed_signers"
-_FORMAT = "cunwu-purge/1"
+# Releases up to 0.6.0 wrote the first format.
+_FORMAT_WITH_IDS = "cunwu-purge/1"
+_FORMAT_WITH_DIGESTS = "cunwu-purge/2"
 _SIGNATURE = ".sig"
 # Earlier releases wrote records without these.
 _OPTIONAL = ("versions", "lines", "objects", "examined")
@@ -41,6 +44,8 @@ class PurgeRecord:
     lines that held a value, ``objects`` git's ids of the files and tags that are gone: by these a server
     refuses to take them again. ``examined`` are the commits beside the main branch that the rescan covered,
     such as waiting submissions.
+
+    With ``has_digests``, each of git's ids is given by its ``id_digest``. ``Replacements`` reads both forms.
     """
 
     day: date
@@ -60,10 +65,21 @@ class PurgeRecord:
     lines: tuple[str, ...] = ()
     objects: tuple[str, ...] = ()
     examined: tuple[str, ...] = ()
+    has_digests: bool = False
 
-    def has_seen(self, commit: str) -> bool:
-        """Return whether the purge searched ``commit``, which is beside the main branch."""
-        return commit in self.commits or commit in self.examined
+    def with_digests(self) -> PurgeRecord:
+        """Return this record with digests in place of all ids; a later purge replaces the new ids too."""
+        if self.has_digests:
+            return self
+        return replace(
+            self,
+            head_before=id_digest(self.head_before),
+            head_after=id_digest(self.head_after),
+            commits={id_digest(old): id_digest(new) for old, new in self.commits.items()},
+            objects=tuple(sorted(map(id_digest, self.objects))),
+            examined=tuple(sorted(map(id_digest, self.examined))),
+            has_digests=True,
+        )
 
     def names(self, path: str) -> bool:
         """Return whether the purge changed or dropped ``path``, which may itself have held the value."""
@@ -95,7 +111,9 @@ def write_record(root: Path, record: PurgeRecord, signer: Signer | None) -> list
     while (folder / f"{record.day.isoformat()}-{number}.json").exists():
         number += 1
     path = folder / f"{record.day.isoformat()}-{number}.json"
-    stored = {"format": _FORMAT} | asdict(record) | {"day": record.day.isoformat()}
+    members = asdict(record)
+    record_format = _FORMAT_WITH_DIGESTS if members.pop("has_digests") else _FORMAT_WITH_IDS
+    stored = {"format": record_format} | members | {"day": record.day.isoformat()}
     stored = {name: value for name, value in stored.items() if value or name not in _OPTIONAL}
     content = (json.dumps(stored, ensure_ascii=False, indent=1) + "\n").encode()
     path.write_bytes(content)
@@ -110,9 +128,10 @@ def read_purge_record(path: Path) -> PurgeRecord:
     """Return the record at ``path``; raises SetupError where it is none."""
     try:
         stored = json.loads(path.read_bytes())
-        if stored.pop("format") != _FORMAT:
+        record_format = stored.pop("format")
+        if record_format not in (_FORMAT_WITH_IDS, _FORMAT_WITH_DIGESTS):
             raise ValueError
-        return _record(stored)
+        return _record(stored, has_digests=record_format == _FORMAT_WITH_DIGESTS)
     except (ValueError, TypeError, KeyError, AttributeError):
         raise SetupError(
             _("This is not a purge record, or it is incomplete"), file=f"{PURGES}/{path.name}"
@@ -144,8 +163,9 @@ def _signature_of(path: Path) -> Path:
     return path.with_name(path.name + _SIGNATURE)
 
 
-def _record(stored: dict[str, Any]) -> PurgeRecord:
-    if {*stored, *_OPTIONAL} != {member.name for member in fields(PurgeRecord)}:
+def _record(stored: dict[str, Any], *, has_digests: bool) -> PurgeRecord:
+    expected = {member.name for member in fields(PurgeRecord)} - {"has_digests"}
+    if {*stored, *_OPTIONAL} != expected:
         raise ValueError
     return PurgeRecord(
         day=date.fromisoformat(stored["day"]),
@@ -165,4 +185,5 @@ def _record(stored: dict[str, Any]) -> PurgeRecord:
         lines=tuple(map(str, stored.get("lines", ()))),
         objects=tuple(map(str, stored.get("objects", ()))),
         examined=tuple(map(str, stored.get("examined", ()))),
+        has_digests=has_digests,
     )

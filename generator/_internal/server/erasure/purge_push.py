@@ -25,6 +25,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.server.erasure.purge_host import host_has_forgotten
 from generator._internal.server.erasure.purge_lists import county_beside, holds_lists
 from generator._internal.server.erasure.purge_proof import cells_with_value
 from generator._internal.server.erasure.sweep import LEFT_OVER, forget_output, sweep_other_folders
@@ -158,10 +159,10 @@ def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) 
             "including {ref}); ask the platform to delete them"
         )
         console.warn(message.format(ref=unchecked[0], count=len(unchecked)))
+    is_online = is_published(root, remote, record, console)
+    is_forgotten = host_has_forgotten(root, remote.name, console)
     # A hook that runs after the push cannot fail it, so its output is the only sign.
-    return (
-        is_published(root, remote, record, console) and not (stale or unchecked) and LEFT_OVER not in output
-    )
+    return is_online and is_forgotten and not (stale or unchecked) and LEFT_OVER not in output
 
 
 def has_no_old_site(root: Path, console: Console) -> bool:

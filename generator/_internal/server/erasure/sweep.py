@@ -24,6 +24,7 @@ from generator._internal.git.purge.erased_history import (
     unseen_refs,
 )
 from generator._internal.git.purge.purge_record import record_digests
+from generator._internal.git.purge.replacements import Replacements
 from generator._internal.git.queries import find_top
 from generator._internal.git.remote.submission_refs import WAITING_FOLDER
 from generator._internal.git.run_git import git_output, run_git
@@ -200,7 +201,7 @@ def _sweep_repository(
 
         shutil.rmtree(ocr_cache_folder().parent, ignore_errors=True)
     remains = stored_remains(top_folder, records)
-    if any(not remains.isdisjoint(record.commits) for record in records):
+    if any(map(Replacements(records).is_replaced, remains)):
         yield _(
             "{folder} still holds commits from before the purge: "
             "delete the branches and tags that point to them, and run this again"

@@ -6,8 +6,8 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
+from generator._internal.git.purge.erased_history import rewritten_commit
 from generator._internal.git.purge.purge_record import PurgeRecord, is_named, read_purge_record, verify_record
-from generator._internal.git.queries import reaches
 from generator._internal.git.repository import Repository
 from generator._internal.git.run_git import git_lines
 from generator._internal.git.ssh_signatures import Verdict
@@ -34,10 +34,10 @@ def after_purge(
     problem = ""
     for path in reversed(purges):
         record, verdict = _read_purge(repository, tip, path, allowed)
-        after = record.commits.get(before, "")
+        after = rewritten_commit(repository.repo_root, record, before, tip)
         if not verdict.holds:
             problem = verdict.problem
-        elif not after or not reaches(repository.repo_root, tip, after):
+        elif after is None:
             problem = _("The record does not name the commit that preceded this rewrite")
         else:
             named = {*record.paths, *record.removed}

@@ -1,0 +1,81 @@
+"""Checks whether a remote still serves the commits that purges replaced, and explains how to remove them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from generator._internal.git.purge.purge_record import list_records
+from generator._internal.git.purge.replaced_commits import first_changed, list_path, published_ids, write_list
+from generator._internal.git.remote.probe_commit import Presence, Probe, probe_commit
+from generator._internal.messages import _
+from generator._internal.publish.mirrors.known_mirrors import without_credentials
+from generator._internal.system.console import Console
+
+
+def host_has_forgotten(root: Path, remote: str, console: Console) -> bool:
+    """Return False, and say what to do, if ``remote`` may still serve a commit that any purge replaced."""
+    _list_published_ids(root)
+    problems = []
+    is_served = False
+    for record in list_records(root):
+        path = list_path(root, record)
+        if not path.is_file():
+            message = _("The remote was not asked about the old commits of {record}: {file} is missing")
+            console.say(message.format(record=record.name, file=path))
+            continue
+        probe = _probe_list(root, remote, path)
+        if probe.presence is not Presence.GONE:
+            problems.append(_problem(probe, remote, path))
+        if probe.presence is Presence.SERVED:
+            is_served = True
+    for problem in problems:
+        console.warn(_("Not fully purged: {problem}").format(problem=problem))
+    if is_served:
+        for step in _removal_steps():
+            console.warn("  " + step)
+    return not problems
+
+
+def _list_published_ids(root: Path) -> None:
+    """Write the missing files for the records that cunwu 0.6.0 or earlier wrote, which have the ids."""
+    for record, successors in published_ids(root).items():
+        if not list_path(root, record).is_file():
+            write_list(root, record, successors)
+
+
+def _probe_list(root: Path, remote: str, path: Path) -> Probe:
+    """Return the first answer that does not prove a commit of the file at ``path`` to be gone."""
+    for commit in first_changed(path):
+        probe = probe_commit(root, remote, commit)
+        if probe.presence is not Presence.GONE:
+            return probe
+    return Probe(Presence.GONE)
+
+
+def _problem(probe: Probe, remote: str, path: Path) -> str:
+    if probe.presence is Presence.SERVED:
+        return _(
+            "The remote “{remote}” still serves the old commits to any reader who knows their IDs. "
+            "The IDs are in {file}; do not publish that file"
+        ).format(remote=remote, file=path)
+    return _(
+        "Could not check whether the remote “{remote}” still serves the old commits ({problem}). "
+        "Run this command again, or ask the host's administrator to remove the commits listed in {file}"
+    ).format(remote=remote, problem=without_credentials(probe.problem), file=path)
+
+
+def _removal_steps() -> Iterator[str]:
+    yield _(
+        "GitHub: send GitHub Support the repository's name and that file, "
+        "and ask them to remove the commits, cached views and references from pull requests"
+    )
+    yield _(
+        "GitLab: delete the merge requests and pipelines of those commits. Under Settings > General > "
+        "Advanced, choose Run housekeeping, wait 30 minutes, then choose Prune unreachable objects"
+    )
+    yield _(
+        "Gitea or a bare repository: delete the pull requests, branches and tags of those commits. In the "
+        "repository's folder on the host, run git reflog expire --expire=now --all and git gc --prune=now"
+    )
+    yield _("Then run this command again to check")
