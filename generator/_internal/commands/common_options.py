@@ -16,6 +16,7 @@ from generator._internal.config.settings import Settings
 from generator._internal.config.staff_language import county_around
 from generator._internal.messages import N_, _, for_user, in_user_language
 from generator._internal.model.publication_log import CHINA
+from generator._internal.privacy.printed_paths import without_personal_paths
 from generator._internal.system.atomic_write import replacing, write_all
 
 _MANY_PICTURES = 50
@@ -66,7 +67,8 @@ def write_report_parts(parts: Iterable[str], output: Path | None) -> None:
 
 
 def write_parts(parts: Iterable[str], output: Path | None) -> None:
-    """Write texts as they are."""
+    """Write texts as they are, except for personal data in the paths that they quote."""
+    parts = map(without_personal_paths, parts)
     if output is None:
         for part in parts:
             write(part)

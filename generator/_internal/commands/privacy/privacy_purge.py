@@ -33,9 +33,11 @@ from generator._internal.git.ssh_signatures import Signer
 from generator._internal.messages import N_, _, for_user, in_user_language, ngettext, translate_message
 from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.messages.findings.record_findings import RENEW_COMMITMENT
+from generator._internal.privacy.leaks import has_errors
 from generator._internal.privacy.scan.embedded_texts import embedded_texts
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.scan_message import scan_message
+from generator._internal.privacy.scan.stored_names import always_new
 from generator._internal.records.stored_files import PARTIES_SUFFIX
 from generator._internal.server.erasure.purge_host import host_has_forgotten
 from generator._internal.server.erasure.purge_lists import (
@@ -288,7 +290,8 @@ def _path_in_repository(file: str) -> str:
 def _require_no_leak_in_paths(paths: tuple[str, ...], patterns: ValuePatterns) -> None:
     scanner = LeakScanner()
     for path in paths:
-        if any(leak.is_error for leak in scanner.scan_name(patterns.removed_from_text(path))):
+        leaks = scanner.scan_name(patterns.removed_from_text(path), is_new=always_new)
+        if has_errors(leaks):
             raise PurgeRefusedError(
                 _(
                     "The name of a file to be removed contains personal information and would appear "
