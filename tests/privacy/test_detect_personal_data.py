@@ -295,6 +295,11 @@ HOSTILE: dict[str, Callable[[int], str]] = {
     "hexadecimal": lambda size: "a1" * (size // 2),
     "births": lambda size: "出生" * (size // 6),
     "dots": lambda size: "1." * (size // 2),
+    "capitalised words": lambda size: "John Smith " * (size // 11) + "has cancer",
+    "patients": lambda size: "John Smith has cancer. " * (size // 23),
+    "at signs": lambda size: "@" * size,
+    "addresses": lambda size: "a@b.com " * (size // 8),
+    "streets": lambda size: "1 Mill Lane " * (size // 12),
 }
 
 

@@ -17,7 +17,7 @@ DISABILITY_FUND = "2026-10 残疾人补贴专户.csv"
 
 
 def places(name: str, text: str, earlier: tuple[tuple[str, bytes], ...] = ()) -> list[tuple]:
-    is_new = new_against(name, lambda: earlier)
+    is_new = new_against(lambda: earlier)
     leaks = LeakScanner().scan(name, read_file(name, text.encode()), is_content=True, is_new=is_new)
     return [(leak.file, leak.line, leak.column or leak.where, leak.is_error) for leak in leaks]
 

@@ -235,7 +235,7 @@ def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
     if records.to_purge:
         yield _(
             "These places hold personal data that this version refuses in new text. "
-            "The tables and pages stay online without it:"
+            "Nothing goes offline, and the site masks it in records:"
         )
     for leak in records.to_purge:
         yield "  " + line_with_file(masked(leak))

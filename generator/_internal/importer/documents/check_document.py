@@ -31,6 +31,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.county_context import offices_at
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
@@ -101,7 +102,7 @@ def masked_draft(draft: DocumentDraft, config: CountyConfig, day: date) -> Docum
     """Return the draft with sensitive names masked, except those on the county's allowlist."""
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
     is_allowed = load_allowances(config.root).of_file(config.display_path(_path(table, config)), day)
-    return replace(draft, fields=masked_fields(draft.fields, is_allowed))
+    return replace(draft, fields=masked_fields(draft.fields, is_allowed, offices_at(config.root)))
 
 
 def _path(table: ParsedTable, config: CountyConfig) -> Path:

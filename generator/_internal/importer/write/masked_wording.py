@@ -15,6 +15,7 @@ from generator._internal.importer.staging.import_target import path_of
 from generator._internal.messages import translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.county_context import offices_at
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.masking import IsAllowed, masked_cells
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
@@ -24,10 +25,12 @@ def with_masked_names(draft: ParsedTable, config: CountyConfig, day: date) -> Pa
     """Return the table with sensitive names masked, and a finding at each changed cell."""
     path = path_of(draft, config)
     is_allowed = load_allowances(config.root).of_file(config.display_path(path) if path else "", day)
+    offices = offices_at(config.root)
     records = []
     findings = list(draft.findings)
     for record in draft.records:
-        cells = dict(zip(record.cells, masked_cells(list(record.cells.items()), is_allowed), strict=True))
+        masked = masked_cells(list(record.cells.items()), is_allowed, offices)
+        cells = dict(zip(record.cells, masked, strict=True))
         records.append(replace(record, cells=cells))
         for column in (name for name in cells if cells[name] != record.cells[name]):
             cell = cell_name(record.row, draft.columns[record.block].get(column))
@@ -36,13 +39,15 @@ def with_masked_names(draft: ParsedTable, config: CountyConfig, day: date) -> Pa
     return replace(draft, records=tuple(records), findings=tuple(findings))
 
 
-def masked_fields(fields: Mapping[str, str], is_allowed: IsAllowed) -> dict[str, str]:
+def masked_fields(
+    fields: Mapping[str, str], is_allowed: IsAllowed, offices: frozenset[str]
+) -> dict[str, str]:
     """Return a document's form fields with sensitive names masked; each row of a list is one record."""
     masked = dict(fields)
     for _row, group in groupby(sorted(fields, key=_row_of), key=_row_of):
         names = list(group)
         cells = [(name.rpartition(".")[2], fields[name]) for name in names]
-        masked.update(zip(names, masked_cells(cells, is_allowed), strict=True))
+        masked.update(zip(names, masked_cells(cells, is_allowed, offices), strict=True))
     return masked
 
 

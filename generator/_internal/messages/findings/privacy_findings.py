@@ -228,7 +228,7 @@ IN_FILE_NAME = N_(
 )
 IN_MESSAGE = N_("Leave the person out of the message, and say only what was changed")
 IF_STORED = N_(
-    "Pages do not show it, but once it is pushed it stays in the repository's history; ask the administrator to remove it with cunwu privacy purge"
+    "If it has been pushed, it stays in the history until the administrator removes it with cunwu privacy purge"
 )
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Mapping
 
 from generator._internal.formats.csv_text import format_csv, rows_as_written, split_table
 from generator._internal.formats.decode_text import decode_or_none, encoded_like
@@ -72,6 +73,7 @@ def _masked_csv(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[
 def masked_document(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[str]) -> str | None:
     """Return a YAML, Markdown or plain text, masked; None if it cannot be rewritten safely."""
     lines = text.split("\n")
+    masks: dict[tuple[int, str], dict[str, str]] = {}
     for piece, hit in _hits(name, text, is_allowed, offices):
         value = piece.text[hit.start : hit.end]
         first = (piece.line_at(hit.start) or 1) - 1
@@ -79,14 +81,21 @@ def masked_document(name: str, text: str, is_allowed: IsAllowed, offices: frozen
         last = first + 1 if piece.is_prose else len(lines)
         number = next((n for n in range(first, last) if value in lines[n]), None)
         if number is not None:
-            before, found, after = lines[number].partition(f"{piece.column}:")
-            if value in after:
-                lines[number] = before + found + after.replace(value, hit.mask, 1)
-            else:
-                lines[number] = lines[number].replace(value, hit.mask, 1)
+            masks.setdefault((number, piece.column or ""), {})[value] = hit.mask
+    for (number, key), of_line in masks.items():
+        lines[number] = _masked_line(lines[number], key, of_line)
     masked = "\n".join(lines)
     # A name that is broken over two lines, or written as escapes, is still there.
     return None if any(_hits(name, masked, is_allowed, offices)) else masked
+
+
+def _masked_line(line: str, key: str, masks: Mapping[str, str]) -> str:
+    """Return a line with the values in ``masks`` replaced, after its ``key`` if they all stand there."""
+    start = line.find(f"{key}:") if key else 0
+    if start < 0 or any(line.find(value, start) < 0 for value in masks):
+        start = 0
+    values = "|".join(map(re.escape, sorted(masks, key=len, reverse=True)))
+    return line[:start] + re.sub(values, lambda found: masks[found[0]], line[start:])
 
 
 def _hits(

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 
@@ -26,6 +26,7 @@ from generator._internal.formats.text_piece import (
 from generator._internal.model.finding import Severity
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect
+from generator._internal.privacy.detectors.masking import may_need_mask
 from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.privacy.file_names import name_hits, path_hits, starred, without_maskable
 from generator._internal.privacy.leaks import CONTACT, FILENAME, UNREADABLE, Leak, Match
@@ -40,6 +41,8 @@ _NON_WORD = re.compile(r"\W+")
 _OF_AUTHORS = re.compile(
     rf"(?:.*/)?(?:site_config/(?:allowed_signers|people\.yaml)|CODEOWNERS|\.mailmap|{LOG}|purges/[^/]+|[^/]+\.pub)"
 )
+# A wheel holds a version of this program, whose manual and messages quote made-up examples.
+_PROGRAM = ".whl"
 _MAX_CLEAN_HASHES = 100_000
 # The offices' numbers and the SHA-256 of each schema in which this process found neither a leak nor a mask.
 _clean_schemas: set[tuple[frozenset[str], bytes]] = set()
@@ -49,11 +52,18 @@ class LeakScanner:
     """Finds the leaks in the files of one scan; ``offices`` are the public telephone numbers.
 
     ``unseen`` counts the pictures whose text this machine could not read. Scans with the same ``offices``
-    may share ``clean``, the hashes of the texts that held neither a leak nor a mask.
+    may share ``clean``, the hashes of the texts that held neither a leak nor a mask. A text or row that
+    ``prefilter`` rules out is not scanned.
     """
 
-    def __init__(self, offices: frozenset[str] = frozenset(), clean: set[int] | None = None) -> None:
+    def __init__(
+        self,
+        offices: frozenset[str] = frozenset(),
+        clean: set[int] | None = None,
+        prefilter: Callable[[str], bool] | None = None,
+    ) -> None:
         self._offices = offices
+        self._prefilter = prefilter
         self.unseen = self._masked = 0
         self._styles: MaskStyles[Leak] = MaskStyles()
         self._clean_hashes = set() if clean is None else clean
@@ -107,6 +117,8 @@ class LeakScanner:
         if len(self._clean_hashes) > _MAX_CLEAN_HASHES:
             self._clean_hashes.clear()
         for piece in raw:
+            if not piece.is_raw and not may_need_mask(piece.text):
+                continue
             for hit in detect(piece.text, offices=self._offices):
                 key = (hit.kind, _matched_value(piece, hit))
                 # In raw bytes words occur by chance, so only whole identifiers count.
@@ -114,6 +126,8 @@ class LeakScanner:
                 if counts and key not in reported:
                     reported.add(key)
                     found.append(self._judged(redacted_path, piece, hit, is_new))
+        if file.endswith(_PROGRAM):
+            return [leak for leak in found if not leak.is_maskable]
         if found and _OF_AUTHORS.fullmatch(file):
             return [leak for leak in found if leak.kind != CONTACT]
         return found
@@ -166,6 +180,8 @@ class LeakScanner:
         is_new: IsNew,
     ) -> bool:
         """Add the leaks in a piece or a row to ``found``; return whether it has a leak or a mask."""
+        if self._prefilter is not None and not self._prefilter(_as_table(extracted)):
+            return False
         has_hits = False
         titles = extracted.titles if isinstance(extracted, Row) else ()
         for piece, hit in hits_in(extracted, self._offices):
@@ -231,6 +247,14 @@ class LeakScanner:
             if hit.is_error:
                 text = starred(text, hit)
         return text
+
+
+def _as_table(extracted: Piece | Row) -> str:
+    """Return a piece or a row below its headings, as a prefilter would see them in a file."""
+    pieces = extracted.pieces if isinstance(extracted, Row) else (extracted,)
+    headings = ",".join([piece.column or "" for piece in pieces])
+    texts = ",".join([piece.text for piece in pieces])
+    return f"{headings}\n{texts}\n"
 
 
 def _hash_of(extracted: Piece | Row) -> int:

@@ -167,16 +167,12 @@ def scan_output(
     downloads = [entry for entry in entries if entry.display_path in _DOWNLOADS]
     others = [entry for entry in entries if entry.display_path not in _DOWNLOADS]
     tally = tally or Tally()
-    leaks = list(
-        _scan(
-            others, context, tally, Limits(), site_filter=partial(may_hold_personal_data, prefilter=prefilter)
-        )
-    )
+    leaks = list(_scan(others, context, tally, Limits(), site_filter=prefilter))
     return [*leaks, *_scan(downloads, context, tally, _DOWNLOAD_LIMITS)] if downloads else leaks
 
 
 @lru_cache(maxsize=1)
-def _clean_output(_offices: frozenset[str]) -> set[int]:
+def _clean_output(_offices: frozenset[str], _prefilter: Callable[[str], bool]) -> set[int]:
     """Return the hashes of the texts that this process found clean in sites; villages share most texts."""
     return set()
 
@@ -191,8 +187,11 @@ def _scan(
     picture_leaks: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
     sources: Mapping[str, SourceFile] = MappingProxyType({}),
 ) -> Iterator[Leak]:
-    scanner = LeakScanner(context.offices, _clean_output(context.offices) if site_filter else None)
-    clean_cache = CleanTextCache(site_filter, scanner.is_clean) if site_filter else None
+    scanner = LeakScanner(context.offices)
+    clean_cache = None
+    if site_filter:
+        scanner = LeakScanner(context.offices, _clean_output(context.offices, site_filter), site_filter)
+        clean_cache = CleanTextCache(partial(may_hold_personal_data, prefilter=site_filter), scanner.is_clean)
     for entry in entries:
         leaks = [*scanner.scan_name(entry.display_path)]
         if entry.problem == TOO_LARGE:

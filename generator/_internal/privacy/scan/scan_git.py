@@ -328,7 +328,7 @@ def _scan_files(
 
 
 def _new_in(root: Path, change: AddedBlob, is_coming: _IsIncoming) -> IsNew:
-    is_new = new_against(change.path, partial(_replaced_by, root, change))
+    is_new = new_against(partial(_replaced_by, root, change))
     return lambda text: is_coming(change.commit) and is_new(text)
 
 

@@ -12,8 +12,6 @@ from generator._internal.privacy.piece_hits import hits_in
 
 # Whether the text of a cell, a value or a line is not stored yet.
 IsNew = Callable[[str], bool]
-# A wheel holds a version of this program, whose manual and messages quote made-up examples.
-_PROGRAM = ".whl"
 
 
 def never_new(_text: str) -> bool:
@@ -26,13 +24,11 @@ def always_new(_text: str) -> bool:
     return True
 
 
-def new_against(path: str, earlier: Callable[[], Iterable[tuple[str, bytes]]]) -> IsNew:
-    """Return the ``IsNew`` test for the file at ``path``, and for the parts of that path.
+def new_against(earlier: Callable[[], Iterable[tuple[str, bytes]]]) -> IsNew:
+    """Return the ``IsNew`` test for the texts of a file, and for the parts of its path.
 
     ``earlier`` returns the paths and bytes of what the file replaces. It is called only on demand.
     """
-    if path.endswith(_PROGRAM):
-        return never_new
     stored = cache(lambda: {text for old in earlier() for text in _maskable_texts(*old)})
     return lambda text: text not in stored()
 
@@ -45,7 +41,7 @@ def new_against_file(path: Path) -> IsNew:
             return [(path.as_posix(), path.read_bytes())]
         return [(next(filter(Path.is_dir, path.parents), Path()).as_posix(), b"")]
 
-    return new_against(path.name, earlier)
+    return new_against(earlier)
 
 
 def _maskable_texts(path: str, content: bytes) -> Iterator[str]:

@@ -25,6 +25,7 @@ from generator._internal.messages import _, pgettext
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.county_context import offices_at
 
 rows = Blueprint("rows", __name__)
 
@@ -153,7 +154,7 @@ def save(key: str) -> AnyResponse:
             display_path = config.display_path(draft.path(config))
             day = context.day(context.snapshot())
             is_allowed = load_allowances(config.root).of_file(display_path, day)
-            draft = replace(draft, cells=masked_fields(draft.cells, is_allowed))
+            draft = replace(draft, cells=masked_fields(draft.cells, is_allowed, offices_at(config.root)))
         hints, fields = stored(draft)
         return replace(upload, hints=hints, document=fields)
 

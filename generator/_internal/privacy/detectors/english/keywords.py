@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from typing import NamedTuple
@@ -39,12 +40,11 @@ def may_have_keyword(text: str) -> bool:
     words = distinct_words(text)
     if not words:
         return False
-    forms = words.union([word.removesuffix("s") for word in words])
     required = _required_words()
-    if any(phrase <= forms for word in required.keys() & forms for phrase in required[word]):
-        return True
-    endings = tuple(_endings())
-    return any(word.endswith(endings) for word in words)
+    for word in required.keys() & words:
+        if any(others <= words for others in required[word]):
+            return True
+    return _ending_pattern().search(" ".join(words)) is not None
 
 
 def keywords_in(words: Sequence[Word]) -> Iterator[Keyword]:
@@ -154,12 +154,19 @@ def _endings() -> Mapping[str, str]:
 
 
 @cache
+def _ending_pattern() -> re.Pattern[str]:
+    return re.compile(rf"(?:{'|'.join(_endings())})\b")
+
+
+@cache
 def _required_words() -> Mapping[str, Sequence[frozenset[str]]]:
-    """Return the words of each keyword other than numbers, under the longest of them."""
+    """Return the other words of each keyword, under its last word and under the plural of that."""
     required: dict[str, list[frozenset[str]]] = {}
     for kind in NAMED_KINDS:
         for entry in listed(kind):
             words = list(filter(str.isalpha, entry.split()))
-            if words:
-                required.setdefault(max(words, key=len), []).append(frozenset(words))
+            for last in words[-1:]:
+                others = frozenset(words[:-1])
+                required.setdefault(last, []).append(others)
+                required.setdefault(f"{last}s", []).append(others)
     return required
