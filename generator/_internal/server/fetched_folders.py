@@ -7,6 +7,8 @@ lists the folders' paths, because the script must work without cunwu and without
 from __future__ import annotations
 
 import os
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from generator._internal.git.run_git import git_text
@@ -31,6 +33,22 @@ def claim_folder(root: Path, folder: Path) -> bool:
     folder.mkdir(parents=True, exist_ok=True)
     mark.touch()
     return True
+
+
+@contextmanager
+def claimed_if_filled(root: Path, folder: Path) -> Iterator[None]:
+    """Claim ``folder`` for a block that may fetch nothing; a folder that was made in vain is removed again.
+
+    A county without receipts need not have told git to ignore their folder, unless that folder exists.
+    """
+    existed = folder.exists()
+    claim_folder(root, folder)
+    try:
+        yield
+    finally:
+        if not existed and list(folder.iterdir()) == [folder / MARK]:
+            (folder / MARK).unlink()
+            folder.rmdir()
 
 
 def _has_files(folder: Path) -> bool:
