@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import replace
+from itertools import chain
 
 from generator._internal.privacy.detectors.contact_details import contact_hits, may_hold_contact
 from generator._internal.privacy.detectors.english.words import distinct_words
@@ -37,13 +38,14 @@ def possible_hits(cells: Cells, offices: frozenset[str] = NO_OFFICES) -> list[tu
 
     A hit without a mask may be a name or ordinary words. The hits are in reading order, and never overlap.
     """
-    if not may_need_mask("\n".join([part for cell in cells for part in cell])):
-        return []
     found = named_hits(cells)
-    for index, (heading, text) in enumerate(cells):
-        if contacts := contact_hits(text, heading, offices):
-            mask = text_placeholder(text)
-            found += [(index, replace(hit, mask=mask)) for hit in contacts]
+    if may_hold_contact("\n".join(chain.from_iterable(cells))):
+        for index, (heading, text) in enumerate(cells):
+            if contacts := contact_hits(text, heading, offices):
+                mask = text_placeholder(text)
+                found += [(index, replace(hit, mask=mask)) for hit in contacts]
+    if len(found) < 2:
+        return found
     disjoint: list[tuple[int, Match]] = []
     for index, hit in sorted(found, key=lambda pair: (pair[0], pair[1].start, -pair[1].end)):
         if not disjoint or disjoint[-1][0] != index or disjoint[-1][1].end <= hit.start:

@@ -52,9 +52,11 @@ def named_hits(cells: Cells) -> list[tuple[int, Match]]:
     of persons, whose name is meant to be read, the hit is the whole cell that states the fact, except welfare
     that the row's own category states: the statute requires that to be displayed.
     """
-    if not any(may_state_facts(text) for _heading, text in cells):
+    if not may_state_facts("\n".join([text for _heading, text in cells])):
         return []
     cells = _with_chinese_headings(cells)
+    if not any(may_state_facts(text) and _is_free_text(heading, text, cells) for heading, text in cells):
+        return []
     is_listed = any(_is_listed_person(heading, text) for heading, text in cells)
     free_texts = [
         (index, heading, text, analyse_text(text))

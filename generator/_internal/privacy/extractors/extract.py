@@ -37,7 +37,7 @@ from generator._internal.privacy.extractors.json_text import (
     without_repeats,
 )
 from generator._internal.privacy.extractors.markdown_text import read_as_shown, read_markdown
-from generator._internal.privacy.extractors.titles import name_title, with_titles
+from generator._internal.privacy.extractors.titles import has_telling_name, name_title, with_titles
 from generator._internal.privacy.extractors.wrapped_text import read_wrapped, wrapped_paragraphs
 from generator._internal.privacy.extractors.yaml_text import read_yaml_masks, read_yaml_text
 from generator._internal.system.program_files import is_program_file
@@ -171,7 +171,7 @@ def extract_text(
     elif suffix in _MARKDOWN:
         yield from read_markdown(text)
     elif suffix in ("csv", "tsv"):
-        if name_title(name) or may_match(text) or may_mask_table(text):
+        if has_telling_name(name, text) or may_match(text) or may_mask_table(text):
             yield from read_csv_cells(text, is_tsv=suffix == "tsv")
         elif "*" in text:
             yield from read_masks(text, is_tsv=suffix == "tsv")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.formats.csv_text import split_table
 from generator._internal.formats.text_piece import Extracted, Piece, Row
 from generator._internal.privacy.detectors.analyse_text import analyse_text
@@ -23,6 +24,15 @@ def name_title(path: str) -> str:
     stem = path.rpartition("/")[2].rpartition(".")[0]
     # Most records are named after their period alone.
     return _as_title(stem) if stem.strip("0123456789-QH") else ""
+
+
+def has_telling_name(path: str, text: str) -> bool:
+    """Return whether the name of a CSV file may matter to the rows of its ``text``."""
+    if not name_title(path):
+        return False
+    headings = text.partition("\n")[0].split(",")
+    # A first line with one cell is a title, and not the heading.
+    return sum(map(bool, headings)) < 2 or not _is_list_heading(headings)
 
 
 def table_titles(path: str, text: str = "") -> tuple[str, ...]:
@@ -52,12 +62,19 @@ def with_titles(path: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
                 above = extracted.pieces
                 yield Row(extracted.pieces, of_file)
                 continue
+            if _is_list_heading(piece.text for piece in above):
+                titles = ()
             above = ()
             yield Row(extracted.pieces, titles) if titles else extracted
         elif is_named_record and isinstance(extracted, Piece) and extracted.column:
             yield replace(extracted, beside=(*extracted.beside, (TITLE, name)))
         else:
             yield extracted
+
+
+def _is_list_heading(headings: Iterable[str]) -> bool:
+    """Return whether these are the headings of a list of people, whose title only names its scheme."""
+    return any(map(is_person_heading, headings))
 
 
 def _title_pieces(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
