@@ -188,12 +188,11 @@ def files_before(root: Path, added: AddedBlob) -> list[tuple[str, str]]:
     parents = _parents_of(root, added)
     files = [(added.path, blob) for parent in parents if (blob := blob_at(root, parent, added.path))]
     for parent in parents:
-        command = (
-            ("diff-tree", "-r", parent, added.commit) if added.commit else ("diff-index", "--cached", parent)
-        )
-        gone = _hook_run(
-            root, *command, "--raw", "-z", "--no-abbrev", "--no-renames", "--diff-filter=D", "--"
-        )
+        command = ["diff-index", "--cached", parent]
+        if added.commit:
+            command = ["diff-tree", "-r", parent, added.commit]
+        options = ("--raw", "-z", "--no-abbrev", "--no-renames", "--diff-filter=D")
+        gone = _hook_run(root, *command, *options, "--")
         # The fields alternate between ":mode mode blob blob D" and the path.
         fields = gone.decode("utf-8", "surrogateescape").split("\0")
         files += [(path, head.split()[2]) for head, path in zip(fields[::2], fields[1::2], strict=False)]

@@ -208,9 +208,8 @@ class LeakScanner:
         leak = self._leak(file, piece, hit)
         if not hit.mask:
             return leak
-        return replace(
-            leak, severity=Severity.ERROR if is_new(piece.text) else leak.severity, is_maskable=True
-        )
+        severity = Severity.ERROR if is_new(piece.text) else leak.severity
+        return replace(leak, severity=severity, is_maskable=True)
 
     def _collect_masks(self, file: str, pieces: Sequence[Piece]) -> bool:
         """Collect the masked values of ``pieces`` for comparison; return whether there are any."""
@@ -267,9 +266,8 @@ def _hash_of(extracted: Piece | Row) -> int:
 def _without_title_name(leak: Leak, name: str) -> Leak:
     """Hide a name in the place of a leak. Only a row shows that the name in a title is personal."""
     stars = "*" * len(name)
-    return replace(
-        leak, file=leak.file.replace(name, stars), sheet=leak.sheet and leak.sheet.replace(name, stars)
-    )
+    sheet = leak.sheet and leak.sheet.replace(name, stars)
+    return replace(leak, file=leak.file.replace(name, stars), sheet=sheet)
 
 
 def _person_among(pieces: Sequence[Piece]) -> str:

@@ -175,9 +175,8 @@ def _new_listed_names(root: Path, registers: Sequence[AddedBlob]) -> Iterator[Le
 
     config_of = cache(load_config)
     for change, content in _contents(root, registers):
-        stored = [
-            cells for _path, earlier in _replaced_by(root, change) for _line, cells in notes_in(earlier)
-        ]
+        before = (earlier for _path, earlier in _replaced_by(root, change))
+        stored = [cells for earlier in before for _line, cells in notes_in(earlier)]
         notes = [row for row in notes_in(content) if row[1] not in stored]
         path = root / change.path
         county = next((folder for folder in path.parents if (folder / SETTINGS).is_file()), None)
