@@ -106,3 +106,20 @@ def test_once_it_is_removed_no_correction_diff_or_comment_quotes_it(tmp_path: Pa
     assert all(printed)
     assert quoted_in("".join(printed)) == []
     assert quoted_in(published_text(repo.root)) == []
+
+
+def test_a_payee_is_not_quoted_after_the_file_whose_name_tied_them_to_a_fact_is_renamed(tmp_path: Path):
+    repo = unpack_county(ENGLISH, tmp_path)
+    fund = f"{LEDGERS}/2026-11 disability fund.csv"
+    repo.write(fund, "date,description,income,expense\n2026-11-01,Paid to John Smith,,300\n")
+    publish(repo)
+    edit(repo, fund, "Paid to John Smith", "Allowance")
+    publish(repo)
+
+    repo.git("mv", fund, f"{LEDGERS}/2026-11.csv")
+    publish(repo)
+
+    history = cunwu("log", "willow", cwd=repo.root).stdout
+    assert "November 2026" in text(repo.root, "en/willow", "corrections")
+    assert "2026" in history
+    assert quoted_in(history + published_text(repo.root)) == []

@@ -26,7 +26,9 @@ def redact_text(text: str, heading: str = "", offices: frozenset[str] = NO_OFFIC
     The diff of a correction that removes a leak must not repeat the leak. ``offices`` are phone numbers that
     are public anyway.
     """
-    return translate_message(HIDDEN) if text and detect(text, heading, offices=offices) else text
+    # A cell may have been redacted before the reader's language was known.
+    is_hidden = text == HIDDEN or (text and detect(text, heading, offices=offices))
+    return translate_message(HIDDEN) if is_hidden else text
 
 
 def without_names(changes: FileChanges) -> FileChanges:

@@ -31,6 +31,7 @@ from generator._internal.history.corrections.erasures import (
     with_erasure,
 )
 from generator._internal.history.corrections.followed_sums import with_followed_sums
+from generator._internal.history.corrections.former_titles import with_former_titles
 from generator._internal.history.corrections.mapping_edits import mapping_edits
 from generator._internal.history.corrections.masked_corrections import without_masked
 from generator._internal.history.corrections.moved_tables import with_moved_tables
@@ -166,7 +167,7 @@ def read_corrections(
         files = (replace(file, amounts=amounts, find=contents.read) for file in published)
         withdrawals = Withdrawals(package, config, timeline.logged, public, contents.read)
         of_files = [withdrawals.completed(one) for one in corrections_of(files, reader.read, erased, purges)]
-        masked = without_masked([*of_files, *withdrawals.withheld()])
+        masked = with_former_titles(without_masked([*of_files, *withdrawals.withheld()]), timeline)
         entries = masked[: len(of_files)]
         withheld = masked[len(of_files) :]
         entries = tuple(with_erasure(entry, erasures) for entry in with_followed_sums(entries, amounts))

@@ -13,6 +13,7 @@ from generator._internal.git.cat_file import BlobReader
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.history.corrections.erasures import erased_versions, read_erasures
 from generator._internal.history.corrections.followers import without_followers
+from generator._internal.history.corrections.former_titles import with_former_titles
 from generator._internal.history.corrections.masked_corrections import without_masked
 from generator._internal.history.corrections.published_corrections import read_corrections
 from generator._internal.history.corrections.record_corrections import (
@@ -47,7 +48,7 @@ def committed_changes(
     with BlobReader(config.settings.content) as reader:
         files = [with_shape(file, reader.read) for file in files]
         committed = [change for file in files for change in _changes(file, reader.read)]
-        changes = without_masked(without_followers(reversed(committed)))
+        changes = with_former_titles(without_masked(without_followers(reversed(committed))), timeline)
         if lines := list(corrected_lines(village.package, config)):
             declared = replace(read_corrections(village, timeline, config), entries=changes)
             changes = with_register(declared, lines).entries

@@ -44,7 +44,7 @@ KINDS: dict[str, Wording] = {
         ),
     ),
     "account": Wording(
-        N_("Contains a passbook, all-in-one card or other account number"),
+        N_("Contains an IBAN, or a passbook, all-in-one card or other account number"),
         N_(
             "Delete the number, or the whole column if it holds only such numbers; for payments, give only the amounts"
         ),
@@ -223,9 +223,7 @@ PREFIXES: dict[str, str] = {
 IN_PICTURE = N_(
     "Black it out first, either at the desk when you attach the receipt or with cunwu attach --redact. If it cannot be blacked out in a PDF, save that page as an image and attach the image"
 )
-IN_FILE_NAME = N_(
-    "Rename it with git mv, and leave the person out, as in “2026-10 special account.csv”. A file's name stays in the history"
-)
+IN_FILE_NAME = N_("Rename it with git mv, and leave the person out. A file's name stays in the history")
 IN_MESSAGE = N_("Leave the person out of the message, and say only what was changed")
 IF_STORED = N_(
     "If it has been pushed, it stays in the history until the administrator removes it with cunwu privacy purge"

@@ -64,7 +64,7 @@ _GROUPS = r"(?>(?:[ .-]?(?:\([0-9]{1,4}\)|[0-9])){7,15})"
 _PHONE = lazy_regex(
     r"(?<![0-9A-Z.+/-])(?:"
     # With the code of a country.
-    rf"(?P<abroad>\(?\+[1-9][0-9]{{0,2}}\)?{_GROUPS}|00[1-9][0-9]{{0,2}} {_GROUPS})"
+    rf"(?P<abroad>\(?\+[1-9][0-9]{{0,2}}\)?{_GROUPS}|00[1-9][0-9]{{0,2}}[ -]{_GROUPS})"
     # As North America writes its numbers, and as most other countries do.
     r"|(?P<national>(?:1[ .-])?(?:\([2-9][0-9]{2}\) ?|[2-9][0-9]{2}[.-])[0-9]{3}[.-][0-9]{4}"
     r"|\(?0[1-9][0-9]{0,3}\)?(?>(?: [0-9]{2,8}+){1,4}))"
@@ -72,7 +72,9 @@ _PHONE = lazy_regex(
     r"|(?<![A-Z])(?:PHONE|TELEPHONE|TEL|MOBILE|CELL|CALL|WHATSAPP)(?:[ :.]|NUMBER|NO|IS|ON|AT|HIM|HER){1,8}"
     rf"(?P<labelled>(?=[0-9(]){_GROUPS})"
 )
-_PHONE_DIGITS = range(10, 16)
+_PHONE_DIGITS = range(10, 18)
+# A voucher's number may begin with 00 too, but is shorter.
+_FEWEST_DIGITS_FROM_ABROAD = 13
 _AMOUNT_OR_DATE = lazy_regex(r"[^.]*\.[0-9]{1,2}|(?:19|20)[0-9]{2}[.-][0-9]{2}[.-][0-9]{2}.*")
 _NON_DIGIT = lazy_regex("[^0-9]")
 
@@ -188,7 +190,9 @@ def _phones(text: str, offices: frozenset[str]) -> Iterator[Match]:
         digits = _NON_DIGIT.sub("", written)
         if len(digits) not in _PHONE_DIGITS or _AMOUNT_OR_DATE.fullmatch(written):
             continue
-        if _is_chinese(digits, form):
+        if _is_chinese(digits, form) or (
+            digits.startswith("00") and len(digits) < _FEWEST_DIGITS_FROM_ABROAD
+        ):
             continue
         # An office's number may be written with or without the code of its country.
         if not any(office.endswith(digits[-9:]) for office in offices):

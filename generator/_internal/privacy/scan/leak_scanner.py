@@ -25,6 +25,7 @@ from generator._internal.formats.text_piece import (
 )
 from generator._internal.model.finding import Severity
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import PURGES
 from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect
 from generator._internal.privacy.detectors.masking import may_need_mask
 from generator._internal.privacy.detectors.person_names import is_person
@@ -39,10 +40,11 @@ _MASK = re.compile("[*＊×xX•●]")
 _NON_WORD = re.compile(r"\W+")
 # These files name those who commit, sign or review, by the addresses that git's author lines have too.
 _OF_AUTHORS = re.compile(
-    rf"(?:.*/)?(?:site_config/(?:allowed_signers|people\.yaml)|CODEOWNERS|\.mailmap|{LOG}|purges/[^/]+|[^/]+\.pub)"
+    r"(?:.*/)?(?:site_config/(?:allowed_signers|people\.yaml)|CODEOWNERS|\.mailmap|.+\.pub)"
 )
-# A wheel holds a version of this program, whose manual and messages quote made-up examples.
-_PROGRAM = ".whl"
+# Nobody can reword these. The log and the records of purges repeat text that was judged where it was written,
+# and a wheel holds a version of this program, whose manual quotes made-up examples.
+_WRITTEN_BY_US = re.compile(rf"(?:.*/)?(?:{LOG}|{PURGES}/[^/]+\.json|[^/]+\.whl)")
 _MAX_CLEAN_HASHES = 100_000
 # The offices' numbers and the SHA-256 of each schema in which this process found neither a leak nor a mask.
 _clean_schemas: set[tuple[frozenset[str], bytes]] = set()
@@ -126,7 +128,7 @@ class LeakScanner:
                 if counts and key not in reported:
                     reported.add(key)
                     found.append(self._judged(redacted_path, piece, hit, is_new))
-        if file.endswith(_PROGRAM):
+        if found and _WRITTEN_BY_US.fullmatch(file):
             return [leak for leak in found if not leak.is_maskable]
         if found and _OF_AUTHORS.fullmatch(file):
             return [leak for leak in found if leak.kind != CONTACT]

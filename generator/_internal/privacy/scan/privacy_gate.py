@@ -11,7 +11,7 @@ from pathlib import Path
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.own_site.mkdocs_file import FILE, THEME, MkDocsFile
 from generator._internal.formats.ocr.reader import use_models
-from generator._internal.messages import WORDING, translate_message
+from generator._internal.messages import WORDING, _, translate_message
 from generator._internal.messages.findings.privacy_findings import (
     describe_location,
 )
@@ -23,7 +23,7 @@ from generator._internal.privacy.allowlist import Allowlist, load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leak_advice import advice_for
-from generator._internal.privacy.leaks import PERSON_LIST, Leak, oversized_as_warning
+from generator._internal.privacy.leaks import PERSON_LIST, UNREADABLE, Leak, oversized_as_warning
 from generator._internal.privacy.redact.clean_own_file import shown_content
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.listed_names import listed_name_leaks, notes_in
@@ -236,7 +236,13 @@ def finding_of(leak: Leak) -> Finding:
     """Return a leak as a finding: its location, its kind, what to do; never the value."""
     wording = WORDING[f"private-{leak.kind}"]
     place = Place(leak.file, leak.line, leak.cell or leak.column)
-    message = describe_location(leak.sheet, leak.where) + translate_message(wording.message)
+    message = translate_message(wording.message)
+    if location := describe_location(leak.sheet, leak.where):
+        if leak.kind == UNREADABLE:
+            # The reason why a file is unreadable ends in a comma and a space.
+            message = location + message
+        else:
+            message = _("{first} {second}").format(first=location, second=message)
     return Finding(f"private-{leak.kind}", place, message, advice_for(leak), leak.severity)
 
 

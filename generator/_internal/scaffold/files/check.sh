@@ -18,6 +18,8 @@ usage="$(either "用法：sh ci/check.sh 起点 终点 谁" \
 base=${1:?$usage}
 head=${2:?$usage}
 who=${3:?$usage}
+# 终点写成 HEAD 的，查个人信息时会当作早已存着的内容，只提醒不拦。
+head=$(git rev-parse --verify --quiet "$head^{commit}" || printf '%s' "$head")
 program=${CUNWU:-cunwu}
 form=${CUNWU_FORMAT:-text}
 out=build/check

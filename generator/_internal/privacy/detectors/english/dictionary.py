@@ -16,7 +16,7 @@ class Usage(Enum):
     GIVEN_NAME = auto()
     SURNAME = auto()
     ORDINARY = auto()
-    # A common password, which may be a name or an ordinary word.
+    # A common password or a rare word, which may be a name or an ordinary word.
     EITHER = auto()
     UNKNOWN = auto()
 
@@ -31,6 +31,9 @@ _LISTS = {
 }
 _ENDINGS = ("s", "es", "ed", "ing", "er", "ers", "ly")
 _ABSTRACT_ENDINGS = ("tion", "sion", "ment", "ness", "ship", "ity", "able", "ive")
+_WORD_ENDINGS = (*_ABSTRACT_ENDINGS, "ed", "ing", "al", "ic", "ous")
+# Beyond this rank, many of an encyclopaedia's words are surnames.
+_COMMON_WORDS = 8_000
 
 
 def usage_of(word: str) -> Usage:
@@ -52,4 +55,7 @@ def _usages() -> Mapping[str, Usage]:
     usages: dict[str, Usage] = {}
     for name, usage in _LISTS.items():
         usages.update(dict.fromkeys(FREQUENCY_LISTS[name], usage))
+    for word in FREQUENCY_LISTS["english_wikipedia"][_COMMON_WORDS:]:
+        if not word.removesuffix("s").endswith(_WORD_ENDINGS):
+            usages[word] = Usage.EITHER
     return usages

@@ -45,7 +45,7 @@ def _vote_lines(resource: Resource) -> set[int]:
 def notes_of(resource: Resource, *, without: str = "") -> tuple[str, ...]:
     """Return the public warnings of ``resource``, each with its row. ``without`` is a code to omit."""
     masked = _(
-        "To protect personal data, some words are masked (as “某某” or “不公开”) both here and "
+        "To protect personal data, some words are masked both here and "
         "in the downloads. No figures were changed."
     )
     warnings = [one for one in public_warnings(resource) if one.code != without]
