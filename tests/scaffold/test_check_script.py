@@ -39,10 +39,12 @@ def county(tmp_path: Path) -> Repo:
     return repo
 
 
-def checked(county: Repo, **variables: str) -> tuple[subprocess.CompletedProcess[str], str]:
+def checked(
+    county: Repo, head: str = "mine", **variables: str
+) -> tuple[subprocess.CompletedProcess[str], str]:
     """Return how the script ended on what the branch proposes, and the comment that it wrote."""
     done = subprocess.run(
-        ["sh", "ci/check.sh", "main", "mine", "dongxi"],
+        ["sh", "ci/check.sh", "main", head, "dongxi"],
         cwd=county.root,
         env=left_alone()
         | variables
@@ -70,6 +72,16 @@ def test_a_sound_proposal_passes_with_a_preview_of_its_village_whatever_main_has
     page = (county.root / "site/xi/notice/2026-02-20/index.html").read_text(encoding="utf-8")
     assert "三组停水改到周五" in page
     assert (county.root / "build/check/gitlab.json").is_file()
+
+
+def test_new_personal_text_fails_a_proposal_that_is_given_as_head(county: Repo):
+    changed(county.root, NOTICE, ("三组蓄水池清淤停水通知", "低保户杨秀芝免收水费"))
+    county.commit("改通知")
+
+    done, _comment = checked(county, "HEAD")
+
+    assert done.returncode == 1
+    assert "[welfare]" in done.stdout
 
 
 def test_the_links_of_a_downloaded_preview_lead_to_pages_and_not_to_folders(county: Repo):
