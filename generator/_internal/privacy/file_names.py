@@ -44,6 +44,11 @@ def without_maskable(path: str) -> str:
     return "/".join(parts)
 
 
+def maskable_parts(name: str) -> list[str]:
+    """Return the parts of one name or title that pages would mask."""
+    return [name[hit.start : hit.end] for hit in name_hits(name, NO_OFFICES) if hit.mask]
+
+
 def starred(text: str, hit: Match) -> str:
     """Return a text of the same length, with stars in the place of a hit."""
     return with_masks(text, [replace(hit, mask="*" * (hit.end - hit.start))])

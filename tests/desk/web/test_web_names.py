@@ -69,3 +69,14 @@ def test_an_import_writes_nothing_until_it_is_asked_to_mask(county: Path, tmp_pa
 
     assert cunwu("import", sheet, "--root", county, "--mask-names").returncode == 0
     assert "中秋慰问五保户某某" in (county / FILE).read_text(encoding="utf-8")
+
+
+def test_one_click_masks_a_payee_below_a_sensitive_title(clerk: Clerk):
+    sheet = ledger(OPENING, INCOME, EXPENSE.replace(_SUMMARY, "付杨秀芝", 1))
+    page = clerk.put_in("残疾人补贴专户.csv", sheet)
+    assert "遮住姓名" in page.text and "下一步" not in page.text
+
+    form = {"version": page.field("version"), "act": "mask"}
+    page = clerk.follow(clerk.post(f"{work_of(page)}/names", form))
+
+    assert "公开的写法是「付某某」" in page.text and "下一步" in page.text

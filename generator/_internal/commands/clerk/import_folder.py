@@ -31,6 +31,7 @@ from generator._internal.importer.reports.import_report import (
     report_facts,
     report_findings,
 )
+from generator._internal.importer.reports.title_names import names_in_titles
 from generator._internal.importer.staging.register_entry import proposed_line
 from generator._internal.importer.write.borrowed_openings import WAITING
 from generator._internal.messages import N_, _, ngettext, translate_message, translate_term
@@ -77,10 +78,13 @@ class FolderReport:
     outcomes: Counter[str] = field(default_factory=Counter)
     # The readings of the first villages' new and changed records. The others are only counted.
     readings: list[Reading] = field(default_factory=list)
+    # The names that the printed report must hide.
+    hidden_names: set[str] = field(default_factory=set)
 
     def add(self, report: ImportReport, files: Sequence[str] = ()) -> None:
         """Take in the report of one village, which is about ``files``."""
         self._count_files(report, files)
+        self.hidden_names |= names_in_titles(report)
         if self.facts:
             for key, entries in report_facts(report).items():
                 self.facts[key] += entries

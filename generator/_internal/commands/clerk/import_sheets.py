@@ -64,6 +64,7 @@ from generator._internal.importer.recognise.identity.welfare_rows import SHOWING
 from generator._internal.importer.recognise.table_identity import GivenIdentity
 from generator._internal.importer.reports.import_readings import add_readings
 from generator._internal.importer.reports.import_report import report_facts, report_findings, report_lines
+from generator._internal.importer.reports.title_names import names_in_titles, without_names
 from generator._internal.importer.reports.unused_options import UnusedOptions
 from generator._internal.importer.staging.verdict import GivenFigure
 from generator._internal.importer.write.whole_lists import DROPPING, ONLY_ONCE
@@ -373,7 +374,8 @@ def import_sheets(
     unused.note(report)
     report.findings += unused.findings()
     add_readings(report, config, day)
-    write_report(_render_report(report, form, is_dry=dry_run), output)
+    text = _render_report(report, form, is_dry=dry_run)
+    write_report(without_names(text, names_in_titles(report)), output)
     for note in notes:
         (warn if form != "text" else say)(note)
     if mark is not None:
@@ -408,7 +410,8 @@ def _import_folders(
     if warnings := unused.findings():
         summary.add(ImportReport(findings=warnings))
     lines = list(summary.lines(is_dry=not run.options.writes))
-    write_report(_rendered(summary.facts, summary.findings, lines, form), output)
+    text = _rendered(summary.facts, summary.findings, lines, form)
+    write_report(without_names(text, summary.hidden_names), output)
     if summary.counts["errors"]:
         raise SystemExit(1)
 

@@ -76,6 +76,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.mapped_item import mapped_item
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
+from generator._internal.privacy.extractors.titles import titles_of
 from generator._internal.records.find_files import LEDGER
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.accounts.account_sheet import AccountSheet
@@ -200,6 +201,10 @@ def draft_table(
         table_rows.findings += record_step(reading)
     if parties:
         table_rows.records = list(with_parties(reading, parties))
+    # The title of a list of people only names its scheme.
+    if not item.is_private:
+        row_titles = titles_of(sheet.file, (grid.name, *titles, *first.titles))
+        table_rows.records = [replace(record, titles=row_titles) for record in table_rows.records]
     origin = TableContext(
         item, village, time, slug, heading, opening, reading.unit.name, nearby_texts, batches
     )

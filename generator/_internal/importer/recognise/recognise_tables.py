@@ -60,7 +60,7 @@ from generator._internal.tables.heading.split_tables import cut_tables, names_ot
 from generator._internal.tables.layouts.digit_columns import with_joined_digits
 from generator._internal.workbooks.open_file import holds_anything
 
-__all__ = ["RecognisedWorkbook", "recognise_tables"]
+__all__ = ["RecognisedWorkbook", "recognise_tables", "title_texts"]
 _HEADING_CELLS = 4
 _LABEL_OR_DATE = lazy_regex("[0-9:：]|(?:村|社区|委会|委员会|合作社)$")
 
@@ -94,7 +94,7 @@ def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportCo
 
 def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook) -> None:
     county_index = sheet.context.directory
-    top_texts = _title_texts(grid)
+    top_texts = title_texts(grid)
     village = _village_so_far(sheet, top_texts, grid)
     try:
         name, slug = _item(sheet, top_texts, grid, village)
@@ -273,7 +273,7 @@ def _scheme_of_folders(sheet: SheetContext, item: str) -> str:
     return slug if name == item else ""
 
 
-def _title_texts(grid: Grid) -> list[str]:
+def title_texts(grid: Grid) -> list[str]:
     """Return the texts above the first row that is wide enough to be a heading."""
     texts: list[str] = []
     for row in range(min(len(grid.rows), TITLE_ROWS)):

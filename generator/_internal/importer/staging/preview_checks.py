@@ -22,7 +22,8 @@ from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.final_content import FIRST_LINE, FileChanges, can_be_marked
-from generator._internal.importer.staging.import_target import TargetFile
+from generator._internal.importer.staging.import_target import ImportState, TargetFile
+from generator._internal.importer.staging.title_cells import title_cells
 from generator._internal.messages import WORDING, translate_message
 from generator._internal.model.entry_mark import REMARKS, with_mark
 from generator._internal.model.finding import Finding, Place, Severity
@@ -35,8 +36,6 @@ from generator._internal.model.table import Table
 from generator._internal.model.village import Township, Village
 from generator._internal.privacy.allowlist import Allowlist
 from generator._internal.privacy.detectors.detect_personal_data import detect_row, office_lines
-from generator._internal.privacy.detectors.named_facts import TITLE
-from generator._internal.privacy.extractors.titles import table_titles
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.csv_file import read_csv
@@ -83,21 +82,31 @@ def privacy_findings(
     """Yield each leak in the cells of a draft: the finding, the record's index and the column."""
     names = [column.name for column in draft.item.schema.fields]
     is_new = new_against_file(target.path)
-    titles = [(TITLE, title) for title in table_titles(target.display_path)]
-    for index, record in enumerate(draft.records):
-        cells = [(name, record.cells[name]) for name in names]
+    stored_rows = _stored_rows(draft, target)
+    for index, (record, row) in enumerate(zip(draft.records, draft.rows, strict=True)):
+        cells = list(zip(names, row, strict=True))
+        titles = title_cells(record, target.display_path)
         reported: set[Leak] = set()
         for position, hit in detect_row(cells, offices=offices, beside=titles):
-            # The scan of the commit reports a name in the file's name.
+            # The source's titles are not written, and the scan of the commit reports a name in the path.
             if position >= len(cells):
                 continue
-            severity = Severity.ERROR if hit.mask and is_new(cells[position][1]) else hit.severity
+            is_refused = hit.mask and row not in stored_rows and is_new(row[position])
+            severity = Severity.ERROR if is_refused else hit.severity
             leak = Leak(target.display_path, hit.kind, severity, index + 2, names[position])
             if (hit.mask and leak in reported) or not list(allowlist.keep([leak], day)):
                 continue
             reported.add(leak)
             finding = leak_finding(leak, Place("", record.row + 1, names[position]))
             yield _cell_finding(finding, draft, index, names[position]), index, names[position]
+
+
+def _stored_rows(draft: ParsedTable, target: TargetFile) -> set[tuple[str, ...]]:
+    """Return the rows of a draft that its file already has, apart from recalculated balances."""
+    if target.state == ImportState.NEW:
+        return set()
+    changed = (after for _before, after in target.difference.changed)
+    return set(draft.rows).difference(target.difference.added, changed)
 
 
 def leak_finding(leak: Leak, place: Place) -> Finding:

@@ -12,6 +12,7 @@ from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.cells.quoting import quoted
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.import_target import path_of
+from generator._internal.importer.staging.title_cells import title_cells
 from generator._internal.messages import translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.privacy.allowlist import load_allowances
@@ -24,12 +25,14 @@ from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 def with_masked_names(draft: ParsedTable, config: CountyConfig, day: date) -> ParsedTable:
     """Return the table with sensitive names masked, and a finding at each changed cell."""
     path = path_of(draft, config)
-    is_allowed = load_allowances(config.root).of_file(config.display_path(path) if path else "", day)
+    display_path = config.display_path(path) if path else ""
+    is_allowed = load_allowances(config.root).of_file(display_path, day)
     offices = offices_at(config.root)
     records = []
     findings = list(draft.findings)
     for record in draft.records:
-        masked = masked_cells(list(record.cells.items()), is_allowed, offices)
+        row = [*record.cells.items(), *title_cells(record, display_path)]
+        masked = masked_cells(row, is_allowed, offices)[: len(record.cells)]
         cells = dict(zip(record.cells, masked, strict=True))
         records.append(replace(record, cells=cells))
         for column in (name for name in cells if cells[name] != record.cells[name]):

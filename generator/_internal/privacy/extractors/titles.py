@@ -38,8 +38,13 @@ def has_telling_name(path: str, text: str) -> bool:
 def table_titles(path: str, text: str = "") -> tuple[str, ...]:
     """Return the titles of a CSV file: its name, and the cells above the heading in ``text``."""
     _separator, rows, position = split_table(text) or (",", [], -1)
-    above = (_as_title(cell) for row in rows[: max(position, 0)] for cell in row if cell)
-    return tuple(filter(None, (name_title(path), *above)))[:_MOST_TITLES]
+    return titles_of(path, (cell for row in rows[: max(position, 0)] for cell in row if cell))
+
+
+def titles_of(path: str, texts: Iterable[str]) -> tuple[str, ...]:
+    """Return the titles of a table: its file's name, and ``texts`` such as the cells above its heading."""
+    titles = dict.fromkeys((name_title(path), *map(_as_title, texts)))
+    return tuple(filter(None, titles))[:_MOST_TITLES]
 
 
 def with_titles(path: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:

@@ -73,6 +73,8 @@ class Record:
     is_lookalike: bool = False
     # The month of a ledger entry that states no day. Its date cell is empty.
     month: Period | None = None
+    # The titles of the source file and sheet that the privacy scan reads together with the cells.
+    titles: tuple[str, ...] = ()
 
     def meaning(self, name: str) -> str:
         """Return the standard value that the cell in column ``name`` counts as, or else the cell itself."""
