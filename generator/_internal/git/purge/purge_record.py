@@ -88,8 +88,13 @@ class PurgeRecord:
 
 def is_named(path: str, name: str) -> bool:
     """Return whether ``path`` is, or is below, what a record calls ``name``."""
+    return re.fullmatch(name_pattern(name), path) is not None
+
+
+def name_pattern(name: str) -> str:
+    """Return a regular expression for the paths at or below ``name``; an erased value matches any text."""
     pattern = ".+".join(map(re.escape, name.rstrip("/").split(REMOVED)))
-    return re.fullmatch(f"{pattern}(/.+)?", path) is not None
+    return f"{pattern}(?:/.+)?"
 
 
 def line_digests(content: bytes) -> list[str]:

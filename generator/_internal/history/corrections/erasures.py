@@ -23,7 +23,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import PURGES, LogEntry, LogKind, days_of, read_log
 from generator._internal.records.record_path import RecordPath
-from generator._internal.records.stored_files import canonical_path, possible_paths
+from generator._internal.records.stored_files import possible_paths
 
 if TYPE_CHECKING:
     from generator._internal.git.purge.purge_record import PurgeRecord
@@ -80,17 +80,23 @@ def _erasures(root: Path, _stats: tuple[tuple[int, int], ...]) -> tuple[Erasure,
 
 
 def _as_logged(record: PurgeRecord, root: Path, earlier: Sequence[LogEntry]) -> PurgeRecord:
-    """Return ``record`` with the canonical paths of its removed files added, as the log names them.
+    """Return ``record`` with the paths added under which the log names its removed files.
 
     A path is not added if all its logged versions are still in git. The removed file was then only an
     unpublished duplicate under another spelling of the name.
     """
-    lost = {
-        path
-        for path in set(map(canonical_path, record.removed)) - set(record.removed)
-        for digest in filter(None, (entry.changes.get(path) for entry in earlier))
-        if committed_version(root, path, digest, possible_paths) is None
-    }
+    from generator._internal.history.purged_paths import PurgedPaths
+
+    if not record.removed:
+        return record
+    removed = PurgedPaths(record.removed)
+    lost = set()
+    for entry in earlier:
+        for path, digest in entry.changes.items():
+            if not digest or path in record.removed or path not in removed:
+                continue
+            if committed_version(root, path, digest, possible_paths) is None:
+                lost.add(path)
     return replace(record, removed=(*record.removed, *sorted(lost)))
 
 

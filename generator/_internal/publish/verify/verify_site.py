@@ -18,8 +18,8 @@ from itertools import islice
 from pathlib import Path
 from typing import cast
 
-from generator._internal.git.purge.purge_record import is_named
 from generator._internal.history.public_versions import is_record
+from generator._internal.history.purged_paths import PurgedPaths
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.long_log_lines import read_long_line
 from generator._internal.model.manifest import HELD, Manifest, sound_manifest
@@ -37,7 +37,6 @@ from generator._internal.model.shown_records import REPLACED_VERSIONS, read_show
 from generator._internal.publish.releases.shown_changes import shown_path
 from generator._internal.publish.storage.precompress import decompresses_to
 from generator._internal.publish.verify.site_parts import SitePart, SiteParts
-from generator._internal.records.stored_files import canonical_path
 
 Read = Callable[[str], bytes | None]
 # Threads that read a site, and files per batch: pages are small, and a web server answers
@@ -258,13 +257,13 @@ def verify_versions(
     for record, number in lines.items():
         if purged.get(record) is None:
             yield Finding.of("purge-unproved", Place(display_path, number), number=number)
+    explained = {record: PurgedPaths(names) for record, names in purged.items() if names}
     for entry in entries:
         lost = (path for path, digest in entry.changes.items() if digest and not is_committed(path, digest))
         for path in sorted(lost):
             # A purge explains a missing version only if that version was published before the purge.
-            later = (names for record, names in purged.items() if lines.get(record, math.inf) > entry.number)
-            named = (name for names in later for name in names or ())
-            if not any(is_named(path, name) or path == canonical_path(name) for name in named):
+            later = (record for record in explained if lines.get(record, math.inf) > entry.number)
+            if not any(path in explained[record] for record in later):
                 yield Finding.of("history-rewritten", Place(path), number=entry.number)
 
 
