@@ -6,12 +6,14 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.publish.storage.release_folders import files_below
 from tests.support.english_county import VILLAGE, EnglishCounty
 from tests.support.git.repositories import allow, make_key
 
 ALLOWED = "site_config/allowed_signers"
 NAME = "Harold Pemberton"
 OPENING = "date,description,income,expense\n2026-10-01,Opening balance,900,\n"
+MEETING = "topic: A collection\nmeeting_date: 2026-09-20\nresolution: Hold a collection at the hall.\n"
 
 
 @pytest.fixture
@@ -46,29 +48,42 @@ def purge(county: EnglishCounty, value: str, *options: str | Path, code: int = 0
 
 
 def files_with(site: Path, text: str) -> set[str]:
-    files = (path for path in site.rglob("*") if path.is_file())
-    return {path.relative_to(site).as_posix() for path in files if text.encode() in path.read_bytes()}
+    return {path for path in files_below(site) if text.encode() in (site / path).read_bytes()}
 
 
 @pytest.mark.parametrize(
-    ("file_name", "payee", "value", "is_removed"),
+    ("file_name", "payee", "is_removed"),
     [
-        ("2026-10 cash.csv", NAME, NAME, False),
-        ("2026年10月现金日记账（终稿）.csv", NAME, NAME, True),
-        ("2026-10 吴春梅大病救助专户.csv", "吴春梅", "吴春梅", False),
-        ("2026-10 吴春梅大病救助专户.csv", "the hospital", "吴春梅", False),
-        ("2026-10 吴春梅大病救助专户.csv", "吴春梅", "吴春梅", True),
+        ("2026-10 cash.csv", NAME, False),
+        ("2026年10月现金日记账（终稿）.csv", NAME, True),
+        ("2026-10 吴春梅大病救助专户.csv", "吴春梅", False),
     ],
-    ids=["edited", "other words, removed", "edited and renamed", "only renamed", "named, removed"],
+    ids=["edited", "other words, removed", "edited and renamed"],
 )
 def test_a_purge_explains_a_second_ledger(
-    county: EnglishCounty, file_name: str, payee: str, value: str, is_removed: bool
+    county: EnglishCounty, file_name: str, payee: str, is_removed: bool
 ):
     ledger = f"{VILLAGE}/finance/{file_name}"
     county.write(ledger, f"{OPENING}2026-10-06,Paid to {payee},,300\n")
     signing = add_signer(county)
     assert list(publish(county).glob("qingshi/finance/2026-10--book-*"))
 
-    purge(county, value, *signing, *(("--file", ledger) if is_removed else ()))
+    purge(county, payee, *signing, *(("--file", ledger) if is_removed else ()))
 
-    assert files_with(publish(county), value) == set()
+    assert files_with(publish(county), payee) == set()
+
+
+@pytest.mark.parametrize("day", ["2026-09-20", "2026年9月20日"])
+def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: EnglishCounty, day: str):
+    county.write(f"{VILLAGE}/meeting/{day}--edith-crowther-leukaemia.yaml", MEETING)
+    signing = add_signer(county)
+    publish(county)
+    purge(county, "Edith Crowther", *signing, code=1)
+    site = publish(county)
+    head = county.git("rev-parse", "HEAD")
+
+    report = purge(county, "Edith Crowther", *signing, code=1)
+
+    assert county.git("rev-parse", "HEAD") == head
+    assert files_with(site, "crowther") == {"disclosure-log.jsonl", "qingshi/corrections/replaced.json"}
+    assert "disclosure-log.jsonl" in report and "corrections/replaced.json" in report

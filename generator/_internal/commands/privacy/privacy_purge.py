@@ -152,9 +152,11 @@ def purge(
         if remote is not None:
             drop_fetched_again(root)
         matches = find_values(root, patterns, paths, embedded_texts)
-        if matches.is_empty and _were_purged(root, matches.missing):
-            _print_lines(_unread_lines(matches))
-            _finish_without_matches(root, patterns, remote, today)
+        if not matches.is_purgeable and _were_purged(root, matches.missing):
+            _print_lines(_unchanged_lines(matches))
+            is_finished = _finish_earlier_purge(root, patterns, remote, today)
+            if not (matches.is_empty and is_finished):
+                raise SystemExit(1)
             return
         _print_lines(_found_lines(matches))
         if not yes:
@@ -205,11 +207,10 @@ def _were_purged(root: Path, paths: tuple[str, ...]) -> bool:
     return all(any(is_below(name, (path,)) for name in removed) for path in paths)
 
 
-def _finish_without_matches(
+def _finish_earlier_purge(
     root: Path, patterns: ValuePatterns, remote: PurgedRemote | None, today: date
-) -> None:
-    """Report that git holds none of the values, and finish any earlier purge; exit 1 if that fails."""
-    say(_("Not found in the repository's history, its commit messages or git's own files; nothing changed"))
+) -> bool:
+    """Check the pages, the site and the host without rewriting anything; return whether all are clean."""
     if remote is not None:
         say(
             _(
@@ -223,8 +224,7 @@ def _finish_without_matches(
         is_done &= is_published(root, remote, records[-1].relative_to(root).as_posix(), TERMINAL)
         is_done &= host_has_forgotten(root, remote.name, TERMINAL)
         is_done &= has_no_old_site(root, TERMINAL)
-    if not is_done:
-        raise SystemExit(1)
+    return is_done
 
 
 def _changes_present_files(root: Path, patterns: ValuePatterns, matches: SearchResult) -> bool:
@@ -344,6 +344,28 @@ def _found_lines(matches: SearchResult) -> Iterator[str]:
         yield "  " + _("Commit or tag messages and author details: {commits}").format(
             commits=_first_few(matches.messages)
         )
+    yield from _unedited_lines(matches)
+    if matches.shared:
+        yield "  " + _(
+            "These files have the same content as the removed files but will be kept: {files}"
+        ).format(files=_(", ").join(matches.shared))
+    yield from _unread_lines(matches)
+
+
+def _unchanged_lines(matches: SearchResult) -> Iterator[str]:
+    """Yield why there is nothing to purge, and where the value remains."""
+    yield from _unread_lines(matches)
+    if matches.is_empty:
+        yield _(
+            "Not found in the repository's history, its commit messages or git's own files; nothing changed"
+        )
+        return
+    yield _("There is nothing left to rewrite, so nothing was changed and no purge record was written")
+    yield from _unedited_lines(matches)
+
+
+def _unedited_lines(matches: SearchResult) -> Iterator[str]:
+    """Yield the matches that rewriting the history does not edit."""
     if matches.loose:
         yield "  " + _(
             "Matches in old content that is not on any branch but is still in the repository: {count}"
@@ -357,11 +379,6 @@ def _found_lines(matches: SearchResult) -> Iterator[str]:
             "These files are left unchanged, because editing them would make them unverifiable: {files}"
         )
         yield "  " + line.format(files=_(", ").join(matches.chained))
-    if matches.shared:
-        yield "  " + _(
-            "These files have the same content as the removed files but will be kept: {files}"
-        ).format(files=_(", ").join(matches.shared))
-    yield from _unread_lines(matches)
 
 
 def _path_lines(locations: Mapping[str, tuple[str, ...]], heading: str) -> Iterator[str]:

@@ -62,6 +62,17 @@ class SearchResult:
         )
 
     @property
+    def is_purgeable(self) -> bool:
+        """Return whether a purge would change anything.
+
+        A value in the log is also in every copy of the log, such as the one on a built site's branch.
+        Matches outside the history therefore count only if the log and the purge records are clean.
+        """
+        if self.texts or self.packed or self.files or self.names or self.messages:
+            return True
+        return bool(self.loose or self.notes) and not self.chained
+
+    @property
     def commits(self) -> frozenset[str]:
         """Return the commits, abbreviated, that wrote a value or a file to be dropped."""
         written = (*self.texts.values(), *self.packed.values(), *self.files.values())

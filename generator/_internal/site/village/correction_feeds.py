@@ -58,7 +58,7 @@ def correction_news(village_data: VillageData) -> list[CorrectionNews]:
         news.append(
             CorrectionNews(
                 url=view.url.removeprefix(village_data.url),
-                record=f"{correction.subject.name}/{correction.subject.stem}",
+                record=_record_id(correction, view),
                 title=view.title,
                 day=correction.since.isoformat(),
                 commit=_entry_id(correction),
@@ -128,6 +128,18 @@ def _removes_text(table: TableChange) -> bool:
     return bool(table.entered.removed) or not all(
         cell.column in fields and is_plain(fields[cell.column], cell.before) for cell in replaced
     )
+
+
+def _record_id(correction: Correction, view: CorrectionView) -> str:
+    """Return the record's part of an entry's id.
+
+    A slug that is no longer in the page's address may be a purged name, so only its digest is used.
+    """
+    subject = correction.subject
+    period, _dashes, slug = subject.stem.partition("--")
+    if slug and subject.stem not in view.url:
+        return f"{subject.name}/{period}--{aspect_digest(slug)}"
+    return f"{subject.name}/{subject.stem}"
 
 
 def _entry_id(correction: Correction) -> str:
