@@ -87,3 +87,24 @@ def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: Engl
     assert county.git("rev-parse", "HEAD") == head
     assert files_with(site, "crowther") == {"disclosure-log.jsonl", "qingshi/corrections/replaced.json"}
     assert "disclosure-log.jsonl" in report and "corrections/replaced.json" in report
+
+
+def test_an_unsigned_purge_is_accepted_only_from_before_the_first_signer(county: EnglishCounty):
+    county.write(f"{VILLAGE}/finance/2026-10.csv", f"{OPENING}2026-10-06,Paid to {NAME},,300\n")
+    publish(county)
+    purge(county, NAME, "--unsigned")
+    publish(county)
+    county.git("branch", "early")
+
+    add_signer(county)
+
+    assert "qingshi/corrections/index.html" in files_with(publish(county), "Mistake")
+
+    county.git("switch", "early")
+    (record,) = county.root.glob("purges/*.json")
+    county.write("purges/2026-01-01-1.json", record.read_text("utf-8").replace("Mistake", "Forged"))
+    county.commit("Add a record on a branch without signers")
+    county.git("merge", "--no-edit", "main")
+
+    warnings = [line for line in county.run("verify").splitlines() if "[purge-unsigned]" in line]
+    assert [record.name in line for line in warnings] == [True]

@@ -46,7 +46,7 @@ class Erasure:
 def read_erasures(root: Path) -> tuple[Erasure, ...]:
     """Return the purges of the county at ``root``, oldest first, except those that no allowed key signed.
 
-    An expired key is accepted, and so is an unsigned purge in a county that lists no allowed keys.
+    An expired key is accepted, and so is an unsigned purge from before the county had allowed keys.
     """
     paths = [*sorted((root / PURGES).glob("*")), root / LOG] if (root / PURGES).is_dir() else []
     stats = tuple((stat.st_size, stat.st_mtime_ns) for stat in (p.stat() for p in paths if p.is_file()))
@@ -62,6 +62,7 @@ def _erasures(root: Path, _stats: tuple[tuple[int, int], ...]) -> tuple[Erasure,
         record_digests,
         verify_record,
     )
+    from generator._internal.git.purge.unsigned_records import is_accepted_unsigned
 
     entries = read_log((root / LOG).read_bytes())[0] if (root / LOG).is_file() else []
     dated = zip(entries, days_of(entries), strict=True)
@@ -73,7 +74,7 @@ def _erasures(root: Path, _stats: tuple[tuple[int, int], ...]) -> tuple[Erasure,
             verdict = verify_record(path, root / ALLOWED)
         except SetupError:
             continue
-        if verdict.holds or verdict.is_expired or not (record.signer or (root / ALLOWED).is_file()):
+        if verdict.holds or verdict.is_expired or is_accepted_unsigned(root, path):
             line, day = lines.get(digest, (0, None))
             erasures.append(Erasure(_as_logged(record, root, entries[: line or None]), line, day))
     return tuple(erasures)

@@ -253,7 +253,7 @@ VERIFICATION: dict[str, Wording] = {
             "The purge record for log entry {number} is not signed, so it is not possible to verify who ran the purge"
         ),
         N_(
-            "This county has no list of signers yet; for later purges, create site_config/allowed_signers and sign with --key"
+            "The county had no list of signers at the time; for later purges, add a key to site_config/allowed_signers and sign with --key"
         ),
         "warning",
         example="purges/2026-11-02-1.json | number=3",

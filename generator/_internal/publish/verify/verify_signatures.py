@@ -15,6 +15,7 @@ from generator._internal.git.purge.purge_record import (
     record_digests,
     verify_record,
 )
+from generator._internal.git.purge.unsigned_records import is_accepted_unsigned
 from generator._internal.git.run_git import git_output
 from generator._internal.git.ssh_signatures import verify_signature
 from generator._internal.history.county_erasures import county_erasures
@@ -151,8 +152,8 @@ def verify_purges(
 ) -> Iterator[Finding]:
     """Fill ``purged`` with the paths in each purge record, by its digest; None if it cannot be verified.
 
-    Yield a warning for a record whose key has expired since, and for an unsigned record where the county
-    lists no signers.
+    Yield a warning for a record whose key has expired since, and for an unsigned record from before the
+    county had signers.
     """
     numbers = {entry.record: entry.number for entry in entries if entry.kind == LogKind.PURGE}
     for digest, path in record_digests(root).items():
@@ -171,7 +172,7 @@ def verify_purges(
                     yield Finding.of("log-signature-expired", Place(f"{PURGES}/{path.name}"), **details)
         except SetupError:
             continue
-        is_unsigned = not record.signer and not (root / ALLOWED).is_file()
+        is_unsigned = is_accepted_unsigned(root, path)
         if is_unsigned:
             yield Finding.of("purge-unsigned", Place(f"{PURGES}/{path.name}"), number=number)
         if verdict.holds or is_unsigned:
