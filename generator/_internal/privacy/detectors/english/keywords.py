@@ -66,7 +66,9 @@ def personal_keywords(words: Sequence[Word], keywords: Sequence[Keyword]) -> Ite
     for keyword in keywords:
         nouns = list(_nouns_after(words, keyword.stop))
         subject = _subject_before(words, keyword.first)
-        if any(is_listed(noun, "programmes") for noun in nouns) or is_listed(subject, "other subjects"):
+        if any(is_listed(noun, "programmes") for noun in nouns):
+            continue
+        if any(is_listed(noun, "other subjects") for noun in (subject, *nouns[:1])):
             continue
         described = (subject, words[keyword.stop - 1].text, *nouns)
         yield keyword._replace(is_of_group=not listed("groups").isdisjoint(described))

@@ -116,7 +116,10 @@ class _NameFinder:
             return True
         if one in listed("given names"):
             return two not in _ordinary_words() or two in listed("places or surnames")
-        if two in _ordinary_words() or two in listed("places or surnames"):
+        if two in listed("places or surnames"):
+            is_surname = two not in listed("streets") and usage_of(two) is Usage.SURNAME
+            return is_surname and one in listed("doubtful given names")
+        if two in _ordinary_words():
             return False
         if one in listed("doubtful given names") or self._is_initial(first):
             return usage_of(two) is not Usage.ORDINARY
