@@ -50,7 +50,7 @@ from generator._internal.publish.storage.release_folders import (
 from generator._internal.records.receipt_store import ERASED
 from generator._internal.reports.finding_text import line_with_file
 from generator._internal.server.deploy_job import PROBLEMS_NOTE, DeployJob, DeployResult, JobRun, StepError
-from generator._internal.server.fetched_folders import claimed_if_filled
+from generator._internal.server.fetched_folders import claimed_folder
 from generator._internal.server.last_publication import (
     REFUSED,
     LastPublication,
@@ -395,7 +395,7 @@ class _Deployment(JobRun):
             is_known = examined and not job.is_night and state == clone.note("cunwu-receipts")
             if not is_known or clone.names_new_receipts(examined):
                 receipts = load_settings(job.root).receipts if job.is_pipeline else None
-                with claimed_if_filled(job.root, receipts) if receipts else nullcontext():
+                with claimed_folder(job.root, receipts) if receipts else nullcontext():
                     self.verbs.fetch_receipts()
                 clone.write_note("cunwu-receipts", state)
 

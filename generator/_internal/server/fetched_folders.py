@@ -18,11 +18,25 @@ MARK = ".cunwu-fetched"
 _LIST = "cunwu-fetched"
 
 
-def claim_folder(root: Path, folder: Path) -> bool:
-    """Have ``folder`` deleted after the job in the checkout ``root``, and return whether it will be.
+@contextmanager
+def claimed_folder(root: Path, folder: Path) -> Iterator[bool]:
+    """Have what a block fetches into ``folder`` deleted after the job in the checkout ``root``.
 
-    A folder that has files but no mark belongs to somebody else. Call this before fetching anything.
+    Yields False for a folder that has files but no mark, which belongs to somebody else. If the block fetches
+    nothing, the folder is left as it was: the build treats a missing and an empty folder in their own ways.
     """
+    existed = folder.exists()
+    is_claimed = _claim(root, folder)
+    try:
+        yield is_claimed
+    finally:
+        if list(folder.iterdir()) == [folder / MARK]:
+            (folder / MARK).unlink()
+            if not existed:
+                folder.rmdir()
+
+
+def _claim(root: Path, folder: Path) -> bool:
     folder = folder.resolve()
     mark = folder / MARK
     if not mark.is_file() and _has_files(folder):
@@ -33,22 +47,6 @@ def claim_folder(root: Path, folder: Path) -> bool:
     folder.mkdir(parents=True, exist_ok=True)
     mark.touch()
     return True
-
-
-@contextmanager
-def claimed_if_filled(root: Path, folder: Path) -> Iterator[None]:
-    """Claim ``folder`` for a block that may fetch nothing; a folder that was made in vain is removed again.
-
-    A county without receipts need not have told git to ignore their folder, unless that folder exists.
-    """
-    existed = folder.exists()
-    claim_folder(root, folder)
-    try:
-        yield
-    finally:
-        if not existed and list(folder.iterdir()) == [folder / MARK]:
-            (folder / MARK).unlink()
-            folder.rmdir()
 
 
 def _has_files(folder: Path) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator
+from contextlib import nullcontext
 from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
@@ -14,7 +15,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import PURGES
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
-from generator._internal.server.fetched_folders import MARK, claim_folder
+from generator._internal.server.fetched_folders import MARK, claimed_folder
 
 # What was pushed is plain files: it makes no link and runs no hook.
 _PLAIN = ("-c", "core.symlinks=false", "-c", "core.hooksPath=/dev/null")
@@ -54,13 +55,14 @@ def fetch_lists(
                     "remove that remote if it is no longer used"
                 ).format(folder=top)
         if address:
-            if is_pipeline and not claim_folder(root, top):
-                yield _(
-                    "{folder} was on this runner before the job, so its lists will not be deleted "
-                    "afterwards. If an earlier pipeline left it there, delete it by hand"
-                ).format(folder=top)
             is_local = os.path.isdir(root / address)  # noqa: PTH112 (no error for a long token)
-            _follow(top, str(root / address) if is_local else address, branch)
+            with claimed_folder(root, top) if is_pipeline else nullcontext(True) as is_claimed:
+                if not is_claimed:
+                    yield _(
+                        "{folder} was on this runner before the job, so its lists will not be deleted "
+                        "afterwards. If an earlier pipeline left it there, delete it by hand"
+                    ).format(folder=top)
+                _follow(top, str(root / address) if is_local else address, branch)
         elif not lists.is_dir() and git_output(root, "ls-files", f"*{COMMITMENT_SUFFIX}"):
             yield _("The private repository is not available (you can specify it with CUNWU_PRIVATE)")
     elif not lists.is_dir():
