@@ -72,6 +72,10 @@ class Allowlist:
             not any(self.keep([Leak(file, kind, Severity.WARNING, column=column or None)], day))
         )
 
+    def in_force(self, day: date) -> list[AllowlistEntry]:
+        """Return the entries that have not expired by ``day``."""
+        return [entry for entry in self.entries if entry.until is None or day <= entry.until]
+
     def unused(self) -> Iterator[Leak]:
         """Yield a warning for each unused entry, which could let a future leak through."""
         for number in range(len(self.entries)):
@@ -119,6 +123,6 @@ def ruleset_hash(phones: Iterable[str], allowlist: Allowlist, day: date) -> str:
     folders = (Path(__file__).parent, Path(__file__).parents[1] / "formats")
     for path in sorted(file for root in folders for end in ("*.py", "*.txt") for file in root.rglob(end)):
         digest.update(hashlib.sha256(path.read_bytes()).digest())
-    allowed = [entry for entry in allowlist.entries if entry.until is None or day <= entry.until]
+    allowed = allowlist.in_force(day)
     digest.update(f"{sorted(phones)!r}\0{allowed!r}".encode())
     return digest.hexdigest()

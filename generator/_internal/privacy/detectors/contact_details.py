@@ -101,18 +101,13 @@ def may_hold_contact(text: str) -> bool:
 
 
 def contact_hits(text: str, heading: str, offices: frozenset[str]) -> list[Match]:
-    """Return the contact details in a text, in reading order, except those of the public ``offices``."""
+    """Return the contact details in a text, except those of the public ``offices``. Hits may overlap."""
     if _is_wechat_heading(heading) and _WECHAT_CELL.fullmatch(normalise(text)) and _is_handle(text):
         return [warning(CONTACT, 0, len(text))]
     if not may_hold_contact(text):
         return []
     plain = normalise(text)
-    found = (*_emails(plain, offices), *_wechat_ids(plain), *_ibans(plain), *_phones(plain, offices))
-    hits: list[Match] = []
-    for hit in sorted(found, key=lambda hit: (hit.start, -hit.end)):
-        if not hits or hit.start >= hits[-1].end:
-            hits.append(hit)
-    return hits
+    return [*_emails(plain, offices), *_wechat_ids(plain), *_ibans(plain), *_phones(plain, offices)]
 
 
 def office_key(contact: str) -> str:
@@ -190,9 +185,8 @@ def _phones(text: str, offices: frozenset[str]) -> Iterator[Match]:
         digits = _NON_DIGIT.sub("", written)
         if len(digits) not in _PHONE_DIGITS or _AMOUNT_OR_DATE.fullmatch(written):
             continue
-        if _is_chinese(digits, form) or (
-            digits.startswith("00") and len(digits) < _FEWEST_DIGITS_FROM_ABROAD
-        ):
+        is_voucher = digits.startswith("00") and len(digits) < _FEWEST_DIGITS_FROM_ABROAD
+        if is_voucher or _is_chinese(digits, form):
             continue
         # An office's number may be written with or without the code of its country.
         if not any(office.endswith(digits[-9:]) for office in offices):

@@ -90,9 +90,9 @@ def without_any_name(text: str) -> str:
 
     spans = find_names(plain_text(text))
     if distinct_words(text):
-        from generator._internal.privacy.detectors.english.facts import english_names
+        from generator._internal.privacy.detectors.english.facts import latin_name_spans
 
-        spans += english_names(text)
+        spans += latin_name_spans(text)
     for start, end in sorted(spans, reverse=True):
         text = text[:start] + name_placeholder(text[start:end]) + text[end:]
     return text

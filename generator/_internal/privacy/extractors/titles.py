@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from generator._internal.config.catalogue.forbidden_columns import is_person_heading
@@ -38,6 +38,11 @@ def has_telling_name(path: str, text: str) -> bool:
 def table_titles(path: str, text: str = "") -> tuple[str, ...]:
     """Return the titles of a CSV file: its name, and the cells above the heading in ``text``."""
     _separator, rows, position = split_table(text) or (",", [], -1)
+    return titles_above(path, rows, position)
+
+
+def titles_above(path: str, rows: Sequence[Sequence[str]], position: int) -> tuple[str, ...]:
+    """Return the titles of a table whose heading is the row at ``position``, which is -1 if it has none."""
     return titles_of(path, (cell for row in rows[: max(position, 0)] for cell in row if cell))
 
 

@@ -12,7 +12,7 @@ from generator._internal.model.item import FORMATS
 from generator._internal.privacy.detectors.masking import NO_OFFICES, IsAllowed, masked_cells
 from generator._internal.privacy.detectors.named_facts import TITLE
 from generator._internal.privacy.extractors.markdown_text import read_markdown
-from generator._internal.privacy.extractors.titles import table_titles, with_titles
+from generator._internal.privacy.extractors.titles import titles_above, with_titles
 from generator._internal.privacy.extractors.yaml_text import read_yaml_text
 from generator._internal.privacy.leaks import Match
 from generator._internal.privacy.piece_hits import hits_in
@@ -45,7 +45,7 @@ def _masked_csv(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[
         return None
     separator, rows, position = table
     labels = rows[position] if position >= 0 else []
-    titles = [(TITLE, title) for title in table_titles(name, text)]
+    titles = [(TITLE, title) for title in titles_above(name, rows, position)]
     written = list(rows_as_written(text, separator))
     masked_rows = []
     masked_titles: dict[str, str] = {}

@@ -23,7 +23,7 @@ class PageMasker:
     @property
     def exceptions(self) -> list[AllowlistEntry]:
         """Return the entries of the allowlist that are in force, on which a cached page depends."""
-        return [entry for entry in self._allowlist.entries if entry.until is None or self._day <= entry.until]
+        return self._allowlist.in_force(self._day)
 
     def masked(self, path: Path, text: str) -> str:
         """Return a text of the page at ``path``, masked."""

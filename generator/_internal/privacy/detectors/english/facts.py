@@ -53,7 +53,7 @@ def analyse_english(text: str) -> TextAnalysis:
     return TextAnalysis(facts, tuple(names))
 
 
-def english_names(text: str) -> list[Span]:
+def latin_name_spans(text: str) -> list[Span]:
     """Return where a text names people in Latin letters, whatever it says of them."""
     words = words_of(text)
     return [_span(words, name) for name in names_in(words, list(keywords_in(words)))]
