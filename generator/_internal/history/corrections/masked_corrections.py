@@ -17,9 +17,14 @@ from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.former_rows import listed_rows
 from generator._internal.messages import translate_message
 from generator._internal.privacy.detectors.named_facts import names_and_facts
+from generator._internal.privacy.detectors.placeholders import (
+    NO_ENGLISH_FACT,
+    NO_ENGLISH_NAME,
+    name_placeholder,
+)
 from generator._internal.system.lazy_regex import lazy_regex
 
-MASK = lazy_regex("(?:[某*＊×Xx○〇□■]|不公开|withheld)+")
+MASK = lazy_regex(f"(?:[某*＊×Xx○〇□■]|不公开|{re.escape(NO_ENGLISH_NAME)}|{re.escape(NO_ENGLISH_FACT)})+")
 _WORDS = lazy_regex("[\u3400-\u9fff·]+")
 _LEAST_SIMILARITY = 0.3
 
@@ -86,16 +91,28 @@ def words_masked_between(old: Set[tuple[str, str]], new: Set[tuple[str, str]]) -
 
 
 def _masked_words(cells: Iterable[CellChange]) -> Iterator[str]:
-    """Yield each Chinese text that an edit replaced by a mask.
+    """Yield each Chinese text and each name in Latin letters that an edit replaced by a mask.
 
     A single masked character is yielded together with the character before it.
     """
     for cell in cells:
+        if NO_ENGLISH_NAME in cell.after:
+            yield from _removed_latin_names(cell)
         matcher = SequenceMatcher(None, cell.before, cell.after, autojunk=False)
         for kind, start, end, new_start, new_end in matcher.get_opcodes():
             is_masked = kind == "replace" and MASK.search(cell.after, new_start, new_end)
             if is_masked and _WORDS.search(cell.before, start, end):
                 yield cell.before[max(0, min(start, end - 2)) : end]
+
+
+def _removed_latin_names(cell: CellChange) -> Iterator[str]:
+    # Comparing characters would not do: a name has letters in common with its placeholder.
+    from generator._internal.privacy.detectors.english.facts import latin_name_spans
+
+    for start, end in latin_name_spans(cell.before):
+        name = cell.before[start:end]
+        if name not in cell.after:
+            yield name
 
 
 def _masked_cells(difference: TableDiff) -> Iterator[CellChange]:
@@ -119,7 +136,7 @@ def _without(correction: Correction, words: Collection[str]) -> Correction:
     changes, gone = (without_words(changes, words) for changes in (correction.changes, correction.gone))
     reason = re.sub(
         "|".join(map(re.escape, sorted(words, key=lambda word: (-len(word), word)))),
-        "某某",
+        lambda match: name_placeholder(match[0]),
         correction.reason,
     )
     withdrawal = correction.withdrawal and replace(correction.withdrawal, masked=frozenset())
