@@ -245,7 +245,7 @@ keep_option = click.option(
     "--mask-names",
     "masks_names",
     is_flag=True,
-    help=N_("Replace names with “某某” where they are linked to an illness, welfare or a child"),
+    help=N_("Mask contact details, and names that are linked to an illness, welfare or a child"),
 )
 @click.option(
     "--replace",

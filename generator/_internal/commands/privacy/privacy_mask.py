@@ -19,8 +19,8 @@ from generator._internal.system.atomic_write import write_atomic
 
 @click.command(
     help=N_(
-        "Replace names linked to an illness, welfare or a child with “某某” in these files, "
-        "and change nothing else"
+        "Mask contact details, and names linked to an illness, welfare or a child, in these files; "
+        "change nothing else"
     )
 )
 @click.argument(
