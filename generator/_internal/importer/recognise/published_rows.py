@@ -8,13 +8,13 @@ from decimal import Decimal
 from generator._internal.diff.text_table import cell_number
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
+from generator._internal.privacy.detectors.placeholders import has_masked_name
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.row_data.row_records import Record
 
 Cells = Mapping[str, str]
 # What the desk may have added to a summary.
 CITATION = lazy_regex(r"（(\w+ [A-Za-z0-9-]+)）")
-_MASKED = "某某"
 
 
 def rows_by_day(tables: Iterable[Table]) -> dict[str, list[Cells]]:
@@ -47,7 +47,7 @@ def rows_like(
     own_amounts = amounts(record.cells)
     old = [row for row in published if summary(row) == own]
     if not old:
-        return [row for row in published if _MASKED in row[lead] and amounts(row) == own_amounts]
+        return [row for row in published if has_masked_name(row[lead]) and amounts(row) == own_amounts]
     new = [other for other in records if summary(other.cells) == own]
     same = [row for row in old if amounts(row) == own_amounts]
     twins = [other for other in new if amounts(other.cells) == own_amounts]

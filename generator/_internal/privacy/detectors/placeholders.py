@@ -18,3 +18,8 @@ def name_placeholder(name: str) -> str:
 def text_placeholder(text: str) -> str:
     """Return what replaces any other part of ``text``, in its language."""
     return NO_FACT if max(text) >= _FIRST_CHINESE else NO_ENGLISH_FACT
+
+
+def has_masked_name(text: str) -> bool:
+    """Return whether a placeholder has replaced a name in ``text``."""
+    return NO_NAME in text or NO_ENGLISH_NAME in text

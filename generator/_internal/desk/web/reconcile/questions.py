@@ -37,7 +37,7 @@ from generator._internal.importer.recognise.identity.welfare_rows import WELFARE
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.write.whole_lists import PART_OF_PERIOD, ROWS_LOST
 from generator._internal.model.frozen import frozen
-from generator._internal.privacy.detectors.placeholders import NO_ENGLISH_NAME, NO_NAME
+from generator._internal.privacy.detectors.placeholders import has_masked_name
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding, without_answered
 from generator._internal.tables.row_data.row_answers import wording_of
 from generator._internal.tables.row_data.row_records import Record
@@ -195,7 +195,7 @@ def _about_categories(
         if not likely and _is_possible_loan(table, record, summary):
             continue
         # The answer is stored under the wording in the sheet, which a masked summary no longer has.
-        is_masked = upload.masks_names and (NO_NAME in summary or NO_ENGLISH_NAME in summary)
+        is_masked = upload.masks_names and has_masked_name(summary)
         if _place(record) in asked and wording_of(summary) and not is_masked and not hides(summary):
             entry = _entry(table, record, summary)
             entry = replace(entry, category=likely or entry.category)
