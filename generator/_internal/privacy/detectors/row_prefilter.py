@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import csv
-from collections.abc import Iterable, Sequence
+from collections.abc import Mapping, Sequence
 from functools import lru_cache
 
 from generator._internal.formats.csv_layout import find_heading, labels_of
@@ -39,7 +39,11 @@ def may_mask_table(text: str) -> bool:
     return any(named_hits(list(zip(labels_of(headings), row, strict=True))) for row in rows)
 
 
-def rows_to_mask(columns: Iterable[Sequence[str]]) -> list[int]:
+def rows_to_mask(columns: Mapping[str, Sequence[str]]) -> list[int]:
     """Return the rows of a table that may need a mask; most columns are ruled out whole."""
-    likely = [column for column in columns if may_need_mask("\n".join(set(column)))]
+    # Only its heading shows that a column holds WeChat IDs.
+    for heading, column in columns.items():
+        if may_hold_contact(heading):
+            return list(range(len(column)))
+    likely = [column for column in columns.values() if may_need_mask("\n".join(set(column)))]
     return sorted({row for column in likely for row, text in enumerate(column) if may_need_mask(text)})

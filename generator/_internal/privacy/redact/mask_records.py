@@ -138,7 +138,8 @@ class _VillageMasker:
         names = [f.name for f in table.schema.fields if f.type == "string" and f.name in table.texts]
         texts: dict[str, list[str]] = {}
         values: dict[str, list[object]] = {}
-        for row in range(len(table)) if titles else rows_to_mask(table.texts[name] for name in names):
+        columns = {name: table.texts[name] for name in names}
+        for row in range(len(table)) if titles else rows_to_mask(columns):
             cells = [(name, table.texts[name][row]) for name in names]
             for (name, text), masked in zip(cells, self._cells([*cells, *titles], is_allowed), strict=False):
                 if masked != text:
