@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import math
 import os
 import shutil
 from collections.abc import Callable, Iterator, Set
@@ -14,7 +15,7 @@ from mkdocs.config.base import LegacyConfig
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort, PluginError
 from mkdocs.livereload import LiveReloadServer
-from mkdocs.plugins import BasePlugin, event_priority
+from mkdocs.plugins import BasePlugin, PluginCollection, event_priority
 from mkdocs.structure.files import Files
 from mkdocs.structure.pages import Page
 from mkdocs.utils import clean_directory
@@ -76,10 +77,24 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
                 raise Abort(for_user(advice))
         self._is_serving = command == "serve"
 
+    @event_priority(math.inf)  # before any other plugin can fail on a site that it does not know
     def on_config(self, config: MkDocsConfig) -> None:
         """Prepare MkDocs to render one village, or nothing."""
+        self._remove_other_plugins(config.plugins)
         with _reporting(Path(config.config_file_path).parent):
             self._prepare(config)
+
+    def _remove_other_plugins(self, plugins: PluginCollection) -> None:
+        """Disable other plugins and hooks, whose output would bypass the privacy scan."""
+        for handlers in plugins.events.values():
+            # In place, because MkDocs is looping over the handlers of the current event.
+            handlers[:] = filter(self._is_own_handler, handlers)
+        for name, plugin in list(plugins.items()):
+            if not self._is_own_handler(getattr(plugin, "on_config", None)):
+                del plugins[name]
+
+    def _is_own_handler(self, handler: object) -> bool:
+        return getattr(handler, "__self__", None) is self
 
     def _prepare(self, config: MkDocsConfig) -> None:
         self._village = OneVillage() if os.environ.get("CUNWU_VILLAGE") else None
@@ -118,7 +133,6 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
         """Pass the event to the village."""
         return html if self._village is None else self._village.on_page_content(html, page)
 
-    @event_priority(-100)  # what other plug-ins wrote is no part of the site
     def on_post_build(self, config: MkDocsConfig) -> None:
         """Copy the county's site, or the portal around one village, into MkDocs' output; report errors."""
         with _reporting(Path(config.config_file_path).parent):
