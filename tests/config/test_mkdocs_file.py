@@ -8,6 +8,7 @@ import pytest
 
 from generator._internal.config.own_site.mkdocs_file import MkDocsFile
 from generator._internal.config.site_address import SERVED_AT, find_address
+from generator._internal.model.finding import SetupError
 from generator._internal.model.site import NavEntry
 from generator._internal.scaffold.template_files import template_text
 from tests.support.counties import ROOT, written
@@ -28,7 +29,9 @@ def test_the_files_that_we_ship_draw_no_warning(tmp_path: Path):
     ("text", "told"),
     [
         ("site_url: a.invalid", "site_url：应当是网站的地址"),
-        ("markdown_extensions: [admonition, footnotes, abbr]", "markdown_extensions: abbr：本程序不采用"),
+        ("markdown_extensions: [admonition, abbr, smarty]", "markdown_extensions: smarty：本程序不采用"),
+        ("markdown_extensions: [{pymdownx.snippets: {base_path: /}}]", "pymdownx.snippets：本程序不采用"),
+        ("markdown_extensions: [{toc: {slugify: os.system}}]", "toc.slugify：本程序不采用"),
         ("repo_url: x", "repo_url：本程序不采用"),
         ("use_directory_urls: false", "use_directory_urls：本程序不采用"),
         ("hooks: [own.py]", "hooks: own.py：本程序不采用"),
@@ -60,6 +63,30 @@ def test_another_plugin_gets_one_warning(tmp_path: Path, plugins: str):
 
     assert ["plugins: search" in warning for warning in own.warnings] == [True]
     assert own.copyright == "县"
+
+
+@pytest.mark.parametrize(
+    "listed",
+    [
+        "[toc, markdown.extensions.attr_list, {pymdownx.tabbed: {alternate_style: true}}]",
+        "{pymdownx.tabbed: {}, attr_list: }",
+    ],
+)
+def test_supported_markdown_extensions_are_enabled_without_a_warning(tmp_path: Path, listed: str):
+    own = read(tmp_path, f"plugins: [cunwu]\nmarkdown_extensions: {listed}")
+
+    assert (own.extensions, own.warnings) == (("attr_list", "pymdownx.tabbed"), [])
+
+
+def test_an_extension_s_option_cannot_name_a_python_object(tmp_path: Path):
+    with pytest.raises(SetupError, match=r"mkdocs\.yml"):
+        read(tmp_path, "markdown_extensions:\n  - toc:\n      slugify: !!python/name:os.system")
+
+
+def test_the_menu_leaves_out_the_attribute_list_of_a_heading(tmp_path: Path):
+    text = "plugins: [cunwu]\nnav: [a.md]\nmarkdown_extensions: [attr_list]"
+
+    assert read(tmp_path, text, {"docs/a.md": "# About { #top }"}).menu == (NavEntry("About", "a/"),)
 
 
 def test_a_file_without_the_plugin_publishes_nothing_new_and_says_how_to(tmp_path: Path):

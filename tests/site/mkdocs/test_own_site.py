@@ -35,10 +35,11 @@ copyright: "&copy; 县农业农村局"
 extra_css: [css/own.css]
 extra_javascript: [own.js]
 nav: [{关于本站: about.md}]
+markdown_extensions: [attr_list, pymdownx.tabbed]
 """
 FILES = {
     "mkdocs.yml": SETTINGS,
-    "docs/about.md": "本站由农经科主办。[常见问题](帮助/问题.md#怎样问) ![图](img/map.svg)\n",
+    "docs/about.md": "本站由农经科主办。[常见问题](帮助/问题.md#怎样问){.md-button} ![图](img/map.svg)\n",
     "docs/帮助/问题.md": "# 常见问题\n\n[关于](../about.md) [首页](../index.md)[^1]\n\n"
     "!!! note\n    请看\n\n[^1]: 第 3.2 条",
     "docs/.well-known/proof": "token",
@@ -84,7 +85,7 @@ def mkdocs(county: Path, *words: str, python: Path | str = sys.executable, villa
 
 @pytest.mark.parametrize("top", ["", pytest.param("en/", marks=pytest.mark.soak)])
 def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(county: Path, top: str):
-    changed(county, "mkdocs.yml", ("[cunwu]", "[cunwu, search]"))
+    changed(county, "mkdocs.yml", ("[cunwu]", "[search, blog, cunwu]"), ("{name:", "{language: zh-CN, name:"))
     if top:
         changed(county, "site_config/county.yaml", ("\ntitle:", "\nlanguages: [zh-Hans, en]\ntitle:"))
     built = build(county)
@@ -97,7 +98,8 @@ def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(count
     assert (county / "build/mkdocs/.well-known/proof").read_text("utf-8") == "token"
     assert "docs/notes.md" in built.stderr and "找不到" not in built.stderr
     assert re.search('admonition-title">(?!Note<).*id="fn:1"', site["帮助/问题/index.html"].decode(), re.S)
-    assert not any(b"admonitions.css" in site[name] for name in ("about/index.html", "sw.js"))
+    assert not any(b"admonitions.css" in site[name] for name in ("xi/index.html", "sw.js"))
+    assert re.search('<a class="md-button".*admonitions.css', site["about/index.html"].decode(), re.S)
     village = site["xi/index.html"].decode()
     assert '<a href="../about/">关于本站</a>' in village
     assert "&copy; 县农业农村局" in village
@@ -243,6 +245,23 @@ def test_personal_data_in_a_file_of_the_county_stops_the_build(county: Path, nam
 
 
 @pytest.mark.parametrize(
+    "page",
+    [
+        '=== "Tab"\n    身份证{start}{end}',
+        '[a](about.md){{ title="身份证{start}{end}" }}',
+        "身份证*{start}*{{ .big }}{end}",
+        '=== "Tab"\n    身份证[{start}](about.md){{ .md-button }}{end}',
+    ],
+)
+def test_an_extension_s_markup_hides_no_personal_data(county: Path, page: str):
+    written(county, "docs/about.md", page.format(start=number(1)[:9], end=number(1)[9:]))
+
+    done = cunwu("check", "--root", county, "--workers", "1")
+
+    assert (done.returncode, "about.md" in done.stdout + done.stderr) == (1, True)
+
+
+@pytest.mark.parametrize(
     ("name", "old", "new", "is_shown"),
     [
         ("docs/帮助/问题.md", "常见", "常问", True),
@@ -250,6 +269,8 @@ def test_personal_data_in_a_file_of_the_county_stops_the_build(county: Path, nam
         ("site_config/theme/img/ground.svg", "<svg>", "<svg><g/>", True),
         ("mkdocs.yml", "indigo", "brown", True),
         ("mkdocs.yml", "[cunwu]", "[]", True),
+        ("mkdocs.yml", "attr_list", "abbr", True),
+        ("mkdocs.yml", "attr_list", "attr_list, smarty", False),
         ("docs/.well-known/proof", "token", "another", False),
         ("docs/notes.md", "没有", "还没有", False),
     ],

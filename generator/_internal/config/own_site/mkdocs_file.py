@@ -25,6 +25,7 @@ from generator._internal.config.own_site.own_files import (
     linked_name,
     page_url,
 )
+from generator._internal.config.own_site.page_extensions import ALWAYS_ON, OPTIONAL, STYLE_OPTIONS, short_name
 from generator._internal.config.own_site.primary_colour import colour_of, is_too_pale, readable
 from generator._internal.config.site_address import NO_ADDRESS, find_address, is_address
 from generator._internal.messages import _, stored_word, translate_message
@@ -37,7 +38,6 @@ FILE = "mkdocs.yml"
 PLUGIN = "cunwu"
 THEME = "site_config/theme"
 STYLE = "assets/cunwu.css"
-EXTENSIONS = ("tables", "fenced_code", "sane_lists", "toc", "admonition", "footnotes")
 _HOOK = "generator/engine/mkdocs_hook.py"
 # MkDocs requires a site_name, so a new county gets one of these.
 _SHIPPED_NAMES = (stored_word("村务公开", "Village affairs disclosure"), "Village affairs")
@@ -49,12 +49,13 @@ _ASSETS = {"extra_css": [STYLE], "extra_javascript": ["assets/cunwu.js", "assets
 _HONOURED = re.compile(
     r"site_name|site_url|site_dir|docs_dir|dev_addr|strict|watch|validation|extra|extra_css|extra_javascript"
     rf"|theme\.(name|custom_dir|language|favicon)|plugins: {PLUGIN}|hooks: {_HOOK}"
-    rf"|markdown_extensions: ({'|'.join(EXTENSIONS)})"
+    rf"|markdown_extensions: ({'|'.join(map(re.escape, (*ALWAYS_ON, *OPTIONAL, *STYLE_OPTIONS)))})"
 )
 _WITH_PLUGIN = ("nav", "copyright", "repo_url", "repo_name", "theme.logo", "theme.palette.primary")
 _AS_IT_IS = (("use_directory_urls", True), ("theme.font", False))
 _FRONT_MATTER = re.compile(r"\A---\n(?:.*?^title: *[\"']?([^\n]*?)[\"']? *\n)?.*?^---\n", re.DOTALL | re.M)
 _HEADING = re.compile(r"^# *([^#\n].*)", re.MULTILINE)
+_HEADING_ATTRIBUTES = re.compile(r" +\{[^{}]*\} *$")
 
 
 class MkDocsFile:
@@ -62,8 +63,9 @@ class MkDocsFile:
 
     ``values`` are for MkDocs. ``files`` are all that the county publishes of its own, by name; ``styled`` and
     ``linked`` name those that its style sheets and its pages link to, ``of_domain`` those that need no link.
-    ``left_out`` are the other files of its folder. A file that names neither the plug-in
-    nor the hook means what it meant before there was one: it has no pages, logo, colour or copyright.
+    ``left_out`` are the other files of its folder, and ``extensions`` the optional Markdown extensions that
+    its pages use. A file that names neither the plug-in nor the hook means what it meant before there was
+    one: it has no pages, logo, colour or copyright.
     """
 
     def __init__(self, root: Path) -> None:
@@ -83,6 +85,7 @@ class MkDocsFile:
         theme = self.values["theme"] = written if isinstance(written, dict) else {"name": written}
         keys = dict.fromkeys(_keys(self.values))
         has_plugin = f"plugins: {PLUGIN}" in keys or f"hooks: {_HOOK}" in keys
+        self.extensions = tuple(name for name in OPTIONAL if f"markdown_extensions: {name}" in keys)
         self._docs = self._docs_folder()
         folders = (root / str(theme.get("custom_dir", THEME)), root / self._docs)
         self._folders = [one for one in folders if one.resolve().is_relative_to(root.resolve())]
@@ -141,9 +144,14 @@ class MkDocsFile:
         front = _FRONT_MATTER.match(text)
         text = text[front.end() :] if front else text
         heading = _HEADING.search(text)
-        titles = (self._titles.get(name), front and front[1], heading and heading[1].strip("# "))
+        titles = (self._titles.get(name), front and front[1], heading and self._heading_text(heading[1]))
         title = next(filter(None, titles), Path(page_url(name)).name)
         return title, text if heading else f"# {title}\n\n{text}"
+
+    def _heading_text(self, heading: str) -> str:
+        if "attr_list" in self.extensions:
+            heading = _HEADING_ATTRIBUTES.sub("", heading)
+        return heading.strip("# ")
 
     def _warn(self, key: str, problem: str) -> None:
         self.warnings.append(
@@ -300,11 +308,23 @@ def _keys(values: dict[str, Any], above: str = "") -> Iterator[str]:
         if key in ("theme", "theme.palette"):
             for inner in _listed(value):
                 yield from _keys(inner, f"{key}.") if isinstance(inner, dict) else [key]
-        elif key in ("plugins", "hooks", "markdown_extensions"):
+        elif key == "markdown_extensions":
+            yield from (f"{key}: {name}" for name in _extension_keys(value))
+        elif key in ("plugins", "hooks"):
             for inner in _listed(value):
                 yield from (f"{key}: {one}" for one in (inner if isinstance(inner, dict) else [inner]))
         elif (key, value) not in _AS_IT_IS:
             yield key
+
+
+def _extension_keys(entries: object) -> Iterator[str]:
+    """Yield the name of each Markdown extension, and the options of those that are supported."""
+    for entry in _listed(entries):
+        for written, options in entry.items() if isinstance(entry, dict) else [(entry, None)]:
+            name = short_name(written)
+            yield name
+            if name in (*ALWAYS_ON, *OPTIONAL) and isinstance(options, dict):
+                yield from (f"{name}.{option}" for option in options)
 
 
 def _listed(value: object) -> list[Any]:

@@ -17,6 +17,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 _EMPHASIS = lazy_regex(
     r"(?<!\*)(\*\*?)(?!\*)([^*\n]+)(?<!\*)\1(?!\*)|(?<!_)(__?)(?!_)([^_\n]+)(?<!_)\3(?!_)|`([^`\n]+)`|~~([^~\n]+)~~"
 )
+# On a custom page, an attribute list after a link or emphasis is not shown: *138*{ .big }00138000.
+_ATTRIBUTE_LIST = lazy_regex(r"(?<=[*_`)\]>])\{[^}\n]*+\}")
 _RULER = lazy_regex(r"\s*+\|?\s*+:?-++:?\s*+(?:\|\s*+:?-++:?\s*+)*+\|?\s*+$")
 
 
@@ -52,10 +54,17 @@ def _lines_and_rows(text: str) -> Iterator[Extracted]:
 
 
 def read_as_shown(text: str) -> Iterator[Piece]:
-    """Yield the paragraphs as a page of village rules would show them, and the decoded addresses of links.
+    """Yield the paragraphs as a page would show them, and the decoded addresses of links.
 
     Markup may split a value in the source. The pieces are raw, so that no value is reported twice.
     """
+    yield from _shown_paragraphs(text)
+    without_attributes = _ATTRIBUTE_LIST.sub("", text)
+    if without_attributes != text:
+        yield from _shown_paragraphs(without_attributes)
+
+
+def _shown_paragraphs(text: str) -> Iterator[Piece]:
     if not any(sign in text for sign in "*_`[<&\\"):
         return
     from generator._internal.formats.markdown.limit import has_more_marks

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from xml.etree.ElementTree import Element
 
 from markdown import Markdown
 from markdown.extensions.toc import slugify_unicode
 from markdown.treeprocessors import Treeprocessor
 
-from generator._internal.config.own_site.mkdocs_file import EXTENSIONS
+from generator._internal.config.own_site.page_extensions import ALWAYS_ON
 from generator._internal.messages import _, pgettext
+from generator._internal.site.mkdocs.markdown_extensions import add_extensions
 
 
 def chapter_html(text: str, url: str, chapter_urls: Mapping[str, str]) -> str:
@@ -24,10 +25,15 @@ def chapter_html(text: str, url: str, chapter_urls: Mapping[str, str]) -> str:
     return page_html(text, address, lambda link: base + link.rpartition("/")[2])
 
 
-def page_html(text: str, address: Callable[[str], str], picture: Callable[[str], str]) -> str:
-    """Return ``text`` as HTML, with each link's ``address`` and each ``picture``'s."""
+def page_html(
+    text: str, address: Callable[[str], str], picture: Callable[[str], str], extensions: Collection[str] = ()
+) -> str:
+    """Return ``text`` as HTML, with each link's ``address`` and each ``picture``'s.
+
+    ``extensions`` names the optional Markdown extensions that apply.
+    """
     converter = Markdown(
-        extensions=EXTENSIONS,
+        extensions=ALWAYS_ON,
         extension_configs={
             "toc": {"slugify": slugify_unicode, "permalink": False},
             "footnotes": {
@@ -38,6 +44,7 @@ def page_html(text: str, address: Callable[[str], str], picture: Callable[[str],
         },
         output_format="html",
     )
+    add_extensions(converter, extensions)
     converter.treeprocessors.register(_Links(converter, address, picture), "manual-links", 1)
     converter.treeprocessors.register(_Tables(converter), "manual-tables", 0)
     converter.treeprocessors.register(_Admonitions(converter), "admonition-titles", 0)
@@ -63,15 +70,22 @@ class _Links(Treeprocessor):
 
 
 class _Admonitions(Treeprocessor):
-    """Replaces the title that Markdown makes of an admonition's English kind."""
+    """Replaces the title that Markdown makes of the English kind of an admonition or folding note."""
 
     def run(self, root: Element) -> None:
         for box in root.iterfind(".//p[@class='admonition-title']/.."):
-            kind = box.attrib["class"].split()[1]
-            if kind.isascii() and box[0].text == kind.capitalize():
-                box[0].text = (
-                    pgettext("caution", "Note") if kind in ("warning", "danger") else pgettext("tip", "Note")
-                )
+            _translate_title(box)
+        for box in root.iterfind(".//details/summary/.."):
+            _translate_title(box)
+
+
+def _translate_title(box: Element) -> None:
+    kinds = box.get("class", "").removeprefix("admonition").split()
+    title = box[0]
+    if not kinds or not kinds[0].isascii() or title.text != kinds[0].capitalize():
+        return
+    is_caution = kinds[0] in ("warning", "danger")
+    title.text = pgettext("caution", "Note") if is_caution else pgettext("tip", "Note")
 
 
 class _Tables(Treeprocessor):

@@ -13,7 +13,7 @@ from generator._internal.model.site import Page
 from generator._internal.privacy.redact.mask_pages import PageMasker
 from generator._internal.site.cached_parts import LazyPage
 
-# Only a page with an admonition or a footnote loads it.
+# The styles of all Markdown extensions. A page that cannot use any does not load them.
 NOTES_STYLE = "assets/admonitions.css"
 
 
@@ -39,9 +39,9 @@ def _page(own: MkDocsFile, name: str, prefix: str, masker: PageMasker) -> Page:
     title, text = own.read_page(name)
     title = masker.masked(own.files[name], title)
     text = masker.masked(own.files[name], text)
-    html = page_html(text, address, address)
+    html = page_html(text, address, address, own.extensions)
     if "<h1" not in html:
         html = f"<h1>{escape(title)}</h1>\n{html}"
-    if 'class="admonition' in html or 'class="footnote' in html:
+    if own.extensions or 'class="admonition' in html or 'class="footnote' in html:
         html = f'{html}\n<link rel="stylesheet" href="{"../" * url.count("/")}{NOTES_STYLE}">'
     return Page(url, title, "", f'<div class="cw-own">\n{html}\n</div>', url)
