@@ -11,7 +11,6 @@ site: ## replay the sample's history in build/demo, and build its site into site
 	$(python) scripts/demo.py
 	@echo "The site is in site/. To look at it: make serve"
 	@echo "  (or: $(python) -m http.server -d site --bind 127.0.0.1 $(PORT), then open http://127.0.0.1:$(PORT)/)"
-	@echo "网站已生成在 site/ 目录。运行 make serve，然后用浏览器打开 http://127.0.0.1:$(PORT)/"
 
 serve: ## build the site, and show it and the audit site on this machine
 	@sh scripts/setup.sh run

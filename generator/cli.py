@@ -29,6 +29,7 @@ try:
 
     from generator._internal.commands.click_messages import translate_click, translated_command
     from generator._internal.commands.command_language import command_language
+    from generator._internal.commands.stable_reports import keep_reports_stable
     from generator._internal.commands.terminal import say, warn
     from generator._internal.messages import N_, _, for_user, in_user_language, translate_message
     from generator._internal.messages.languages import ASKED  # noqa: F401 (a released name)
@@ -267,7 +268,9 @@ class LazyGroup(click.Group):
         for member in (command, *getattr(command, "commands", {}).values()):
             if all(parameter.name != "verbose" for parameter in member.params):
                 _verbose_option(member)
-        return translated_command(command)
+        shown = translated_command(command)
+        keep_reports_stable(shown)
+        return shown
 
     def resolve_command(
         self, ctx: click.Context, args: list[str]

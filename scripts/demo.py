@@ -15,21 +15,18 @@ import threading
 import time
 from pathlib import Path
 
-import click
-
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.write_output import write_files
-from generator._internal.commands.both_languages import say_in_both_languages
 from generator._internal.commands.common_options import effective_date, show_progress
 from generator._internal.commands.county.build import print_report
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.settings import load_settings
-from generator._internal.config.translations import printing_in
+from generator._internal.config.user_language import choice_in_county
 from generator._internal.git.dated_commits import DatedCommit, import_commits
 from generator._internal.git.queries import uncommitted_paths
 from generator._internal.git.run_git import try_git
-from generator._internal.messages.languages import ENGLISH, SOURCE
-from generator._internal.messages.translate import _, lazy_messages
+from generator._internal.messages.translate import _, for_user
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import File
 from generator._internal.scaffold.sample_history import replay_sample
@@ -77,13 +74,10 @@ def build(county: Path, paths: BuildPaths) -> bool:
         audit_step=AUDIT_STEP,
         workers=os.cpu_count() or 1,
         progress=show_progress,
-        notify=lambda text: click.echo(text, err=True),
+        notify=warn,
         today=effective_date(None, None),
     )
-    seconds = time.monotonic() - started
-    for code in (SOURCE, ENGLISH):
-        with printing_in(county, code):
-            print_report(report, seconds)
+    print_report(report, time.monotonic() - started)
     return not (report.failures or report.errors)
 
 
@@ -101,19 +95,19 @@ def main() -> None:
     if port is None:
         sys.exit(0 if is_sound else 1)
     with (
-        lazy_messages(),
         serving_folder(port, paths.site) as address,
-        serving_audit_site(paths.audit, say_in_both_languages),
+        serving_audit_site(paths.audit, say),
     ):
         invitation = _("Open {address} in a browser; press Ctrl+C to stop")
-        say_in_both_languages(with_address(invitation, address, paths.site))
+        say(with_address(invitation, address, paths.site))
         threading.Event().wait()
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except SetupError as error:
-        sys.exit(problem_text(error))
-    except KeyboardInterrupt:
-        sys.exit(130)
+    with choice_in_county(Path.cwd()).applied(Path.cwd()):
+        try:
+            main()
+        except SetupError as error:
+            sys.exit(for_user(problem_text(error) or ""))
+        except KeyboardInterrupt:
+            sys.exit(130)

@@ -7,10 +7,23 @@
 set -eu
 umask 022
 
-wheel=${1:?用法：sh install.sh cunwu-….whl}
+fail() { # exit code, English, Chinese
+    case ${CUNWU_LANG:-${LANGUAGE:-${LC_ALL:-${LC_MESSAGES:-${LANG:-}}}}} in
+        zh*) printf '%s\n' "$3" >&2 ;;
+        *) printf '%s\n' "$2" >&2 ;;
+    esac
+    exit "$1"
+}
+
+[ -n "${1:-}" ] || fail 2 "Usage: sh install.sh cunwu-….whl [FOLDER]" "用法：sh install.sh cunwu-….whl"
+wheel=$1
 folder=${2:-/opt/cunwu}
-case $folder in *.whl) echo "给了不止一个安装包，请只写要装的那一个" >&2 && exit 2 ;; esac
-[ -f "$wheel" ] || { echo "找不到安装包 $wheel" >&2 && exit 2; }
+case $folder in
+    *.whl) fail 2 "More than one wheel was given; name only the one to install" "给了不止一个安装包，请只写要装的那一个" ;;
+esac
+[ -f "$wheel" ] || fail 2 "The wheel $wheel was not found" "找不到安装包 $wheel"
+
+command -v python3 >/dev/null || fail 127 "python3 was not found; install Python first" "找不到 python3，请先安装 Python"
 
 lock=$(mktemp)
 trap 'rm -f "$lock"' EXIT
@@ -19,7 +32,8 @@ import sys, zipfile
 try:
     sys.stdout.buffer.write(zipfile.ZipFile(sys.argv[1]).read("generator/_internal/scaffold/shipped/requirements/run.lock"))
 except (KeyError, zipfile.BadZipFile):
-    sys.exit(sys.argv[1] + " 不是 cunwu 的安装包，或者不完整")' "$wheel" >"$lock"
+    sys.exit(1)' "$wheel" >"$lock" ||
+    fail 1 "$wheel is not a cunwu wheel, or is incomplete" "$wheel 不是 cunwu 的安装包，或者不完整"
 
 [ -x "$folder/bin/pip" ] || python3 -m venv "$folder"
 "$folder/bin/pip" install --quiet --require-hashes --no-deps -r "$lock"

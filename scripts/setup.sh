@@ -26,7 +26,10 @@ case $kind in
 esac
 
 say() { # English, Chinese
-    printf '%s\n%s\n' "$1" "$2"
+    case ${LANGUAGE:-${LC_ALL:-${LC_MESSAGES:-${LANG:-}}}} in
+        zh*) printf '%s\n' "$2" ;;
+        *) printf '%s\n' "$1" ;;
+    esac
 }
 
 fail() {

@@ -74,8 +74,9 @@ for _name in [name for name in os.environ if name == "CI" or name.startswith("CU
     del os.environ[_name]
 # Packing the program into a new county takes a second; the tests of that unset this.
 os.environ["CUNWU_ENGINE"] = f"cunwu=={engine_version()}"
-# Under the developer's own locale, every command might print how to get English.
+# Most tests expect Chinese, also outside a county. Other programs ignore LANGUAGE in the C locale.
 os.environ.pop("LC_ALL", None)
+os.environ["LANGUAGE"] = "zh_CN"
 os.environ["LC_MESSAGES"] = "C"
 
 

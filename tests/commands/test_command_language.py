@@ -3,36 +3,15 @@
 from __future__ import annotations
 
 import subprocess
-from pathlib import Path
 
 import pytest
 
 from generator._internal.commands.command_language import ENGLISH_HINT, command_language
-from generator._internal.config.staff_language import SETTINGS, staff_language
+from generator._internal.config.staff_language import staff_language
 from generator._internal.git.hooks.hook_templates import scripts
-from generator._internal.git.run_git import try_git
-from generator._internal.messages import _, for_user
 from generator._internal.scaffold.template_files import template_text
-from tests.support.cli import chinese_in, cunwu
-
-
-def county_with(folder: Path, settings: str) -> Path:
-    (folder / "site_config").mkdir(parents=True)
-    (folder / SETTINGS).write_text(settings, "utf-8")
-    return folder
-
-
-def server_of(county: Path) -> Path:
-    try_git(county, "init")
-    try_git(county, "add", ".")
-    try_git(county, "-c", "user.name=Clerk", "-c", "user.email=a@example.invalid", "commit", "-m", "Start")
-    try_git(county, "clone", "--bare", ".", "../county.git")
-    return county.with_name("county.git")
-
-
-def is_english(*arguments: str) -> bool:
-    with command_language(["cunwu", *arguments]):
-        return for_user(_("Options")) == "Options"
+from tests.support.cli import chinese_in, cunwu, use_locale
+from tests.support.command_languages import county_with, is_english, server_of
 
 
 @pytest.mark.parametrize(
@@ -87,7 +66,7 @@ def test_broken_settings_are_reported_in_the_language_that_they_set(tmp_path):
 )
 def test_a_foreign_locale_gets_one_hint(tmp_path, monkeypatch, capsys, locale, settings, count):
     monkeypatch.chdir(county_with(tmp_path, settings))
-    monkeypatch.setenv("LC_ALL", locale)
+    use_locale(monkeypatch, locale)
 
     with command_language(["cunwu", "sync"]), command_language(["cunwu", "check"]):
         assert capsys.readouterr().err.splitlines() == [ENGLISH_HINT] * count

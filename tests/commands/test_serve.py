@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.commands.command_language import command_language
 from generator._internal.commands.terminal import in_user_edition
 from tests.support.browser.web_servers import free_port
 from tests.support.build.compiled import with_compiled_templates
@@ -56,8 +57,8 @@ def test_only_a_demonstration_s_audit_site_is_served(small: Path, tmp_path: Path
     assert pages == [(small / "site-audit/index.html").read_text("utf-8")] * count
 
 
-def test_the_address_that_is_printed_is_of_the_user_s_edition_if_there_is_one(tmp_path: Path, monkeypatch):
-    monkeypatch.setenv("CUNWU_LANG", "en")
-    assert in_user_edition(tmp_path, "") == ""
-    (tmp_path / "en").mkdir()
-    assert in_user_edition(tmp_path, "") == "en/"
+def test_the_address_that_is_printed_is_of_the_user_s_edition_if_there_is_one(tmp_path: Path):
+    with command_language(["cunwu", "serve", "--lang", "en"]):
+        assert in_user_edition(tmp_path, "") == ""
+        (tmp_path / "en").mkdir()
+        assert in_user_edition(tmp_path, "") == "en/"

@@ -11,6 +11,8 @@ from contextlib import chdir, redirect_stderr, redirect_stdout
 from pathlib import Path
 from unittest.mock import patch
 
+import pytest
+
 from generator.cli import main
 from tests.support.chinese_sample import chinese_sample
 
@@ -37,6 +39,13 @@ def cunwu(*arguments: str | Path, cwd: Path | None = None) -> subprocess.Complet
     said = [_said(stream) for stream in (out, err)]
     assert code is None or isinstance(code, int)
     return subprocess.CompletedProcess(["cunwu", *words], code or 0, *said)
+
+
+def use_locale(monkeypatch: pytest.MonkeyPatch, locale: str) -> None:
+    """Replace the tests' Chinese locale for the rest of a test."""
+    monkeypatch.delenv("LANGUAGE", raising=False)
+    monkeypatch.delenv("LC_MESSAGES", raising=False)
+    monkeypatch.setenv("LANG", locale)
 
 
 def chinese_in(text: str) -> list[str]:

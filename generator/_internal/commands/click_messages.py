@@ -8,6 +8,8 @@ import click
 
 from generator._internal.commands.command_language import ENGLISH_HINT
 from generator._internal.messages import N_, for_user, translate_message
+from generator._internal.messages.languages import ENGLISH
+from generator._internal.messages.translate import user_language
 
 # Click's message → ours. Placeholders that click fills with an English word are left out.
 MESSAGES = {
@@ -65,7 +67,7 @@ _MODULES = (
 
 
 def translate_click() -> None:
-    """Replace gettext in click's modules: it would follow the system's locale, which does not count here."""
+    """Replace gettext in click's modules: it would ignore --lang and the county's setting."""
     for module in _MODULES:
         vars(module).update(_=_gettext, ngettext=_ngettext)
 
@@ -75,7 +77,9 @@ def translated_command(command: click.Command) -> click.Command:
     shown = copy(command)
     shown.params = list(map(copy, command.params))
     vars(shown)["_help_option"] = None  # click keeps it, in the language of an earlier run
-    shown.epilog = ENGLISH_HINT
+    language = user_language()
+    if language is None or language.code != ENGLISH:
+        shown.epilog = ENGLISH_HINT
     shown.options_metavar = N_("[OPTIONS]")
     if isinstance(shown, click.Group):
         shown.subcommand_metavar = N_("COMMAND [ARGS]...")

@@ -1,4 +1,4 @@
-"""Chooses a command's language: --lang, CUNWU_LANG, the county's setting, and then Chinese.
+"""Chooses a command's language: --lang, CUNWU_LANG, the county's setting, and then the default.
 
 The command line is read here by hand, because click needs the language before it parses.
 """
@@ -11,13 +11,20 @@ from contextlib import ExitStack, contextmanager
 from itertools import takewhile
 from pathlib import Path
 
+from generator._internal.commands.owning_county import owning_county_language
 from generator._internal.commands.terminal import warn
-from generator._internal.config.staff_language import SETTINGS, county_around, language_in, staff_language
-from generator._internal.messages.languages import ASKED, ENGLISH, SOURCE_CODES
+from generator._internal.config.staff_language import county_around
+from generator._internal.config.user_language import (
+    BY_SCRIPT,
+    NESTED,
+    LanguageChoice,
+    choice_in_county,
+    default_outside_counties,
+)
+from generator._internal.messages.languages import ASKED, ENGLISH, SOURCE
+from generator._internal.messages.system_language import is_system_chinese, locale_name
 
 ENGLISH_HINT = "For English, add --lang en or set CUNWU_LANG=en."
-# Set for the commands that another command, a hook or a pipeline's script starts.
-NESTED = "CUNWU_NESTED"
 # Git sets this variable for every program that it starts, such as the diff driver.
 _STARTED_BY_GIT = "GIT_EXEC_PATH"
 # The help already ends with the hint, and the version is not translated.
@@ -28,21 +35,18 @@ _OPTIONS_WITHOUT_HINT = frozenset({"-h", "--help", "--version"})
 def command_language(words: list[str]) -> Iterator[None]:
     """Remove --lang from the command line ``words``, and print in the chosen language within the block.
 
-    Child processes, such as git's hooks, inherit the language.
+    Child processes, such as git's hooks, inherit a stated language.
     """
-    asked = _take_option(words, "--lang") or os.environ.get(ASKED)
+    asked = _take_option(words, "--lang") or os.environ.get(ASKED, "")
     arguments = words[1:]
     county = _county_of(arguments)
-    code = asked or _county_language(county, arguments)
-    if not code and _needs_hint(arguments):
+    choice = _choose(county, arguments, asked)
+    if not choice.stated and choice.default == SOURCE and _needs_hint(arguments):
         warn(ENGLISH_HINT)
     with ExitStack() as stack:
-        stack.enter_context(_exported(NESTED, "1"))
-        stack.enter_context(_exported(ASKED, code))
-        if code not in SOURCE_CODES:
-            from generator._internal.config.translations import printing_in
-
-            stack.enter_context(printing_in(county or Path.cwd(), code))
+        stack.enter_context(_exported(NESTED, choice.default))
+        stack.enter_context(_exported(ASKED, choice.stated))
+        stack.enter_context(choice.applied(county or Path()))
         yield
 
 
@@ -56,36 +60,36 @@ def _take_option(words: list[str], option: str) -> str:
     return ""
 
 
-def _county_of(arguments: Sequence[str]) -> Path | None:
-    """Return the county of --root, or else that of the current folder, or else that of a named file."""
+def _places(arguments: Sequence[str]) -> list[Path]:
+    """Return the folder of --root, or else the current folder and then each file that is named."""
     root = _take_option(list(arguments), "--root")
-    names = [root] if root else [".", *filter(os.path.exists, arguments)]
+    values = (word.partition("=")[2] if word.startswith("--") else word for word in arguments)
+    names = [root] if root else [".", *filter(os.path.exists, values)]
     try:
-        counties = (county_around(Path(os.path.realpath(name))) for name in names)
-        return next(filter(None, counties), None)
+        return [Path(os.path.realpath(name)) for name in names]
     except FileNotFoundError:
         # The current folder has been deleted.
-        return None
+        return []
 
 
-def _county_language(county: Path | None, arguments: Sequence[str]) -> str:
-    """Return the language of the county that a command creates or works on, or ""."""
+def _county_of(arguments: Sequence[str]) -> Path | None:
+    return next(filter(None, map(county_around, _places(arguments))), None)
+
+
+def _choose(county: Path | None, arguments: Sequence[str], asked: str) -> LanguageChoice:
+    """Return the language for a command that creates or works on a county, or that has none."""
     if "init" in arguments and "--english" in arguments:
-        return ENGLISH
+        return LanguageChoice(asked or ENGLISH)
     if county is not None:
-        return staff_language(county)
+        return choice_in_county(county, asked)
     # A server's hooks have already looked into their repository.
-    return "" if os.environ.get(NESTED) else _server_language(arguments)
-
-
-def _server_language(arguments: Sequence[str]) -> str:
-    """Return the language of the bare repository that a command such as ``doctor`` is given, or ""."""
-    for folder in map(Path, arguments):
-        if os.path.isfile(folder / "HEAD"):  # noqa: PTH113 (no error in a closed folder)
-            from generator._internal.git.run_git import try_git
-
-            return language_in(try_git(folder, "cat-file", "blob", f"HEAD:{SETTINGS}").stdout)
-    return ""
+    if asked or os.environ.get(NESTED) == BY_SCRIPT:
+        return LanguageChoice(asked)
+    for path in _places(arguments):
+        setting = owning_county_language(path)
+        if setting is not None:
+            return LanguageChoice(setting)
+    return LanguageChoice("", default_outside_counties())
 
 
 def _needs_hint(arguments: Sequence[str]) -> bool:
@@ -94,9 +98,7 @@ def _needs_hint(arguments: Sequence[str]) -> bool:
         return False
     if not arguments or not _OPTIONS_WITHOUT_HINT.isdisjoint(arguments):
         return False
-    locale = os.environ.get("LC_ALL") or os.environ.get("LC_MESSAGES") or os.environ.get("LANG") or "C"
-    name = locale.partition(".")[0]
-    return name not in ("C", "POSIX") and not name.startswith("zh")
+    return locale_name() not in ("C", "POSIX") and not is_system_chinese()
 
 
 @contextmanager

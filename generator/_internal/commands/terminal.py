@@ -9,8 +9,9 @@ from pathlib import Path
 
 import click
 
-from generator._internal.messages import _, for_user
-from generator._internal.messages.languages import ASKED, SOURCE
+from generator._internal.messages import _
+from generator._internal.messages.languages import SOURCE
+from generator._internal.messages.translate import for_terminal, terminal_language
 from generator._internal.privacy.printed_paths import without_personal_paths
 from generator._internal.system.console import Console
 from generator._internal.system.verbose import is_verbose
@@ -68,11 +69,11 @@ def _begin_step(heading: str) -> None:
 def _draw(text: str) -> None:
     """Show ``text`` on a terminal until the next line takes its place."""
     if sys.stderr.isatty() and os.environ.get("TERM") != "dumb":
-        click.echo(f"{_CLEAR}{escaped(for_user(text))[:_LONGEST_DRAWN]}\r", nl=False, err=True)
+        click.echo(f"{_CLEAR}{escaped(for_terminal(text))[:_LONGEST_DRAWN]}\r", nl=False, err=True)
 
 
 def _print(text: str, colour: str, *, err: bool) -> None:
-    text = escaped(without_personal_paths(for_user(text)))
+    text = escaped(without_personal_paths(for_terminal(text)))
     if (sys.stderr if err else sys.stdout).isatty():
         _draw("")
         text = _coloured(text, colour)
@@ -83,7 +84,7 @@ def _coloured(text: str, lead: str = "") -> str:
     """Return ``text`` with its ``lead`` in that colour, or else severities, marks and addresses in theirs."""
     if os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb":
         return text
-    error, warning = (re.escape(for_user(word)) for word in (_("Error"), _("Warning")))
+    error, warning = (re.escape(for_terminal(word)) for word in (_("Error"), _("Warning")))
     marks = (
         rf"(?P<red>\b{error}(?=[:：])|\^+$)|(?P<yellow>\b{warning}(?=[:：]))"
         r"|(?P<blue>^[ \d]{7}\|)|(?P<cyan>https?://[!-~]+)|(?P<green>(?<=→ )[-\d.,]+)"
@@ -97,5 +98,6 @@ TERMINAL = Console(say, warn, _begin_step)
 
 def in_user_edition(site: Path, page: str) -> str:
     """Return the address of ``page`` in the user's language, if the folder ``site`` has that edition."""
-    translated = f"{os.environ.get(ASKED) or SOURCE}/{page}"
+    language = terminal_language()
+    translated = f"{language.code if language else SOURCE}/{page}"
     return translated if (site / translated).is_dir() else page

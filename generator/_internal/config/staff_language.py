@@ -13,6 +13,9 @@ from pathlib import Path
 SETTINGS = "site_config/county.yaml"
 _LANGUAGE_LINE = r"""(?m)^language *: *["']?(en|zh-Hans|zh-Hant)(?![\w-])"""
 
+_DEMO_LINE = rb"""(?m)^demo *: *["']?true"""
+_PROGRAM_SOURCE = "generator/cli.py"
+
 
 def county_around(folder: Path) -> Path | None:
     """Return the nearest county at or above ``folder``."""
@@ -28,6 +31,16 @@ def staff_language(root: Path) -> str:
         return language_in((root / SETTINGS).read_bytes())
     except OSError:
         return ""
+
+
+def is_checkout_sample(root: Path) -> bool:
+    """Return whether ``root`` is a demo county in a checkout of this program, whose users are developers."""
+    if not any(os.path.isfile(folder / _PROGRAM_SOURCE) for folder in (root, *root.parents)):  # noqa: PTH113
+        return False
+    try:
+        return re.search(_DEMO_LINE, (root / SETTINGS).read_bytes()) is not None
+    except OSError:
+        return False
 
 
 def language_in(settings: bytes) -> str:

@@ -6,16 +6,15 @@ import gettext
 import re
 import string
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from generator._internal.messages import N_, _
-from generator._internal.messages.languages import ASKED, ENGLISH, EXTRA_FACTS, SOURCE, SOURCE_CODES, Language
+from generator._internal.messages.languages import ASKED, ENGLISH, EXTRA_FACTS, SOURCE, Language
 from generator._internal.messages.shipped_catalogue import CHINESE_CATALOGUE, LOCALE, read_shipped
-from generator._internal.messages.translate import LazyText, for_user, reader_reads, user_reads
+from generator._internal.messages.translate import LazyText, for_user, reader_reads
 from generator._internal.model.finding import HaltError, SetupError
 
 if TYPE_CHECKING:
@@ -91,11 +90,6 @@ def load_user_language(root: Path, code: str) -> Language:
         # In English, since whoever asks for a language may read no Chinese.
         raise HaltError(f"No such language: {code} (--lang, {ASKED}: en, {SOURCE}, zh-Hant)")
     return load_language(root, code)
-
-
-def printing_in(root: Path, code: str) -> AbstractContextManager[None]:
-    """Within the block, print in the language that a user asks for; raises HaltError if there is none."""
-    return nullcontext() if code in SOURCE_CODES else user_reads(load_user_language(root, code))
 
 
 def in_english(text: str) -> str:

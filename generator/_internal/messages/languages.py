@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 # Simplified Chinese: the language of stored text, and the one that counties translate from.
 SOURCE = "zh-Hans"
 ENGLISH = "en"
-# The variable that names the language of what is printed; the system's locale does not count.
+# The variable in which a user states the language of messages. A language from the locale is never put there.
 ASKED = "CUNWU_LANG"
 # The values of that variable which mean simplified Chinese.
 SOURCE_CODES = ("", "zh", "zh-CN", SOURCE)

@@ -29,6 +29,9 @@ _language: ContextVar[Language | None] = ContextVar("language", default=None)
 _terms: ContextVar[Mapping[str, str]] = ContextVar("terms", default=MappingProxyType({}))
 # One for all threads, unlike the current language.
 _user_language: Language | None = None
+# The language of notes and errors on the terminal, and whether only the system's locale has suggested it.
+_terminal_language: Language | None = None
+_is_from_locale = False
 # Takes the place of the user's language while a thread of the desk answers one of its many readers.
 _reader_language: ContextVar[Language | None] = ContextVar("reader_language")
 # The placeholders that hold a term of the schemas or the law. All others may hold a record's own words.
@@ -202,17 +205,46 @@ def lazy_messages() -> AbstractContextManager[None]:
 
 
 @contextmanager
-def user_reads(language: Language) -> Iterator[None]:
-    """Within the block, let ``for_user`` word messages in ``language``."""
-    global _user_language  # noqa: PLW0603
+def user_reads(language: Language, *, is_from_locale: bool = False) -> Iterator[None]:
+    """Within the block, let ``for_user`` and ``for_terminal`` word messages in ``language``."""
+    global _user_language, _terminal_language, _is_from_locale  # noqa: PLW0603
+    former = (_user_language, _terminal_language, _is_from_locale)
     # A copy, to tell it from an edition of the site in the same language.
-    former = _user_language
     _user_language = replace(language)
+    _terminal_language = language
+    _is_from_locale = is_from_locale
     try:
         with lazy_messages():
             yield
     finally:
+        _user_language, _terminal_language, _is_from_locale = former
+
+
+@contextmanager
+def ignoring_locale() -> Iterator[None]:
+    """Within the block, let a language that nobody has stated apply to ``for_terminal`` only.
+
+    Files and machine-readable reports are made in this block, so that they are the same in every locale.
+    """
+    global _user_language  # noqa: PLW0603
+    former = _user_language
+    if _is_from_locale:
+        _user_language = None
+    try:
+        yield
+    finally:
         _user_language = former
+
+
+def terminal_language() -> Language | None:
+    """Return the language in which ``for_terminal`` words messages; None is simplified Chinese."""
+    return _terminal_language
+
+
+def set_terminal_language(language: Language | None) -> None:
+    """Give a worker process the ``terminal_language`` of its parent."""
+    global _terminal_language  # noqa: PLW0603
+    _terminal_language = language
 
 
 @contextmanager
@@ -244,6 +276,14 @@ def for_user(text: str) -> str:
         return text
     with use_language(language):
         return in_current_language(text)
+
+
+def for_terminal(text: str) -> str:
+    """Return a note or an error as ``for_user`` does, also while the locale is ignored."""
+    if user_language() is not None or _terminal_language is None:
+        return for_user(text)
+    with reader_reads(_terminal_language):
+        return for_user(text)
 
 
 def in_current_language(text: str) -> str:

@@ -12,8 +12,15 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from generator._internal.messages import _
-from generator._internal.messages.translate import current_wording, use_wording
+from generator._internal.messages.languages import Language
+from generator._internal.messages.translate import (
+    current_wording,
+    set_terminal_language,
+    terminal_language,
+    use_wording,
+)
 from generator._internal.model.finding import SetupError
+from generator._internal.system.verbose import is_verbose
 
 if TYPE_CHECKING:
     from concurrent.futures import Executor, Future
@@ -52,7 +59,8 @@ def parallel_map(
     from concurrent.futures import ProcessPoolExecutor
 
     gc.collect()  # or each worker would inherit what earlier work has left
-    start = (make_state, current_wording())
+    # Workers print only the steps of --verbose, and a language takes time to send to a spawned process.
+    start = (make_state, current_wording(), terminal_language() if is_verbose() else None)
     with ProcessPoolExecutor(workers, process_context(len(tasks)), _init_worker, start) as pool:
         try:
             run = partial(_run_task, work, make_state is not None)
@@ -103,9 +111,10 @@ def _result(task: _Task, future: Future[_Result], lost: Callable[[_Task], _Resul
         return lost(task)
 
 
-def _init_worker(make_state: Callable[[], object] | None, wording: object) -> None:
+def _init_worker(make_state: Callable[[], object] | None, wording: object, language: Language | None) -> None:
     global _state, _wording  # noqa: PLW0603
     exit_with_parent()
+    set_terminal_language(language)
     _state = make_state() if make_state is not None else None
     _wording = wording
     # Everything loaded so far lives until the end, so the garbage collector may skip it.

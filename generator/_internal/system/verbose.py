@@ -18,5 +18,9 @@ def is_verbose() -> bool:
 
 def log_step(text: str) -> None:
     """Log a step with the seconds since the start; ``text`` must hold no cell, key or address."""
-    if is_verbose():
-        sys.stderr.write(f"[{time.monotonic() - _STARTED:7.2f}] {text}\n")
+    if not is_verbose():
+        return
+    # A hook's command loads this module before it is handed over to a standby, and must not wait for more.
+    from generator._internal.messages.translate import for_terminal
+
+    sys.stderr.write(f"[{time.monotonic() - _STARTED:7.2f}] {for_terminal(text)}\n")

@@ -45,7 +45,7 @@ def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(t
     with running(command if size == "whole" else small, said, cwd=ROOT):
         site, desk = addresses(said)
 
-        assert f"The public site is at {site}/" in said.read_text("utf-8")
+        assert f"公开的网站在 {site}/" in said.read_text("utf-8")
         assert "yanshi-kouling" in Visitor(desk).get("/sign-in").text
         for name, label in ROLES.items():
             assert f"· {label}</a>" in Visitor(desk).post("/sign-in", demo=name).text

@@ -96,7 +96,10 @@ def chromium() -> Iterator[Browser]:
         if CHROMIUM is None:
             pytest.fail(MISSING, pytrace=False)
         playwright = _running.enter_context(sync_playwright())
-        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=list(FLAGS))
+        # The tests' Chinese LANGUAGE is meant for cunwu only.
+        browser = playwright.chromium.launch(
+            executable_path=CHROMIUM, args=list(FLAGS), env={**os.environ, "LANGUAGE": ""}
+        )
         _running.callback(browser.close)
         _browsers.append(browser)
     browser = _browsers[0]

@@ -10,10 +10,9 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import china_now
-from generator._internal.commands.terminal import TERMINAL, warn
+from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.system.console import Console
 
 # Passwords travel in the clear only to this machine itself.
 _ADDRESS = re.compile(r"https://[a-z0-9][a-z0-9.-]*(:\d{1,5})?|http://(127\.0\.0\.1|localhost):\d{1,5}")
@@ -41,7 +40,6 @@ def serve_county_desk(
     *,
     demo_password: str = "",
     server_gate: tuple[str, ...] = (),
-    console: Console = TERMINAL,
 ) -> None:
     """Serve the desk on the loopback address until interrupted; raises SetupError."""
     from generator._internal.commands.clerk.desk_server import listen
@@ -81,9 +79,7 @@ def serve_county_desk(
         warn(problem)
     start_clean_up(context)
     sys.setswitchinterval(_SWITCH_SECONDS)
-    console.say(
-        _("The desk is running; open {address} in a browser").format(address=f"{county_desk.address}/")
-    )
+    say(_("The desk is running; open {address} in a browser").format(address=f"{county_desk.address}/"))
     sys.stdout.flush()
     start_daily_warm_up(context)
     serve()

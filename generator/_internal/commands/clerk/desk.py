@@ -6,12 +6,10 @@ import os
 import sys
 import threading
 import webbrowser
-from dataclasses import replace
 from pathlib import Path
 
 import click
 
-from generator._internal.commands.both_languages import say_in_both_languages
 from generator._internal.commands.clerk.county_desk import checked_address, serve_county_desk
 from generator._internal.commands.common_options import china_now, root_option
 from generator._internal.commands.terminal import TERMINAL, say
@@ -106,7 +104,7 @@ def desk(
     from generator._internal.desk.web.background import start_clean_up
 
     # The desk shows what hooks answer, and its pages are in the county's language.
-    chosen_language = os.environ.pop(ASKED, None)
+    os.environ.pop(ASKED, None)
     if demo:
         from generator._internal.desk.hosting.demonstration import PASSWORD, open_demonstration
 
@@ -117,9 +115,8 @@ def desk(
                     "it accepts only --home, --port and --no-browser"
                 )
             )
-        console = TERMINAL if chosen_language else replace(TERMINAL, say=say_in_both_languages)
         folder = home or _user_folder() / "demo"
-        with lazy_messages(), open_demonstration(folder, port, china_now, console) as shown:
+        with lazy_messages(), open_demonstration(folder, port, china_now, TERMINAL) as shown:
             if not no_browser:
                 threading.Timer(2, webbrowser.open, [f"{shown.address}/"]).start()
             serve_county_desk(
@@ -129,7 +126,6 @@ def desk(
                 shown.address,
                 shown.site,
                 demo_password=PASSWORD,
-                console=console,
             )
         return
     home = home or _user_folder()

@@ -22,10 +22,8 @@ from mkdocs.utils import clean_directory
 
 from generator._internal.config.own_site.mkdocs_file import FILE
 from generator._internal.config.own_site.own_files import WELL_KNOWN
-from generator._internal.config.staff_language import staff_language
-from generator._internal.config.translations import printing_in
+from generator._internal.config.user_language import choice_in_county
 from generator._internal.messages import _, for_user
-from generator._internal.messages.languages import ASKED
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
@@ -177,7 +175,7 @@ def _reporting(root: Path) -> Iterator[None]:
     """Within the block, print in the user's or county's language, and turn our errors into MkDocs' errors."""
     with ExitStack() as stack:
         try:
-            stack.enter_context(printing_in(root, os.environ.get(ASKED) or staff_language(root)))
+            stack.enter_context(choice_in_county(root).applied(root))
             yield
         except HaltError as error:
             raise PluginError(for_user(str(error))) from None
