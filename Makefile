@@ -9,8 +9,6 @@ python := .venv/bin/python
 site: ## replay the sample's history in build/demo, and build its site into site/
 	@sh scripts/setup.sh run
 	$(python) scripts/demo.py
-	@echo "The site is in site/. To look at it: make serve"
-	@echo "  (or: $(python) -m http.server -d site --bind 127.0.0.1 $(PORT), then open http://127.0.0.1:$(PORT)/)"
 
 serve: ## build the site, and show it and the audit site on this machine
 	@sh scripts/setup.sh run

@@ -9,10 +9,12 @@ from __future__ import annotations
 import argparse
 import gc
 import os
+import re
 import shutil
 import sys
 import threading
 import time
+from collections.abc import Mapping
 from pathlib import Path
 
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
@@ -23,45 +25,66 @@ from generator._internal.commands.county.build import print_report
 from generator._internal.commands.terminal import say, warn
 from generator._internal.config.settings import load_settings
 from generator._internal.config.user_language import choice_in_county
-from generator._internal.git.dated_commits import DatedCommit, import_commits
-from generator._internal.git.queries import uncommitted_paths
-from generator._internal.git.run_git import try_git
-from generator._internal.messages.translate import _, for_user
+from generator._internal.git.git_log import has_commits
+from generator._internal.git.queries import list_files_at
+from generator._internal.messages.languages import ENGLISH
+from generator._internal.messages.translate import _, for_user, user_language
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import File
-from generator._internal.scaffold.sample_history import replay_sample
-from generator._internal.scaffold.sample_years import EXTENDED_REGISTER, with_earlier_years
+from generator._internal.scaffold.checkout_history import replay_checkout
+from generator._internal.scaffold.checkout_versions import CONTENT, is_below
 from generator._internal.scaffold.template_files import sample_files
+from generator._internal.system.console import Console
 from generator._internal.system.disk_errors import problem_text
 from generator._internal.system.loopback_server import serving_audit_site, serving_folder, with_address
 from generator._internal.system.program_files import files_below
+from generator.cli import VERBS
 
 SET_UP = ("schemas", "site_config", "mkdocs.yml", ".gitignore")
+_COMMAND = re.compile(rf"(?<![A-Za-z/])cunwu(?= (?:{'|'.join(VERBS)})(?![A-Za-z-]))")
 
 
-def replay(checkout: Path, county: Path) -> None:
-    """Make ``county`` anew. A clone's uncommitted records come last, so that they show as corrections."""
-    today = effective_date(None, load_settings(checkout).as_of)
+def with_full_commands(message: str) -> str:
+    """Return ``message`` with the path of each cunwu command, since make does not put .venv on the PATH."""
+    return _COMMAND.sub(".venv/bin/cunwu", for_user(message))
+
+
+CONSOLE = Console(
+    say=lambda message: say(with_full_commands(message)),
+    warn=lambda message: warn(with_full_commands(message)),
+)
+
+
+def create_county(checkout: Path, county: Path) -> None:
+    """Regenerate ``county`` from the checkout's settings, records and commits."""
     files = {name: path.read_bytes() for name, path in files_below(checkout, SET_UP).items()}
     files |= sample_files(checkout)
     if (county / ".git").exists():
         shutil.rmtree(county / ".git")
     # Files that are the same stay untouched, so that the build can skip their villages.
     write_files(county, (File(name, content) for name, content in files.items()), files_below(county, ("",)))
-    edited = uncommitted_paths(checkout / "content", "content") if (checkout / ".git").exists() else []
-    edits = {name: files.pop(name, None) for name in edited}
-    for name in edited:
-        committed = try_git(checkout, "cat-file", "blob", f"HEAD:{name}")
-        if committed.returncode == 0:
-            files[name] = committed.stdout
-    if EXTENDED_REGISTER in edited:
-        # The committed register lacks the lines of the earlier years.
-        files = with_earlier_years(files)
-    replay_sample(county, files)
-    if edits:
-        import_commits(county, [DatedCommit(today, "报账员", "试改记录", edits)])
+    replay(checkout, county, files)
     if (checkout / "receipts").is_dir():
         shutil.copytree(checkout / "receipts", county / "receipts", dirs_exist_ok=True)
+
+
+def replay_into(checkout: Path, county: Path) -> None:
+    """Commit the files that are staged in another sample county, with the checkout's records and commits."""
+    if has_commits(county):
+        raise SetupError(f"{county} already has commits, so nothing was replayed into it")
+    records = {
+        name: content for name, content in sample_files(checkout).items() if is_below(name, (CONTENT,))
+    }
+    files = (File(name, content) for name, content in records.items())
+    write_files(county, files, files_below(county, (CONTENT,)))
+    staged = (name for name, _blob in list_files_at(county, "") if not is_below(name, (CONTENT,)))
+    replay(checkout, county, {name: (county / name).read_bytes() for name in staged})
+
+
+def replay(checkout: Path, county: Path, files: Mapping[str, bytes]) -> None:
+    """Write the county's history, with the checkout's edits on the date that the demo treats as today."""
+    today = effective_date(None, load_settings(county).as_of)
+    replay_checkout(checkout, county, files, today)
 
 
 def build(county: Path, paths: BuildPaths) -> bool:
@@ -74,40 +97,68 @@ def build(county: Path, paths: BuildPaths) -> bool:
         audit_step=AUDIT_STEP,
         workers=os.cpu_count() or 1,
         progress=show_progress,
-        notify=warn,
+        notify=CONSOLE.warn,
         today=effective_date(None, None),
     )
-    print_report(report, time.monotonic() - started)
+    print_report(report, time.monotonic() - started, county, console=CONSOLE)
     return not (report.failures or report.errors)
 
 
-def main() -> None:
-    """Replay, build and serve; a record with an error keeps no other from being served."""
-    gc.set_threshold(50_000)  # as the command line does
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--port", type=int)
-    port = parser.parse_args().port
-    checkout = Path.cwd()
-    county = checkout / "build/demo"
-    paths = BuildPaths.below(checkout)
-    replay(checkout, county)
-    is_sound = build(county, paths)
-    if port is None:
-        sys.exit(0 if is_sound else 1)
-    with (
-        serving_folder(port, paths.site) as address,
-        serving_audit_site(paths.audit, say),
-    ):
+def closing_line() -> str:
+    """Return where the site is. The package's catalogues do not cover this script's own messages."""
+    language = user_language()
+    if language is not None and language.code == ENGLISH:
+        return "The site is in site/. To view it, run make serve"
+    return "网站已生成在 site/ 目录。要查看，请运行 make serve"
+
+
+def serve(port: int, paths: BuildPaths) -> None:
+    """Serve the site and the audit site until the user presses Ctrl+C."""
+    with serving_folder(port, paths.site) as address, serving_audit_site(paths.audit, say):
         invitation = _("Open {address} in a browser; press Ctrl+C to stop")
         say(with_address(invitation, address, paths.site))
         threading.Event().wait()
 
 
-if __name__ == "__main__":
+def run(port: int | None, other_county: Path | None) -> int:
+    """Replay, build and serve, and return the exit code. A record with an error does not stop the server."""
+    checkout = Path.cwd()
+    if other_county is not None:
+        replay_into(checkout, other_county)
+        return 0
+    county = checkout / "build/demo"
+    paths = BuildPaths.below(checkout)
+    create_county(checkout, county)
+    is_sound = build(county, paths)
+    if port is None:
+        say(closing_line())
+    else:
+        serve(port, paths)
+    return 0 if is_sound else 1
+
+
+def main() -> int:
+    """Read the options, and run in the language that a cunwu command would use in this folder."""
+    gc.set_threshold(50_000)  # as the command line does
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--port", type=int, help="serve the site on this port")
+    parser.add_argument(
+        "--replay-into",
+        type=Path,
+        metavar="COUNTY",
+        help="only write the history, in a sample county whose files are staged but not committed",
+    )
+    options = parser.parse_args()
     with choice_in_county(Path.cwd()).applied(Path.cwd()):
         try:
-            main()
+            return run(options.port, options.replay_into)
         except SetupError as error:
-            sys.exit(for_user(problem_text(error) or ""))
-        except KeyboardInterrupt:
-            sys.exit(130)
+            CONSOLE.warn(problem_text(error) or "")
+            return 1
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main())
+    except KeyboardInterrupt:
+        sys.exit(130)

@@ -26,7 +26,7 @@ case $kind in
 esac
 
 say() { # English, Chinese
-    case ${LANGUAGE:-${LC_ALL:-${LC_MESSAGES:-${LANG:-}}}} in
+    case ${CUNWU_LANG:-${LANGUAGE:-${LC_ALL:-${LC_MESSAGES:-${LANG:-}}}}} in
         zh*) printf '%s\n' "$2" ;;
         *) printf '%s\n' "$1" ;;
     esac
@@ -96,7 +96,8 @@ install_debian_packages() { # package ...
     elif command -v sudo >/dev/null 2>&1 && sudo -n true >/dev/null 2>&1; then
         as_root="sudo -n"
     else
-        fail "Missing: $*. Run this as root, then try again:" \
+        fail "Missing: $*. Run this as root, then try again:
+    $command" \
             "缺少：$*。请以 root 身份运行下面的命令，然后重试：
     $command"
     fi
@@ -109,7 +110,7 @@ install_debian_packages() { # package ...
         tail -n 20 "$log" >&2
         rm -f "$log"
         fail "The packages could not be installed. To try by hand: $command" \
-            "软件包安装失败。可手动运行上面的命令。"
+            "软件包安装失败。可手动运行：$command"
     fi
     rm -f "$log"
 }

@@ -1,5 +1,6 @@
 # Publishes the sample county, with the manual at /manual/, on GitHub Pages. The county is made by `cunwu init` and
-# published by its own ci/install.sh and ci/publish.sh, as every county is; its log begins anew with each run.
+# published by its own ci/install.sh and ci/publish.sh, as every county is; its log starts again with each run.
+# The commits to content/ in this repository are replayed after the invented history, as they are by `make`.
 # Set up once: Settings → Pages → Source "GitHub Actions"; for a domain of your own, the variable SITE_URL.
 name: demo
 on:
@@ -29,6 +30,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          fetch-depth: 0 # the commits to content/ become the demo's corrections
       - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
         with:
           python-version: "3.12"
@@ -45,9 +47,10 @@ jobs:
           CUNWU_FORMAT: github
           CUNWU_STAGED: "1"
         run: |
-          cd "$RUNNER_TEMP"
-          cunwu init county --sample --host github
-          cd county
+          cunwu init "$RUNNER_TEMP/county" --sample --host github
+          git -C "$RUNNER_TEMP/county" update-ref -d HEAD # keeps the files, and drops their history
+          python scripts/demo.py --replay-into "$RUNNER_TEMP/county"
+          cd "$RUNNER_TEMP/county"
           sh ci/install.sh
           git config user.name "github-actions[bot]"
           git config user.email "41898282+github-actions[bot]@users.noreply.github.com"

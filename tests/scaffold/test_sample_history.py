@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import subprocess
 import sys
@@ -13,6 +14,7 @@ import pytest
 from generator._internal.config.county_config import load_config
 from generator._internal.git.run_git import git_text
 from generator._internal.records.find_files import walk_county
+from generator._internal.scaffold.checkout_versions import MAINTENANCE_LIST
 from generator._internal.scaffold.create_repository import write_repository_files
 from generator._internal.scaffold.sample_history import replay_sample
 from generator._internal.scaffold.template_files import current_files, sample_files
@@ -160,6 +162,38 @@ def test_a_clone_s_edits_show_on_the_next_run_and_are_never_committed_there(chec
     assert "公厕疏通" in str(struck_out((pages / "2026-09/index.html").read_text("utf-8")))
     assert not list(pages.glob("2026-08/*.csv"))
     assert clone.git("rev-parse", "--short", "HEAD") == head
+
+
+def test_a_clone_s_commit_shows_with_its_old_text_and_reason_and_without_its_author(checkout: Path):
+    clone = Repository(checkout)
+    clone.write(MAINTENANCE_LIST, "content/\n")
+    clone.commit("2026-12-01")
+    changed(checkout, f"{VILLAGE}/finance/2026-09.csv", ("公厕疏通", "水沟疏通"))
+    message = "更正\n\n更正原因: 摘要抄错了"
+    clone.git("commit", "--all", "--author", "Olive <o@example.invalid>", "-m", message, day="2027-01-01")
+
+    subprocess.run(MAKE, cwd=checkout, capture_output=True, check=True)
+
+    page = (checkout / "site/qingshi/finance/2026-09/index.html").read_text("utf-8")
+    assert "公厕疏通" in str(struck_out(page))
+    assert "摘要抄错了" in page
+    assert "Olive" not in page
+
+
+def test_make_prints_english_alone_and_the_path_of_each_command(checkout: Path):
+    environment = os.environ | {"CUNWU_LANG": "en"}
+
+    done = subprocess.run(MAKE, cwd=checkout, env=environment, capture_output=True, text=True, check=True)
+
+    assert "run .venv/bin/cunwu check" in done.stdout
+    assert done.stdout.isascii()
+
+
+def test_no_history_is_replayed_into_a_repository_that_has_commits(replayed: Path):
+    done = subprocess.run([*MAKE, "--replay-into", replayed], cwd=ROOT, capture_output=True, check=False)
+
+    assert done.returncode == 1
+    assert b"already has commits" in done.stderr
 
 
 def test_the_largest_correction_is_income_that_was_left_out(replayed: Path):

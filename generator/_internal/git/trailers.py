@@ -68,6 +68,18 @@ def read_trailers(message: str) -> Trailers:
     return Trailers(**{name: "；".join(filter(None, dict.fromkeys(texts))) for name, texts in values.items()})
 
 
+def trailer_lines(trailers: Trailers) -> list[str]:
+    """Return the lines of a commit message from which ``read_trailers`` reads ``trailers``."""
+    values = {
+        REASON: trailers.reason,
+        REVIEWED: trailers.reviewed,
+        PREPARED: trailers.prepared,
+        WITHDRAWN: trailers.withdrawn,
+        ALSO_PREPARED: trailers.also_prepared,
+    }
+    return [f"{name}: {value}" for name, value in values.items() if value]
+
+
 def presentable(text: str) -> str:
     """Return a text of a commit without e-mail addresses, long numbers or control characters."""
     printed = "".join(character for character in text if character.isprintable())

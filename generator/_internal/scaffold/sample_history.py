@@ -29,8 +29,13 @@ def replay_sample(root: Path, files: Mapping[str, bytes]) -> str:
     return import_commits(root, _commits(files))
 
 
+def sample_story() -> Section:
+    """Return the dates, the messages and the corrections of the invented history."""
+    return section_of(_STORY, template_text(_STORY))
+
+
 def _commits(files: Mapping[str, bytes]) -> Iterator[DatedCommit]:
-    story = section_of(_STORY, template_text(_STORY))
+    story = sample_story()
     first, last = (date.fromisoformat(story.text(key)) for key in ("first_day", "last_day"))
     corrections = {entry.text("file"): entry for entry in story.sections("corrections")}
     changes: dict[_Step, dict[str, bytes]] = defaultdict(dict)

@@ -11,7 +11,7 @@ from pathlib import Path
 _FOLDER = Path(__file__).parent / "files/sample_years"
 _VILLAGE = "content/qingxi/qingshi"
 _REGISTER = "publications.csv"
-EXTENDED_REGISTER = f"{_VILLAGE}/{_REGISTER}"
+_EXTENDED_REGISTER = f"{_VILLAGE}/{_REGISTER}"
 # The ledger that opens with the closing balances of the earlier years.
 _NEXT_LEDGER = f"{_VILLAGE}/finance/2025-10.csv"
 
@@ -21,9 +21,9 @@ def with_earlier_years(files: Mapping[str, bytes]) -> dict[str, bytes]:
 
     A sample without the ledger that continues them is returned unchanged.
     """
-    if _NEXT_LEDGER not in files or EXTENDED_REGISTER not in files:
+    if _NEXT_LEDGER not in files or _EXTENDED_REGISTER not in files:
         return dict(files)
     paths = sorted(_FOLDER.glob("????-??.csv"))
     ledgers = {f"{_VILLAGE}/finance/{path.name}": path.read_bytes() for path in paths}
-    _header, _newline, later_lines = files[EXTENDED_REGISTER].partition(b"\n")
-    return {**ledgers, **files, EXTENDED_REGISTER: (_FOLDER / _REGISTER).read_bytes() + later_lines}
+    _header, _newline, later_lines = files[_EXTENDED_REGISTER].partition(b"\n")
+    return {**ledgers, **files, _EXTENDED_REGISTER: (_FOLDER / _REGISTER).read_bytes() + later_lines}

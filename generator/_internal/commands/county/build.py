@@ -21,7 +21,7 @@ from generator._internal.commands.common_options import (
     show_progress,
     workers_option,
 )
-from generator._internal.commands.terminal import detail, is_watched, say, warn
+from generator._internal.commands.terminal import TERMINAL, detail, is_watched, say, warn
 from generator._internal.messages import N_, _, ngettext
 from generator._internal.messages.counts import finding_counts
 
@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from generator._internal.builder.workers.executors import BuildExecutor
     from generator._internal.config.settings import Settings
     from generator._internal.publish.mirrors.upload_staging import StagingUploader
+    from generator._internal.system.console import Console
 
 
 @click.command()
@@ -205,7 +206,9 @@ def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
     )
 
 
-def print_report(report: BuildReport, seconds: float, root: Path | None = None) -> None:
+def print_report(
+    report: BuildReport, seconds: float, root: Path | None = None, *, console: Console = TERMINAL
+) -> None:
     """Say what a build did, and what it left undone; errors quote the records below ``root``."""
     sites = ngettext(
         "Built {built} site ({pages} pages), {unchanged} unchanged",
@@ -222,7 +225,7 @@ def print_report(report: BuildReport, seconds: float, root: Path | None = None) 
         "green",
     )
     if report.staged:
-        say(
+        console.say(
             ngettext(
                 "{staged} object is staged in the bucket; run cunwu publish --bucket to publish",
                 "{staged} objects are staged in the bucket; run cunwu publish --bucket to publish",
@@ -230,14 +233,14 @@ def print_report(report: BuildReport, seconds: float, root: Path | None = None) 
             ).format(staged=report.staged)
         )
     for failure in report.failures:
-        warn(
+        console.warn(
             _("{name} ({slug}) was not built; its earlier pages stay as they were:").format(
                 name=failure.name, slug=failure.slug
             )
         )
-        warn(failure.reason.rstrip())
+        console.warn(failure.reason.rstrip())
     for withheld in report.withheld:
-        warn(
+        console.warn(
             _(
                 "{name} ({slug}) contains personal information that must not be disclosed; "
                 "its pages were not updated:"
@@ -256,8 +259,8 @@ def print_report(report: BuildReport, seconds: float, root: Path | None = None) 
         quoted = sources.of(file, findings) if sources and report.errors else {}
         for finding in findings:
             for line in ("  " + line_with_file(finding), *quoted.get(finding.place, ())):
-                warn(line)
+                console.warn(line)
     summary = finding_counts(len(report.errors), report.warnings)
     if report.warnings:
         summary += _("; run cunwu check for details")
-    say(summary)
+    console.say(summary)

@@ -5,6 +5,7 @@ last_day: "2026-10-20"
 role: 报账员
 founding: 建立演示县的公开仓库
 posting: "公开 {day} 的记录"
+editing: 修改记录
 corrections:
   - file: content/qingxi/qingshi/finance/2026-05.csv
     day: "2026-06-18"
