@@ -25,8 +25,7 @@ from generator._internal.commands.county.build import print_report
 from generator._internal.commands.terminal import say, warn
 from generator._internal.config.settings import load_settings
 from generator._internal.config.user_language import choice_in_county
-from generator._internal.git.git_log import has_commits
-from generator._internal.git.queries import list_files_at
+from generator._internal.git.queries import commit_of, list_files_at
 from generator._internal.messages.languages import ENGLISH
 from generator._internal.messages.translate import _, for_user, user_language
 from generator._internal.model.finding import SetupError
@@ -70,7 +69,7 @@ def create_county(checkout: Path, county: Path) -> None:
 
 def replay_into(checkout: Path, county: Path) -> None:
     """Commit the files that are staged in another sample county, with the checkout's records and commits."""
-    if has_commits(county):
+    if commit_of(county, "HEAD") is not None:
         raise SetupError(f"{county} already has commits, so nothing was replayed into it")
     records = {
         name: content for name, content in sample_files(checkout).items() if is_below(name, (CONTENT,))

@@ -181,12 +181,14 @@ def test_a_clone_s_commit_shows_with_its_old_text_and_reason_and_without_its_aut
 
 
 def test_make_prints_english_alone_and_the_path_of_each_command(checkout: Path):
+    # The register still names the deleted ledger, which is a warning.
+    (checkout / VILLAGE / "finance/2026-09.csv").unlink()
     environment = os.environ | {"CUNWU_LANG": "en"}
 
     done = subprocess.run(MAKE, cwd=checkout, env=environment, capture_output=True, text=True, check=True)
 
     assert "run .venv/bin/cunwu check" in done.stdout
-    assert done.stdout.isascii()
+    assert not re.search("[一-鿿]", done.stdout + done.stderr)
 
 
 def test_no_history_is_replayed_into_a_repository_that_has_commits(replayed: Path):
