@@ -53,7 +53,8 @@ def _readme(config: CountyConfig, english: Mapping[str, str]) -> str:
 def _table(items: Iterable[DisclosureItem], english: Mapping[str, str]) -> str:
     rows = ["| schema | title | what it records |", "|---|---|---|"]
     for item in items:
-        link = f"[{item.name}]({item.name}.yaml)"
+        # A new county has this README, but only the subjects' schemas beside it.
+        link = f"[{item.name}]({item.name}.yaml)" if item.name in SUBJECTS else f"`{item.name}`"
         rows.append(f"| {link} | {english[item.title]} | {english[item.description]} |")
     return "\n".join(rows)
 

@@ -8,13 +8,13 @@ from generator._internal.formats.text_piece import Limits
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.shipped_schemas import DIGESTS, digest_line, is_schema_path
-from generator._internal.scaffold.template_files import current_files
+from generator._internal.scaffold.template_files import built_in_rules
 from tests.generated_schemas import write_generated_files
 
 
 def shipped_schemas() -> dict[str, bytes]:
-    """Return the schemas and profiles with which a county starts, by path."""
-    return {name: content for name, content in current_files(()).items() if is_schema_path(name)}
+    """Return the schemas and profiles that come with the program, by path."""
+    return {name: content for name, content in built_in_rules().items() if is_schema_path(name)}
 
 
 def clean_digests(files: Mapping[str, bytes]) -> Iterator[str]:

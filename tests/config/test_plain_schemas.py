@@ -9,7 +9,8 @@ import pytest
 from frictionless import Resource, Schema
 
 from generator._internal.config.catalogue.schemas import load_item
-from generator._internal.config.schema_files import schema_files
+from generator._internal.config.rule_files import RuleFiles
+from generator._internal.config.schema_files import schema_names
 from generator._internal.model.finding import SetupError
 from generator._internal.model.item import DisclosureItem
 from generator._internal.privacy.scan.misplaced_lists import SETTINGS, PublicFolders
@@ -46,7 +47,7 @@ def test_exported_copies_and_unrelated_files_are_not_schemas(tmp_path: Path):
     for name, text in {"a.yaml": "", "a.json": '{"fields": []}', "notes.json": "{}"}.items():
         written(tmp_path, f"schemas/{name}", text)
 
-    assert [path.name for path in schema_files(tmp_path)] == ["a.yaml"]
+    assert schema_names(RuleFiles(tmp_path)) == ["schemas/a.yaml"]
 
 
 @pytest.mark.parametrize("column", ["姓名", "户主", "name", "Full Name", "owner_name", "lastName"])

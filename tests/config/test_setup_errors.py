@@ -248,7 +248,7 @@ def test_a_mistake_is_named_by_file_and_key(county: Path, file: str, old: str, n
 def test_a_missing_file_is_named(county: Path, file: str):
     (county / file).unlink()
 
-    assert str(error_in(county)) == f"{file}：缺少这个文件"
+    assert str(error_in(county)).startswith(f"{file}：缺少这个文件")
 
 
 @pytest.mark.parametrize(

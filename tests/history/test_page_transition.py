@@ -35,6 +35,26 @@ def test_only_an_unchanged_file_is_read_differently(
 
 
 @pytest.mark.parametrize(
+    ("name", "own", "has_new_rules", "authors"),
+    [
+        ("rules", {}, True, []),
+        ("money", {}, False, []),
+        ("money", {}, True, ["admin"]),
+        ("rules", {"own_schema": "yes"}, True, ["admin"]),
+        ("look", {}, True, ["admin"]),
+    ],
+)
+def test_whoever_commits_an_upgrade_is_not_the_author_of_a_built_in_schema(name, own, has_new_rules, authors):
+    line = LoggedLine(2, date(2026, 10, 1), date(2026, 10, 1), files=set(), by={"site_config": "admin"})
+
+    page = PageTransition(
+        RECORD, line, {name: "a"}, {name: "b"} | own, has_new_rules, False, has_new_built_in=True
+    )
+
+    assert page.authors([name]) == authors
+
+
+@pytest.mark.parametrize(
     ("before", "has_new_reader", "names"),
     [({"text": "a"}, True, ["text"]), ({"text": "b"}, True, []), ({}, True, []), ({"text": "a"}, False, [])],
 )

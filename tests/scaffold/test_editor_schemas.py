@@ -23,7 +23,7 @@ from tests.support.manual.tables import named_below
 from tests.support.sample import ROOT
 
 sample_config = cache(lambda: load_config(chinese_sample()))
-shipped = cache(lambda: editor_files(sample_config().catalogue))
+shipped = cache(lambda: editor_files(sample_config().catalogue.latest()))
 
 
 def marks(schema: bytes, text: str) -> list[str]:
@@ -93,8 +93,8 @@ def test_an_upgrade_follows_the_schemas_of_the_county(tmp_path: Path):
 def test_own_settings_of_the_editor_stay():
     own, commented = b'{"editor.tabSize": 2, "yaml.schemas": {"own.json": "a.yaml"}}', b"// ours\n{}"
 
-    merged = json.loads(editor_files(sample_config().catalogue, "records", own)[SETTINGS])
+    merged = json.loads(editor_files(sample_config().catalogue.latest(), "records", own)[SETTINGS])
 
     assert (merged["editor.tabSize"], merged["yaml.schemas"]["own.json"]) == (2, "a.yaml")
     assert merged["yaml.schemas"][f"{FOLDER}/election.json"][0] == "records/**/election/*.yaml"
-    assert editor_files(sample_config().catalogue, "content", commented)[SETTINGS] == commented
+    assert editor_files(sample_config().catalogue.latest(), "content", commented)[SETTINGS] == commented

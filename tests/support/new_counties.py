@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 import atexit
+import os
 import shutil
 import subprocess
 import tempfile
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
+from generator._internal.config.engine_version import LOCK, engine_version
 from generator._internal.git.hooks.install_diff_driver import driver_commands, install_driver
+from generator._internal.scaffold.engine_lock import read_lock
+from generator._internal.scaffold.upgrade_files import apply_upgrade, plan_upgrade
 from tests.support.cli import cunwu
 from tests.support.copies import copy_whole
-from tests.support.git.repositories import left_alone
+from tests.support.git.repositories import Repo, left_alone
 
 QINGXI = (
     "--code",
@@ -31,8 +36,20 @@ def init_county(root: Path, *options: str) -> Path:
 
     The verb runs once in a process for the same name and ``options``; what it made is copied.
     """
+    return _copied(_made(root.name, options), root)
+
+
+def init_whole_county(root: Path, *options: str) -> Path:
+    """Do what ``init_county`` does, with a copy of every built-in file as in version 0.6.0.
+
+    A test can delete the schemas that it does not need from such a county.
+    """
+    return _copied(_made_whole(root.name, options), root)
+
+
+def _copied(folder: Path, root: Path) -> Path:
     root.parent.mkdir(parents=True, exist_ok=True)
-    made = sorted(_made(root.name, options).iterdir())
+    made = sorted(folder.iterdir())
     for repository in made:
         copy_whole(repository, root.parent / repository.name)
     # The diff driver holds the county's absolute path, and each index the stats of the original files.
@@ -45,6 +62,22 @@ def init_county(root: Path, *options: str) -> Path:
 
 @cache
 def _made(name: str, options: tuple[str, ...]) -> Path:
+    return _new_folder(name, options)
+
+
+@cache
+def _made_whole(name: str, options: tuple[str, ...]) -> Path:
+    folder = _new_folder(name, options)
+    root = folder / name
+    (root / LOCK).write_bytes(replace(read_lock(root), uses_built_in=False).content())
+    apply_upgrade(root, plan_upgrade(root, engine_version()))
+    repository = Repo(root)
+    repository.git("add", "--all")
+    repository.git("-c", f"core.hooksPath={os.devnull}", "commit", "--quiet", "--amend", "--no-edit")
+    return folder
+
+
+def _new_folder(name: str, options: tuple[str, ...]) -> Path:
     folder = Path(tempfile.mkdtemp(prefix="cunwu-new-"))
     atexit.register(shutil.rmtree, folder, ignore_errors=True)
     done = cunwu("init", folder / name, *options)

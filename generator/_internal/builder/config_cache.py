@@ -20,6 +20,7 @@ from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.builder.digests import DEEPEST, ENGINE, config_digest, site_chapters
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits, printable
 from generator._internal.config.engine_version import engine_version
+from generator._internal.config.rule_files import built_in_folders
 from generator._internal.messages import _
 from generator._internal.messages.translate import LazyText, lazy_messages
 from generator._internal.model.frozen import frozen
@@ -182,8 +183,9 @@ def _config_in(cache: CacheDatabase, key: str) -> LoadedConfig | None:
 def _config_key(root: Path, before: int) -> str:
     """Return a digest of the stats of the configuration and of the program; "" if they are unreliable."""
     stats: list[object] = [str(root), sys.version]
+    of_county = [root / name for name in SET_UP_PATHS]
     try:
-        for path in (*(root / name for name in SET_UP_PATHS), *site_chapters(), ENGINE):
+        for path in (*of_county, *built_in_folders(root), *site_chapters(), ENGINE):
             if path.is_dir():
                 stats.append(tree_stats(str(path), before, depth=DEEPEST, leave_out="__pycache__".__eq__))
             else:

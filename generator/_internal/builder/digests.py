@@ -11,7 +11,8 @@ from io import FileIO
 from itertools import islice
 from pathlib import Path
 
-from generator._internal import MANUAL_FOLDER, PACKAGE_FOLDER
+from generator._internal import MANUAL_FOLDER, PACKAGE_FOLDER, SHIPPED_FOLDER
+from generator._internal.config.rule_files import RULE_FOLDERS, uses_built_in
 from generator._internal.git.queries import LastCommits
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP_PATHS
@@ -65,7 +66,13 @@ def config_digest(root: Path) -> str:
         engine = _engine_digest.__wrapped__(0)
     chapters = [path.relative_to(MANUAL_FOLDER).as_posix() for path in site_chapters()]
     parts = engine + _files_digest(MANUAL_FOLDER, chapters) + _files_digest(root, SET_UP_PATHS)
+    parts += built_in_digest(root)
     return hashlib.blake2b(parts, digest_size=16).hexdigest()
+
+
+def built_in_digest(root: Path) -> bytes:
+    """Return the hash of the program's schemas and profiles; empty if the county does not use them."""
+    return _files_digest(SHIPPED_FOLDER, RULE_FOLDERS) if uses_built_in(root) else b""
 
 
 @lru_cache(maxsize=1)

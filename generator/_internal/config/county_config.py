@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
 from pathlib import Path
 from typing import Any
@@ -13,7 +13,7 @@ from generator._internal.config.catalogue.due_dates import Profile, Workdays, lo
 from generator._internal.config.catalogue.guides import require_guides
 from generator._internal.config.catalogue.schemas import Catalogue, load_catalogue
 from generator._internal.config.catalogue.statutes import Statutes, load_statutes
-from generator._internal.config.config_reader import load_section
+from generator._internal.config.rule_files import RuleFiles, uses_built_in
 from generator._internal.config.settings import DOORS, Settings, load_settings
 from generator._internal.config.translations import load_languages, with_usual_title
 from generator._internal.messages import _
@@ -41,10 +41,11 @@ class Institution:
 
 def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ...]:
     """Return ``schemas/codes/institutions.yaml`` in order of row; a county without that file has none."""
-    path = root / "schemas" / "codes" / "institutions.yaml"
-    if not path.is_file():
+    files = RuleFiles(root)
+    name = "schemas/codes/institutions.yaml"
+    if not files.has(name):
         return ()
-    section = load_section(path, root)
+    section = files.section(name)
     item_names = {*catalogue.versions, catalogue.register.name}
     by_row: dict[int, Institution] = {}
     for entry in section.sections("institutions"):
@@ -74,7 +75,8 @@ class CountyConfig:
     """Settings, disclosure items, statutes, profile, institutions and languages of one county.
 
     ``languages`` are those of its pages, the main one first; empty if it uses only simplified Chinese.
-    ``everyday_words`` map colloquial words to the words that records use.
+    ``everyday_words`` map colloquial words to the words that records use. ``uses_built_in`` means that the
+    schemas and profiles that the county lacks come from the program.
     """
 
     root: Path
@@ -87,11 +89,24 @@ class CountyConfig:
     codes: CodeLists = NO_CODES
     languages: tuple[Language, ...] = ()
     everyday_words: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    uses_built_in: bool = False
 
     def kept_items(self) -> list[tuple[str, tuple[DisclosureItem, ...]]]:
         """Return the name and versions of each item that this county's villages must disclose."""
         chosen = self.settings.items
         return [entry for entry in self.catalogue.versions.items() if not chosen or entry[0] in chosen]
+
+    def described_items(self, used: Container[str]) -> tuple[DisclosureItem, ...]:
+        """Return the items that the data dictionary and the editor's files cover, in order of name.
+
+        These are the items that are due or ``used``. A county that has its own copy of every schema has
+        published a page for each, and keeps them all.
+        """
+        items = self.catalogue.latest()
+        if not self.uses_built_in:
+            return items
+        due = dict(self.kept_items())
+        return tuple(item for item in items if item.name in due or item.name in used)
 
     def item_groups(self, items: Iterable[DisclosureItem]) -> list[tuple[str, list[DisclosureItem]]]:
         """Return ``items`` by category title; those that the county has chosen come first, under ""."""
@@ -184,6 +199,7 @@ def load_config(
             with_usual_title(one, settings.county_name) for one in load_languages(root, settings.languages)
         ),
         load_everyday_words(rules),
+        uses_built_in(rules),
     )
 
 
@@ -227,8 +243,9 @@ def load_everyday_words(root: Path) -> Mapping[str, tuple[str, ...]]:
 
     They come from ``schemas/codes/everyday_words.yaml``, which is optional.
     """
-    path = root / "schemas" / "codes" / "everyday_words.yaml"
-    if not path.is_file():
+    files = RuleFiles(root)
+    name = "schemas/codes/everyday_words.yaml"
+    if not files.has(name):
         return {}
-    section = load_section(path, root)
+    section = files.section(name)
     return {word: section.texts(word) for word in section.names()}

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container
-from pathlib import Path, PurePosixPath
+from functools import partial
+from pathlib import PurePosixPath
+
+from generator._internal.config.rule_files import RuleFiles
 
 
 def item_name(path: str) -> str:
@@ -24,7 +27,11 @@ def is_schema(path: str, neighbours: Container[str], read: Callable[[], bytes]) 
     return not is_copy and b"fields" in read()
 
 
-def schema_files(root: Path) -> list[Path]:
-    """Return the schemas in ``root/schemas``, in order of name."""
-    files = {path.name: path for path in sorted(root.glob("schemas/*.*")) if path.is_file()}
-    return [path for name, path in files.items() if is_schema(name, files, path.read_bytes)]
+def schema_names(files: RuleFiles) -> list[str]:
+    """Return the paths of a county's schemas, in order of name."""
+    names = dict.fromkeys(files.names("schemas", "*.*"))
+    return [name for name in names if is_schema(name, names, partial(_read, files, name))]
+
+
+def _read(files: RuleFiles, name: str) -> bytes:
+    return files.path(name).read_bytes()

@@ -98,7 +98,7 @@ _HOST = re.compile(r"[A-Za-z0-9.-]+|\[?[0-9A-Fa-f:.]+\]?", re.ASCII)
 _CODE = re.compile(r"[0-9]{6}([0-9]{6})?", re.ASCII)
 # The most wanted items; they come first on the home page and within their category.
 DOORS = ("subsidy", "projects", "contracts", "election", "village_rules", "service_hall")
-# What a new county begins with; docs/guides/new-county.md gives the article of law for each.
+# What a village is expected to disclose if its county has chosen no items, and it has published nothing.
 BASIC_ITEMS = (
     *("finance", "subsidy", "welfare_list", "relief_funds", "cadre_pay", "assist_government"),
     *("contracts", "projects", "distribution", "land_compensation", "meeting", "election"),

@@ -207,6 +207,8 @@ class SummaryDetails(NamedTuple):
     english_newest: Mapping[str, Sequence[str]] = MappingProxyType({})
     english_flagged: Sequence[FlaggedCorrection] = ()
     balance: HomeBalance | None = None
+    # The names of the items that have a page, which links to the data dictionary.
+    items: Sequence[str] = ()
 
     def translated(self) -> SummaryDetails:
         """Return the details as the current edition of the audit site shows them."""

@@ -6,6 +6,7 @@ import json
 import shutil
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
@@ -24,7 +25,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.scaffold.editor_schemas import editor_files
 from generator._internal.scaffold.engine_lock import FILE as LOCK
-from generator._internal.scaffold.engine_lock import lock_of
+from generator._internal.scaffold.engine_lock import EngineLock, lock_of
 from generator._internal.scaffold.english_files import in_language
 from generator._internal.scaffold.init_answers import CountyAnswers, TownshipAnswer, VillageAnswer
 from generator._internal.scaffold.sample_history import replay_sample
@@ -42,6 +43,8 @@ BUCKET_CLIENT = "ci/bucket.txt"
 ENGINE = "ci/engine.txt"
 SETTINGS = "site_config/county.yaml"
 _LOCKS = {REQUIREMENTS: "run.lock", INSTALLER: "installer.lock", BUCKET_CLIENT: "bucket.lock"}
+# What a new county begins with; docs/guides/new-county.md gives the article of law for each.
+FIRST_ITEMS = (*BASIC_ITEMS, "village_rules")
 _SCRIPTS = ".sh"
 _DEMO_NAME = N_("Shifan County (demonstration data)")
 
@@ -50,18 +53,25 @@ _DEMO_NAME = N_("Shifan County (demonstration data)")
 class EngineVersion:
     """The engine that writes a repository: its ``version``, its pip requirement, and the code hosts.
 
-    ``language`` is the language of the comments in the files that it writes.
+    ``language`` is the language of the comments in the files that it writes. With ``uses_built_in``, it
+    copies only the four subjects' schemas into the repository.
     """
 
     version: str
     requirement: str
     hosts: tuple[str, ...]
     language: str = SOURCE
+    uses_built_in: bool = False
+
+    def lock(self, files: Mapping[str, bytes]) -> EngineLock:
+        """Return the lock of a county into which this engine has written ``files``."""
+        lock = lock_of(self.version, self.requirement, self.hosts, files, self.language)
+        return replace(lock, uses_built_in=self.uses_built_in)
 
 
 def engine_files(engine: EngineVersion) -> dict[str, bytes]:
     """Return what the engine keeps current in a county, by path."""
-    files = current_files(engine.hosts, engine.language)
+    files = current_files(engine.hosts, engine.language, uses_built_in=engine.uses_built_in)
     for path, lock in _LOCKS.items():
         files[path] = in_language(lock, locked_packages(lock), engine.language).encode()
     files[ENGINE] = f"{engine.requirement}\n".encode()
@@ -73,11 +83,12 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
 
     ``private`` is where the lists of persons lie, as county.yaml writes it.
     """
+    # The sample uses nearly every item, and has a copy of each schema to look at.
+    engine = replace(engine, uses_built_in=answers is not None)
     files = engine_files(engine)
-    lock = lock_of(engine.version, engine.requirement, engine.hosts, files, engine.language)
-    files[LOCK] = lock.content()
+    files[LOCK] = engine.lock(files).content()
     catalogue = shipped_catalogue()
-    files |= editor_files(catalogue)
+    files |= editor_files(item for item in catalogue.latest() if answers is None or item.name in FIRST_ITEMS)
     values = {"engine": engine.version, "private": private}
     if answers is None:
         files |= sample_files()
@@ -97,7 +108,7 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
             "code": answers.code,
             "profile": answers.profile or '""',
             "private": _quoted(private),
-            "items": ", ".join(BASIC_ITEMS),
+            "items": ", ".join(FIRST_ITEMS),
             "start": answers.start.isoformat(),
         }
         files[SETTINGS] = _fill_template("county.yaml", settings, engine.language)

@@ -10,7 +10,6 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.formats.cells.compounds import keys_of
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
@@ -27,15 +26,17 @@ _NUMBER = r"^([^0-9A-Za-z]*([0-9][0-9,，]*(\.[0-9]+)?)?[^0-9A-Za-z]*|[0-9,.]+ [
 _DAY = r"^(?![0-9]{4})|^[0-9]{4}[^0-9]*(0?[1-9]|1[0-2])[^0-9]+(0?[1-9]|[12][0-9]|3[01])(?![0-9])|^[0-9]{8}$"
 
 
-def editor_files(catalogue: Catalogue, content: str = "content", settings: bytes = b"{}") -> dict[str, bytes]:
-    """Return the editor's files by path. The county's own choices in ``settings`` are kept."""
+def editor_files(
+    items: Iterable[DisclosureItem], content: str = "content", settings: bytes = b"{}"
+) -> dict[str, bytes]:
+    """Return the editor's files for ``items``, by path. The county's own choices in ``settings`` are kept."""
     schemas = {}
     patterns = {}
     for name, schema in json.loads(template_text("settings_schemas.json")).items():
         path = f"{FOLDER}/settings/{name}.json"
         schemas[path] = schema
         patterns[path] = [schema.pop("file").replace("@content@", content)]
-    for item in (item for item in catalogue.latest() if item.is_document):
+    for item in (item for item in items if item.is_document):
         path = f"{FOLDER}/{item.name}.json"
         schemas[path] = _document(item)
         patterns[path] = [f"{content}/**/{item.name}/*.{suffix}" for suffix in ("yaml", "yml")]

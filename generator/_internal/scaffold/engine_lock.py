@@ -17,6 +17,7 @@ from typing import Any
 from zipfile import BadZipFile, ZipFile
 
 from generator._internal.config.engine_version import LOCK, release_of
+from generator._internal.config.rule_files import BUILT_IN_KEY, lock_allows_built_in
 from generator._internal.messages import _
 from generator._internal.messages.languages import SOURCE
 from generator._internal.model.finding import SetupError
@@ -37,7 +38,8 @@ class EngineLock:
     """``engine`` is the version, ``requirement`` the line for pip, ``hosts`` the pipelines' code hosts.
 
     ``files`` holds the SHA-256 of each file as the engine wrote it, before any edit by the county.
-    ``language`` is the language of the comments in those files.
+    ``language`` is the language of the comments in those files. ``uses_built_in`` means that the schemas and
+    profiles that the county lacks come from the engine.
     """
 
     engine: str
@@ -45,10 +47,11 @@ class EngineLock:
     hosts: tuple[str, ...]
     files: Mapping[str, str]
     language: str = SOURCE
+    uses_built_in: bool = False
 
     def content(self) -> bytes:
         """Return the bytes of the lock file."""
-        stored = {
+        stored: dict[str, object] = {
             "format": _FORMAT,
             "engine": self.engine,
             "requirement": self.requirement,
@@ -57,6 +60,8 @@ class EngineLock:
         }
         if self.language != SOURCE:
             stored["language"] = self.language
+        if self.uses_built_in:
+            stored[BUILT_IN_KEY] = True
         return (json.dumps(stored, ensure_ascii=False, indent=1) + "\n").encode()
 
 
@@ -160,7 +165,10 @@ def read_lock(root: Path) -> EngineLock:
         files = {str(path): str(digest) for path, digest in stored["files"].items()}
         hosts = tuple(map(str, stored["hosts"]))
         language = str(stored.get("language", SOURCE))
-        return EngineLock(str(stored["engine"]), str(stored["requirement"]), hosts, files, language)
+        uses_built_in = lock_allows_built_in(content)
+        return EngineLock(
+            str(stored["engine"]), str(stored["requirement"]), hosts, files, language, uses_built_in
+        )
     except (ValueError, TypeError, KeyError, AttributeError):
         raise SetupError(_("Cannot be read; restore this file from the version history"), file=FILE) from None
 

@@ -11,6 +11,7 @@ from pathlib import Path
 from generator._internal import PACKAGE_FOLDER, SHIPPED_FOLDER
 from generator._internal.config.catalogue.schemas import Catalogue, load_catalogue
 from generator._internal.config.config_reader import section_of
+from generator._internal.config.rule_files import RULE_FOLDERS
 from generator._internal.messages import _
 from generator._internal.messages.languages import SOURCE
 from generator._internal.model.finding import SetupError
@@ -19,8 +20,15 @@ from generator._internal.scaffold.sample_years import with_earlier_years
 from generator._internal.system.program_files import files_below
 
 _FILES = Path(__file__).parent / "files"
-# The folders that `cunwu upgrade` renews in every county.
-_KEPT_CURRENT = ("schemas", "site_config/profiles")
+# The rule files of which a new county gets a copy: the four subjects' schemas, and those that explain them.
+_COPIED_RULES = (
+    "schemas/README.md",
+    "schemas/election.yaml",
+    "schemas/en",
+    "schemas/finance.yaml",
+    "schemas/subsidy.yaml",
+    "schemas/village_rules.yaml",
+)
 CLEAN_SCRIPT = "ci/clean.sh"
 # Where each file of a host's pipeline belongs; "all" is for every county.
 PIPELINES: Mapping[str, Mapping[str, str]] = {
@@ -64,9 +72,16 @@ def shipped_catalogue() -> Catalogue:
     return load_catalogue(shipped_folder(), {key: categories.text(key) for key in categories.names()})
 
 
-def current_files(hosts: tuple[str, ...], language: str = SOURCE) -> dict[str, bytes]:
+def built_in_rules(names: tuple[str, ...] = RULE_FOLDERS) -> dict[str, bytes]:
+    """Return the program's schemas, vocabularies, laws, code lists and profiles below ``names``, by path."""
+    return {name: path.read_bytes() for name, path in files_below(shipped_folder(), names).items()}
+
+
+def current_files(
+    hosts: tuple[str, ...], language: str = SOURCE, *, uses_built_in: bool = False
+) -> dict[str, bytes]:
     """Return the files that the engine keeps current in a county, by path; ``hosts`` are the code hosts."""
-    files = {name: path.read_bytes() for name, path in files_below(shipped_folder(), _KEPT_CURRENT).items()}
+    files = built_in_rules(_COPIED_RULES if uses_built_in else RULE_FOLDERS)
     # MkDocs asks for both folders, and git stores no empty one.
     files |= {"docs/.gitkeep": b"", "site_config/theme/.gitkeep": b""}
     for group in ("all", *hosts):

@@ -5,9 +5,10 @@ The "engine" is this program, cunwu.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from enum import StrEnum
+from operator import attrgetter
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
@@ -24,13 +25,12 @@ from generator._internal.scaffold.engine_lock import (
     is_commit,
     is_pinned,
     is_release,
-    lock_of,
     read_lock,
     requirement_for,
     sha256,
 )
 from generator._internal.scaffold.engine_wheel import CarriedWheel, carried_wheels, wheel_to_carry
-from generator._internal.scaffold.template_files import CLEAN_SCRIPT, PIPELINES
+from generator._internal.scaffold.template_files import CLEAN_SCRIPT, PIPELINES, built_in_rules
 
 
 class FileAction(StrEnum):
@@ -133,17 +133,20 @@ def plan_upgrade(root: Path, installed: str, wanted: str = "", *, carries: bool 
         requirement = (git_requirement() if is_commit(requirement) else "") or requirement
     elif wanted or (is_stale and is_release(requirement, old.engine)):
         requirement = requirement_for(wanted, installed)
-    files = engine_files(EngineVersion(installed, requirement, old.hosts, old.language))
-    new = lock_of(installed, requirement, old.hosts, files, old.language)
+    engine = EngineVersion(installed, requirement, old.hosts, old.language, old.uses_built_in)
+    files = engine_files(engine)
     steps = tuple(_steps(root, old.files, files))
-    return Upgrade(old, new, steps, None if carried_wheels(root, requirement) else wheel)
+    if old.uses_built_in:
+        steps = _with_built_in(root, steps, files)
+    return Upgrade(old, engine.lock(files), steps, None if carried_wheels(root, requirement) else wheel)
 
 
 def editor_steps(config: CountyConfig) -> Iterator[UpgradeStep]:
     """Yield the changes to the editor's files, which follow the county's own schemas and are in no lock."""
     root = config.root
     content = config.display_path(config.settings.content)
-    files = editor_files(config.catalogue, content, _read_if_present(root / SETTINGS) or b"{}")
+    items = config.described_items(_folder_names(config.settings.content))
+    files = editor_files(items, content, _read_if_present(root / SETTINGS) or b"{}")
     present = (path.relative_to(root).as_posix() for path in (root / FOLDER).rglob("*.json"))
     for path in sorted({*present, *files}):
         before = _read_if_present(root / path)
@@ -152,6 +155,11 @@ def editor_steps(config: CountyConfig) -> Iterator[UpgradeStep]:
             yield UpgradeStep(path, FileAction.ADDED, before, after)
         elif before != after and path != EXTENSIONS:
             yield UpgradeStep(path, FileAction.CHANGED if after else FileAction.REMOVED, before, after)
+
+
+def _folder_names(content: Path) -> set[str]:
+    """Return the names of the folders in which the county, its townships and its villages keep records."""
+    return {path.name for pattern in ("*/*/", "*/*/*/") for path in content.glob(pattern)}
 
 
 def apply_upgrade(root: Path, upgrade: Upgrade) -> None:
@@ -182,6 +190,23 @@ def _steps(root: Path, locked: Mapping[str, str], files: Mapping[str, bytes]) ->
         action = _file_action(base, before, after)
         if action is not None:
             yield UpgradeStep(path, action, before, after)
+
+
+def _with_built_in(
+    root: Path, steps: Sequence[UpgradeStep], copied: Container[str]
+) -> tuple[UpgradeStep, ...]:
+    """Return the ``steps`` of a county that uses the built-in schemas; ``copied`` are the engine's files.
+
+    A copy that the county made itself hides the built-in file, so it is listed if the two differ. A schema
+    that the county deleted is not listed, because the built-in file takes its place.
+    """
+    built_in = built_in_rules()
+    listed = [step for step in steps if step.action is not FileAction.GONE or step.path not in built_in]
+    for path, after in built_in.items():
+        before = _read_if_present(root / path)
+        if path not in copied and before is not None and before.replace(b"\r\n", b"\n") != after:
+            listed.append(UpgradeStep(path, FileAction.EDITED, before, after))
+    return tuple(sorted(listed, key=attrgetter("path")))
 
 
 def _file_action(base: str | None, before: bytes | None, after: bytes | None) -> FileAction | None:

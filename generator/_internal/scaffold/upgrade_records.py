@@ -15,6 +15,7 @@ from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.kept_versions import tables_as_shown
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.rule_files import RULE_FOLDERS
 from generator._internal.formats.cells.article_numbers import UNNUMBERED
 from generator._internal.history.corrections.aspect_changes import totals_in
 from generator._internal.history.logged_lines import is_held_back, logged_lines
@@ -39,7 +40,7 @@ from generator._internal.site.ledger_summary import is_money_table, summarise
 from generator._internal.site.village.shown_aspects import money_aspect
 from generator._internal.system.parallel_map import parallel_map
 
-_RULES = ("schemas/", "site_config/profiles/")
+_RULES = tuple(f"{folder}/" for folder in RULE_FOLDERS)
 
 
 @frozen

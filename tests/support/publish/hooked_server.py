@@ -15,7 +15,7 @@ from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.counties import lean
 from tests.support.git.repositories import Repo, allow, left_alone, make_key, without_hooks
-from tests.support.new_counties import QINGXI, init_county
+from tests.support.new_counties import QINGXI, init_whole_county
 from tests.support.once import as_first_made
 from tests.support.publish.shown_county import (
     AUGUST,
@@ -45,7 +45,7 @@ class HookedServer(ShownCounty):
 
     def make(self) -> None:
         """Commit a county with a ledger in each village and a list on display until 2026-10-05."""
-        init_county(self.root, *QINGXI)
+        init_whole_county(self.root, *QINGXI)
         self.run("new-village", "qingxi", "qingshi", "青石村", "999901201000")
         self.run("new-village", "qingxi", "zhuyuan", "竹园村", "999901202000")
         self.write(COUNTY, SETTINGS)

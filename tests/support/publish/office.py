@@ -9,7 +9,7 @@ from pathlib import Path
 from tests.support.cli import cunwu
 from tests.support.counties import lean
 from tests.support.git.repositories import left_alone
-from tests.support.new_counties import QINGXI, init_county
+from tests.support.new_counties import QINGXI, init_whole_county
 from tests.support.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER
 from tests.support.receipts import photograph
 
@@ -26,7 +26,7 @@ class Office:
         self.folder, self.root, self.lists = folder, folder / "county", folder / "county-private"
         self.store, self.www = folder / "srv/county.git", folder / "srv/www"
         self.carrier = folder / "srv/county-private.git"
-        init_county(self.root, *QINGXI)
+        init_whole_county(self.root, *QINGXI)
         self.run("new-village", "qingxi", "qingshi", "青石村", "999901201000")
         append(self.root / AUGUST, LEDGER)
         append(self.root / REGISTER, LINE)

@@ -10,7 +10,7 @@ from generator._internal.model.publication_log import NAME as LOG
 from tests.support.cli import cunwu
 from tests.support.counties import changed, lean, written
 from tests.support.git.repositories import Repo
-from tests.support.new_counties import QINGXI, init_county
+from tests.support.new_counties import QINGXI, init_whole_county
 
 VILLAGE = "content/qingxi/qingshi"
 AUGUST, REGISTER = f"{VILLAGE}/finance/2026-08.csv", f"{VILLAGE}/publications.csv"
@@ -47,7 +47,7 @@ class ShownCounty:
 
     def begin_with(self, files: dict[str, str]) -> None:
         """Do what ``begin`` does, with further files: their texts by path."""
-        init_county(self.root, *QINGXI)
+        init_whole_county(self.root, *QINGXI)
         self.run("new-village", "qingxi", "qingshi", "青石村", "999901201000")
         self.write("site_config/county.yaml", SETTINGS)
         (self.root / "content_private").mkdir(exist_ok=True)

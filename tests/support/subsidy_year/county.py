@@ -10,7 +10,7 @@ from pathlib import Path
 from tests.support.cli import cunwu
 from tests.support.counties import lean
 from tests.support.git.repositories import Repo
-from tests.support.new_counties import QINGXI, init_county
+from tests.support.new_counties import QINGXI, init_whole_county
 from tests.support.subsidy_year.truth import STANDARDS, VILLAGES
 
 # Only a demonstration may say which day it is.
@@ -28,7 +28,7 @@ categories: {{welfare: 补贴, affairs: 其他}}
 
 def make_county(folder: Path) -> None:
     """Write the county and its private repository, with the county's rates and no list."""
-    init_county(folder / "county", *QINGXI)
+    init_whole_county(folder / "county", *QINGXI)
     county = SubsidyCounty(folder)
     for repository in (county.public, county.private):
         repository.git("config", "core.hooksPath", os.devnull)

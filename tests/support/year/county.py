@@ -11,7 +11,7 @@ from pathlib import Path
 from tests.support.cli import cunwu
 from tests.support.counties import changed, lean
 from tests.support.git.repositories import Repo
-from tests.support.new_counties import QINGXI, init_county
+from tests.support.new_counties import QINGXI, init_whole_county
 from tests.support.year.model import Correction
 from tests.support.year.refiling import Refiling
 from tests.support.year.steps import Kind, Step
@@ -28,7 +28,7 @@ categories: {finance: 财务, community: 社区, affairs: 其他}
 
 def make_county(folder: Path) -> None:
     """Write a county that knows only ledgers and has none yet; it is published, as a first time is slow."""
-    root = init_county(folder / "county", *QINGXI)
+    root = init_whole_county(folder / "county", *QINGXI)
     county, repo = YearCounty(folder), Repo(root)
     repo.git("config", "core.hooksPath", os.devnull)
     # Git would take the move of a village's only ledger for that of its folder, and ask when it is undone.

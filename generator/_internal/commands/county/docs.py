@@ -25,6 +25,7 @@ from generator._internal.messages.findings.receipt_findings import ATTACHING, RE
 from generator._internal.messages.findings.record_findings import RECORDS
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 from generator._internal.messages.translate import current_language
+from generator._internal.model.site import File
 
 GROUPS: Mapping[str, Mapping[str, Wording]] = {
     "findings-records": RECORDS,
@@ -37,6 +38,8 @@ GROUPS: Mapping[str, Mapping[str, Wording]] = {
     "findings-authority": PERMISSIONS,
 }
 _SEVERITIES = {"error": N_("Error"), "warning": N_("Warning")}
+# The manual's folder with the built-in schemas and profiles, from which a county copies those to edit.
+_BUILT_IN = "built-in"
 # What the shipped schemas let a county set.
 _THRESHOLDS = ("large_expense", "large_contract", "project_decision", "tender", "cash_limit")
 # Characters that Markdown treats as markup.
@@ -50,7 +53,7 @@ def docs(context: click.Context, target: Path) -> None:
     """Write the manual into DIR, which must be empty."""
     from generator._internal.builder.write_output import write_files
     from generator._internal.config.settings import load_settings
-    from generator._internal.scaffold.template_files import shipped_folder
+    from generator._internal.scaffold.template_files import built_in_rules, shipped_folder
     from generator._internal.site.mkdocs.manual import manual_files
 
     if target.exists() and any(target.iterdir()):
@@ -61,6 +64,7 @@ def docs(context: click.Context, target: Path) -> None:
     with use_language(None):  # or the reference would get the help that the user reads
         parts = in_both_languages(lambda: generated_parts(verbs))
         files = manual_files(root, load_settings(root), parts, in_both_languages(red_flag_pages))
+    files += (File(f"{_BUILT_IN}/{name}", content) for name, content in built_in_rules().items())
     write_files(target, files, ())
     pages = sum(file.path.endswith(".html") for file in files)
     say(

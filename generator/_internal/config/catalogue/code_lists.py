@@ -7,10 +7,13 @@ from dataclasses import field, replace
 from pathlib import Path
 
 from generator._internal.config.catalogue.schemas import Catalogue
-from generator._internal.config.config_reader import Section, load_section
+from generator._internal.config.config_reader import Section
+from generator._internal.config.rule_files import RuleFiles
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 
+_DISCLOSURES = "schemas/codes/disclosure_items_2011.yaml"
+_ACCOUNTS = "schemas/codes/accounts_2024.yaml"
 _ROUND_BRACKETS = str.maketrans("（）", "()")
 
 
@@ -76,12 +79,12 @@ def _key(name: str) -> str:
 
 def load_codes(root: Path, catalogue: Catalogue) -> CodeLists:
     """Return the lists in ``schemas/codes``; a county without these files has none of them."""
-    folder = root / "schemas" / "codes"
+    files = RuleFiles(root)
     codes = NO_CODES
-    if (folder / "disclosure_items_2011.yaml").is_file():
-        codes = _with_disclosures(load_section(folder / "disclosure_items_2011.yaml", root), catalogue)
-    if (folder / "accounts_2024.yaml").is_file():
-        codes = _with_accounts(codes, load_section(folder / "accounts_2024.yaml", root))
+    if files.has(_DISCLOSURES):
+        codes = _with_disclosures(files.section(_DISCLOSURES), catalogue)
+    if files.has(_ACCOUNTS):
+        codes = _with_accounts(codes, files.section(_ACCOUNTS))
     return codes
 
 

@@ -8,7 +8,8 @@ from datetime import date, timedelta
 from itertools import count
 from pathlib import Path
 
-from generator._internal.config.config_reader import Section, load_section
+from generator._internal.config.config_reader import Section
+from generator._internal.config.rule_files import RuleFiles
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import CADENCES
@@ -127,8 +128,9 @@ def load_profile(root: Path, name: str, suggested_days: int, workdays: Workdays 
 
     The empty name is a county whose province has no rules that could be verified.
     """
-    national = _read(root, NATIONAL).items if (root / _path(NATIONAL)).exists() else {}
-    provincial = _read(root, name) if name else Profile("", {}, {}, 0, "site_config/county.yaml")
+    files = RuleFiles(root)
+    national = _read(files, NATIONAL).items if files.has(_path(NATIONAL)) else {}
+    provincial = _read(files, name) if name else Profile("", {}, {}, 0, "site_config/county.yaml")
     return replace(provincial, suggested_days=suggested_days, national=national, workdays=workdays)
 
 
@@ -136,8 +138,8 @@ def _path(name: str) -> str:
     return f"site_config/profiles/{name}.yaml"
 
 
-def _read(root: Path, name: str) -> Profile:
-    section = load_section(root / _path(name), root)
+def _read(files: RuleFiles, name: str) -> Profile:
+    section = files.section(_path(name))
     title = section.text("name")
     due = section.section("due")
     rules = dict(_rules(due))
@@ -159,11 +161,12 @@ def _rules(section: Section) -> Iterator[tuple[str, DueRule]]:
 
 
 def load_workdays(root: Path) -> Workdays:
-    """Return the table in ``root/schemas/codes/holidays.yaml``; without that file no year is known."""
-    path = root / "schemas" / "codes" / "holidays.yaml"
-    if not path.exists():
+    """Return the table in ``schemas/codes/holidays.yaml``; without that file no year is known."""
+    files = RuleFiles(root)
+    name = "schemas/codes/holidays.yaml"
+    if not files.has(name):
         return NO_WORKDAYS
-    section = load_section(path, root)
+    section = files.section(name)
     off: set[date] = set()
     work: set[date] = set()
     years: dict[str, Section] = dict(section.entries())

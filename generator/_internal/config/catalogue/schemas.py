@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
@@ -54,8 +55,10 @@ from generator._internal.config.catalogue.standard_keys import (
 )
 from generator._internal.config.catalogue.unknown_keys import close_leniently
 from generator._internal.config.catalogue.vocabulary_file import Vocabulary, read_vocabulary, with_vocabulary
-from generator._internal.config.config_reader import Section, read_config_text, section_of
-from generator._internal.config.schema_files import item_name, schema_files
+from generator._internal.config.config_reader import Section, section_of
+from generator._internal.config.engine_version import LOCK
+from generator._internal.config.rule_files import RuleFiles
+from generator._internal.config.schema_files import item_name, schema_names
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
@@ -131,16 +134,22 @@ class Catalogue:
 
 
 def load_catalogue(root: Path, categories: Mapping[str, str], words: CountyWords = NO_WORDS) -> Catalogue:
-    """Return the items of ``root/schemas`` with ``words`` added; raises SetupError naming file and key."""
+    """Return the county's items with ``words`` added; raises SetupError naming file and key."""
     by_name: dict[str, list[DisclosureItem]] = {}
+    files = RuleFiles(root)
+    names = schema_names(files)
+    if REGISTER not in map(item_name, names):
+        problem = _(
+            "This file is missing. If the county uses the built-in schemas, "
+            "restore {lock} from the version history"
+        )
+        raise SetupError(problem.format(lock=LOCK), file="schemas/publications.yaml")
     with collecting_errors() as errors:
-        for path in schema_files(root):
+        for name in names:
             with noting(errors):
-                item = words.added_to(load_item(path, root, categories))
+                item = words.added_to(_load_item(name, files, categories))
                 by_name.setdefault(item.name, []).append(item)
-    register = by_name.pop(REGISTER, None)
-    if register is None:
-        raise SetupError(_("This file is missing"), file="schemas/publications.yaml")
+    register = by_name.pop(REGISTER)
     for item in register:
         _require_register(item)
     versions = {name: _in_order(items) for name, items in sorted(by_name.items())}
@@ -184,9 +193,14 @@ def _in_order(items: list[DisclosureItem]) -> tuple[DisclosureItem, ...]:
 
 def load_item(path: Path, root: Path, categories: Mapping[str, str]) -> DisclosureItem:
     """Return the disclosure item described by one schema file."""
-    file_name, text = read_config_text(path, root)
-    vocabulary = read_vocabulary(section_of(file_name, text), path.parent, root)
-    return _item(file_name, text, item_name(path.name), tuple(categories), vocabulary)
+    name = path.relative_to(root) if path.is_relative_to(root) else path.absolute()
+    return _load_item(name.as_posix(), RuleFiles(root), categories)
+
+
+def _load_item(name: str, files: RuleFiles, categories: Mapping[str, str]) -> DisclosureItem:
+    file_name, text = files.text(name)
+    vocabulary = read_vocabulary(section_of(file_name, text), posixpath.dirname(name), files)
+    return _item(file_name, text, item_name(name), tuple(categories), vocabulary)
 
 
 @lru_cache(maxsize=256)

@@ -9,7 +9,8 @@ from datetime import date
 from functools import lru_cache
 from pathlib import Path
 
-from generator._internal.config.config_reader import read_config_text, section_of
+from generator._internal.config.config_reader import section_of
+from generator._internal.config.rule_files import RuleFiles
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
@@ -119,19 +120,20 @@ class Statutes:
 
 
 def load_statutes(root: Path, province: str = "") -> Statutes:
-    """Return the articles in ``root/schemas/law``, as they govern a county of ``province``."""
+    """Return the articles in ``schemas/law``, as they govern a county of ``province``."""
     articles: dict[str, Article] = {}
     extending: dict[str, str] = {}
-    for path in sorted((root / "schemas" / "law").glob("*.yaml")):
-        for article in _articles(*read_config_text(path, root)):
+    files = RuleFiles(root)
+    for name in files.names("schemas/law", "*.yaml"):
+        for article in _articles(*files.text(name)):
             if article.key in articles:
                 problem = _("“{key}” is already defined in {act}").format(
                     key=article.key, act=articles[article.key].act
                 )
-                raise SetupError(problem, file=path.relative_to(root).as_posix(), key="id")
+                raise SetupError(problem, file=name, key="id")
             articles[article.key] = article
             if article.extends:
-                extending[article.key] = path.relative_to(root).as_posix()
+                extending[article.key] = name
     statutes = Statutes(articles, province, tuple(extending))
     for key, source in extending.items():
         statutes.require(articles[key].extends, source, "articles")

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Iterable
-from pathlib import Path
 
-from generator._internal.config.config_reader import Section, read_config_text, section_of
+from generator._internal.config.config_reader import Section, section_of
+from generator._internal.config.rule_files import RuleFiles
 from generator._internal.config.vocabulary import (
     FIELD_KEYS,
     SCHEME_KEYS,
@@ -21,7 +22,7 @@ Vocabulary = tuple[str, str]
 _KEY = "vocabulary"
 
 
-def read_vocabulary(schema: Section, folder: Path, root: Path) -> Vocabulary | None:
+def read_vocabulary(schema: Section, folder: str, files: RuleFiles) -> Vocabulary | None:
     """Return the vocabulary that a schema in ``folder`` names, or None; raises SetupError."""
     name = schema.text(_KEY, "")
     if not name:
@@ -29,7 +30,7 @@ def read_vocabulary(schema: Section, folder: Path, root: Path) -> Vocabulary | N
     # The privacy scan looks for vocabularies in this folder only.
     if not VOCABULARY_PATH.fullmatch(name):
         schema.fail(_("Name a file in schemas/vocabulary/, such as vocabulary/finance.yaml"), _KEY)
-    return read_config_text(folder / name, root)
+    return files.text(posixpath.join(folder, name))
 
 
 def with_vocabulary(schema: Section, vocabulary: Vocabulary | None) -> Section:

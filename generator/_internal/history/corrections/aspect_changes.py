@@ -15,6 +15,7 @@ from generator._internal.history.corrections.correction_kinds import CorrectionK
 from generator._internal.history.corrections.register_aspects import is_declaration_lost, is_register_changed
 from generator._internal.model.shown_records import (
     APART,
+    BUILT_IN,
     CARRIES,
     CURRENCY,
     TEXT,
@@ -34,6 +35,11 @@ _HIDDEN_STATES = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING, Sho
 def has_other_rules(before: Aspects, after: Aspects) -> bool:
     """Return whether a village's aspects show a change of the configuration or of its village.yaml."""
     return any(before.get(name) != after.get(name) for name in ("setup", "village"))
+
+
+def has_other_built_in(before: Aspects, after: Aspects) -> bool:
+    """Return whether a village's aspects show that an upgrade changed the built-in schemas that it uses."""
+    return BUILT_IN in before and BUILT_IN in after and before[BUILT_IN] != after[BUILT_IN]
 
 
 def is_away(aspects: Aspects) -> bool:

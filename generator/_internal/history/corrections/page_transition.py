@@ -27,11 +27,15 @@ from generator._internal.model.shown_records import (
     MAPPED,
     MAPPING,
     NIL,
+    OWN_SCHEMA,
     TEXT,
     UNSEALED,
     ShownState,
 )
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+
+# The aspects that a change of a record's schema can change.
+_OF_SCHEMA = READ_ASPECTS | {"rules", "state"}
 
 
 @frozen
@@ -53,6 +57,8 @@ class PageTransition:
     rules_changed_while_hidden: bool = False
     # Whether the page before called its totals only money in and money out wherever a category was unknown.
     had_neutral_sums: bool = False
+    # Whether the entry is the first after an upgrade that changed the built-in schemas which the county uses.
+    has_new_built_in: bool = False
 
     @property
     def last(self) -> Aspects:
@@ -68,8 +74,28 @@ class PageTransition:
             return False
         return all(self.before.get(name) != self.after.get(name) for name in (MAPPING, MAPPED))
 
+    @property
+    def has_upgraded_schema(self) -> bool:
+        """Return whether the record's schema is the program's, and the upgrade may have changed it."""
+        return self.has_new_built_in and OWN_SCHEMA not in self.before and OWN_SCHEMA not in self.after
+
+    def is_by_built_in_schema(self, names: list[str]) -> bool:
+        """Return whether the aspects ``names`` changed only because an upgrade changed the schema."""
+        if not self.has_upgraded_schema or not _OF_SCHEMA.issuperset(names):
+            return False
+        if self.content_before_hiding is not None or UNSEALED in self.after:
+            return False
+        if {self.record, WORDS, MAPPING_FILE} & {*self.line.files, *self.line.by}:
+            return False
+        if "state" in names and self.after.get("state") != ShownState.HELD:
+            return False
+        # If the county changed its settings too, only the digest of the rules proves a change of the schema.
+        return "rules" in names or not self.has_new_rules
+
     def is_reread(self, names: list[str]) -> bool:
         """Return whether the aspects ``names`` changed because the same file is now read differently."""
+        if self.is_by_built_in_schema(names):
+            return True
         is_public = UNSEALED not in self.after and not self.record.endswith(COMMITMENT_SUFFIX)
         if not is_public or MAPPED in names or CURRENCY in names or self.content_before_hiding is not None:
             return False
@@ -83,6 +109,8 @@ class PageTransition:
     def changed_names(self) -> Iterator[str]:
         """Yield the names of the changed aspects, including those that changed while the page was hidden."""
         names = list(changed_aspects(self.before, self.after, has_new_rules=self.has_new_rules))
+        if "rules" not in names and self._has_upgraded_rules():
+            names.append("rules")
         if APART in names and self._only_explains_more():
             names.remove(APART)
         if "look" in names and self._is_template_retired():
@@ -96,6 +124,12 @@ class PageTransition:
                 content_of(self.after),
                 has_new_rules=self.rules_changed_while_hidden,
             )
+
+    def _has_upgraded_rules(self) -> bool:
+        """Return whether a built-in schema now puts other titles, columns or checks on the page."""
+        if not self.has_upgraded_schema or is_away(self.before) or is_away(self.after):
+            return False
+        return self.before.get("rules") != self.after.get("rules")
 
     def _only_explains_more(self) -> bool:
         """Return whether a newer reader sets more money apart, which contradicts no published total."""
@@ -130,6 +164,8 @@ class PageTransition:
 
     def authors(self, names: list[str]) -> list[str]:
         """Return the logged authors of each file that changed the aspects ``names``; "" means unknown."""
+        if self.is_by_built_in_schema(names):
+            return []
         changed_files = {*self.line.by, *self.line.files}
         if self.has_new_rules:
             changed_files.add(SET_UP)

@@ -23,6 +23,7 @@ from generator._internal.history.corrections.aspect_changes import (
     Aspects,
     carried_amount,
     content_of,
+    has_other_built_in,
     has_other_rules,
     is_away,
     kind_of,
@@ -330,9 +331,16 @@ class _VillageCorrections:
         after = read_aspects(line.shown[record])
         has_new_rules = has_other_rules(old_village, new_village)
         has_new_reader = old_village.get(READER) != new_village.get(READER)
-        # Neutral sums came with the first release that logged the edition of its readers.
         page = PageTransition(
-            record, line, before, after, has_new_rules, has_new_reader, had_neutral_sums=READER in old_village
+            record,
+            line,
+            before,
+            after,
+            has_new_rules,
+            has_new_reader,
+            # Neutral sums came with the first release that logged the edition of its readers.
+            had_neutral_sums=READER in old_village,
+            has_new_built_in=has_other_built_in(old_village, new_village),
         )
         if is_away(after) and not is_away(before):
             self._last_shown[record] = before, old_village

@@ -15,6 +15,7 @@ from typing import Any
 
 from generator._internal.config.config_reader import read_yaml_cached
 from generator._internal.config.county_config import printable
+from generator._internal.config.engine_version import LOCK
 from generator._internal.config.schema_files import is_schema, item_name
 from generator._internal.config.vocabulary import VOCABULARY_PATH, MergedSchema, fields_of, mapping_at
 from generator._internal.formats.cells.normalise_label import folded, normalise_label, without_brackets
@@ -26,6 +27,7 @@ from generator._internal.model.item import Field, TableSchema
 from generator._internal.privacy.county_context import SETTINGS
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import PARTY_COLUMN, PERSON_LIST, Leak
+from generator._internal.privacy.scan.built_in_schemas import with_built_in_schemas
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.party_columns import (
     column_of_names,
@@ -36,7 +38,7 @@ from generator._internal.privacy.scan.party_columns import (
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 SCHEMAS = "schemas/"
-_SETUP = re.compile(rf"(.*/)?(?:({SETTINGS})|{SCHEMAS}[^/]+\.(?:ya?ml|json))")
+_SETUP = re.compile(rf"(.*/)?(?:{SETTINGS}|{LOCK}|{SCHEMAS}[^/]+\.(?:ya?ml|json))")
 _VOCABULARY = re.compile(rf"(.*/)?{SCHEMAS}{VOCABULARY_PATH.pattern}")
 _SHEETS = (".csv", ".tsv", ".xlsx", ".xlsm", ".xls", ".et", ".ods")
 _TABLES = (*_SHEETS, ".txt", ".docx")
@@ -52,7 +54,7 @@ _NO_RECORDS = (".", "readme", "thumbs.db", "desktop.ini")
 
 
 def is_setup(path: str) -> bool:
-    """Return whether ``path`` may be a county's settings, or one of its schemas or vocabularies."""
+    """Return whether ``path`` may be a county's settings, its lock, or one of its schemas or vocabularies."""
     return bool(_SETUP.fullmatch(path) or _VOCABULARY.fullmatch(path))
 
 
@@ -113,7 +115,7 @@ class PublicFolders:
     def __init__(self, setup: Iterable[tuple[str, bytes]]) -> None:
         self._roots: list[str] = []
         self._schemas: dict[str, list[_SchemaFile]] = {}
-        files = dict(setup)
+        files = with_built_in_schemas(dict(setup))
         for path, content in files.items():
             if path.endswith(SETTINGS):
                 folder = _mapping(content).get("content") or "content"

@@ -6,18 +6,19 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.config.schema_files import schema_files
+from generator._internal.config.engine_version import LOCK
 from generator._internal.privacy.county_context import SETTINGS
 from generator._internal.privacy.leaks import Leak
-from generator._internal.privacy.scan.misplaced_lists import PublicFolders
+from generator._internal.privacy.scan.misplaced_lists import PublicFolders, is_setup
 from generator._internal.records.source_file import read_bytes
 
 
 def public_folders(config: CountyConfig) -> PublicFolders:
     """Return the hook's rules, as the county's working tree states them."""
-    vocabularies = (path for path in config.root.glob("schemas/vocabulary/*.yaml") if path.is_file())
-    setup = (config.root / SETTINGS, *schema_files(config.root), *vocabularies)
-    return PublicFolders((config.display_path(path), path.read_bytes()) for path in setup)
+    root = config.root
+    paths = (root / SETTINGS, root / LOCK, *root.glob("schemas/*.*"), *root.glob("schemas/vocabulary/*"))
+    files = {config.display_path(path): path for path in paths if path.is_file()}
+    return PublicFolders((name, path.read_bytes()) for name, path in files.items() if is_setup(name))
 
 
 def refused_files(paths: Iterable[str], config: CountyConfig) -> Iterator[Leak]:

@@ -10,6 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from generator._internal.config.county_config import load_config, printable
+from generator._internal.config.engine_version import LOCK
 from generator._internal.formats.cells.text_file import has_too_many_rows
 from generator._internal.formats.text_piece import Limits, joined, with_location
 from generator._internal.git.cat_file import BlobReader
@@ -215,7 +216,7 @@ def _misplaced_lists(root: Path, changes: Sequence[AddedBlob], commit: str) -> I
     changes = [change for change in changes if "/" in change.path]
     if not changes:
         return
-    files = dict(list_files_at(root, commit, SETTINGS, SCHEMAS))
+    files = dict(list_files_at(root, commit, SETTINGS, LOCK, SCHEMAS))
     if SETTINGS not in files:  # the county may be a folder of the repository
         files = dict(list_files_at(root, commit))
     setup = {path: blob for path, blob in files.items() if is_setup(path)}

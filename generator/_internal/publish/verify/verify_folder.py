@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import Any
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.rule_files import built_in_folders
 from generator._internal.model.finding import Finding, HaltError, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
@@ -232,9 +233,10 @@ def _verify_village_lists(
     village, cached, before = task
     settings = config.settings
     folders = [root / village.folder for root in (settings.content, settings.private_content) if root]
+    folders += (config.root / "schemas", *built_in_folders(config.root))
     try:
         stats = [tree_stats(str(folder), before, depth=1) for folder in folders if folder.is_dir()]
-        stats_digest = digest([tree_stats(str(config.root / "schemas"), before, depth=1), *stats])
+        stats_digest = digest(stats)
     except StatUnreliableError:
         stats_digest = ""
     if cached is not None and stats_digest == cached[0]:

@@ -2,7 +2,7 @@
 county: {name: @name@, code: "@code@"}
 # 网站的名称。保持这个写法，别的语言的网页会自动翻译它；改成别的，各种语言都照写。
 title: @title@
-# 省级规定的公开期限：site_config/profiles 里的文件名。
+# 省级规定的公开期限：chongqing、shandong、shanghai、zhejiang，或 site_config/profiles 里的文件名。
 profile: @profile@
 content: content
 # 列有个人的名单另放一个仓库，不进公开历史；它只能连到 private_hosts 里的主机。

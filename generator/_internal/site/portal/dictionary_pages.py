@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import Any
 
 from generator._internal.checks.registry import CHECK_BY_NAME
@@ -69,16 +69,19 @@ _NOT_COLUMNS = (
 _OTHER_ITEM_KEYS = ("item", "to", "other", "total")
 
 
-def dictionary_pages(config: CountyConfig, renderer: Renderer) -> Iterator[Page]:
-    """Yield the dictionary's index, and a page for each item and for the register (publications.csv)."""
-    items = config.catalogue.latest()
+def dictionary_pages(config: CountyConfig, renderer: Renderer, used: Container[str] = ()) -> Iterator[Page]:
+    """Yield the dictionary's index, and a page for each item and for the register (publications.csv).
+
+    ``used`` are the items of which a village has a page.
+    """
+    items = config.described_items(used)
     yield _index_page(config, items, renderer)
     yield from (_item_page(config, item, renderer) for item in (*items, config.catalogue.register))
 
 
-def dictionary_files(config: CountyConfig) -> Iterator[File]:
+def dictionary_files(config: CountyConfig, used: Container[str] = ()) -> Iterator[File]:
     """Yield the schema of each item, and of the register, as a JSON descriptor."""
-    for item in (*config.catalogue.latest(), config.catalogue.register):
+    for item in (*config.described_items(used), config.catalogue.register):
         descriptor = json.dumps(item_descriptor(item), ensure_ascii=False, indent=1)
         yield File(f"{DICTIONARY}{item.name}.json", f"{descriptor}\n".encode())
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
+
 from generator._internal.config.catalogue.code_lists import CodeLists
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _, translate_term
@@ -29,12 +31,17 @@ def _title(codes: CodeLists) -> str:
     return _("{count} financial disclosure items and the chart of accounts").format(count=count)
 
 
-def codes_page(config: CountyConfig, renderer: Renderer, section: str) -> Page:
-    """Return the page, to be marked in the menu as part of ``section``."""
+def codes_page(config: CountyConfig, renderer: Renderer, section: str, used: Container[str] = ()) -> Page:
+    """Return the page, to be marked in the menu as part of ``section``.
+
+    ``used`` are the items of which a village has a page.
+    """
     codes = config.codes
     versions = config.catalogue.versions
     titles = {name: item_versions[-1].title for name, item_versions in versions.items()}
     titles[config.catalogue.register.name] = config.catalogue.register.title
+    described = (*config.described_items(used), config.catalogue.register)
+    urls = {item.name: f"dictionary/{item.name}/" for item in described}
     title = _title(codes)
     view = {
         "title": title,
@@ -47,7 +54,7 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str) -> Page:
                         "number": str(disclosure.number or ""),
                         "title": translate_term(disclosure.title),
                         "items": [
-                            (translate_term(titles[item]), f"dictionary/{item}/") for item in disclosure.items
+                            (translate_term(titles[item]), urls.get(item, "")) for item in disclosure.items
                         ],
                         "categories": _(", ").join(map(translate_term, disclosure.categories)),
                     }

@@ -132,8 +132,10 @@ class Previewer:
         with renderers.lock, use_language(language):
             if code not in renderers.guides:
                 county = snapshot.county
+                # A clerk may need the guide of an item that no village has used yet.
+                items = snapshot.config.catalogue.versions
                 renderers.guides[code] = portal_site(
-                    snapshot.config, county.townships, (), renderers.renderer
+                    snapshot.config, county.townships, (), renderers.renderer, also_described=items
                 )
             site = _as_edition(renderers.guides[code], language)
             if not path.startswith(DICTIONARY):
