@@ -92,7 +92,9 @@ EXAMPLES: dict[str, Callable[[Path], None]] = {
 
 
 def test_every_kind_has_its_example():
-    assert sorted([*EXAMPLES, "allowance-unused", "person-list", "party-column"]) == sorted(KINDS)
+    assert sorted([*EXAMPLES, "allowance-unused", "person-list", "party-column", "unread-file"]) == sorted(
+        KINDS
+    )
     assert set(PRIVACY) == {f"private-{kind}" for kind in KINDS}
 
 

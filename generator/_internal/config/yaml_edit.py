@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from difflib import SequenceMatcher
 from typing import Any
 
@@ -38,6 +38,29 @@ def with_values(content: bytes, values: Mapping[str, object]) -> bytes:
             )
         )
     return changed
+
+
+def with_entries(text: str, key: str | None, edits: Mapping[int, Sequence[Mapping[str, str]]]) -> str:
+    """Return a list, alone or under ``key``, in which ``edits`` replace the entries at their indexes.
+
+    The caller must read the result, because an unusual layout can make it invalid.
+    """
+    if not edits:
+        return text
+    document = read_yaml(text).value
+    entries = document if key is None else document[key]
+    editor = _Editor(text)
+    for index in sorted(edits, reverse=True):
+        path = (index,) if key is None else (key, index)
+        editor.replace_entry(path, entries[index], [dict(entry) for entry in edits[index]])
+    return editor.text
+
+
+def list_text(entries: Sequence[Mapping[str, str]], key: str | None = None) -> str:
+    """Return a YAML file that is a list of ``entries``, alone or under ``key``."""
+    if key is not None:
+        return _entry(key, [dict(entry) for entry in entries], "") + "\n"
+    return "".join(_item(dict(entry), "") + "\n" for entry in entries) or "[]\n"
 
 
 def differs_only_in(before: bytes | None, after: bytes | None, keys: Iterable[str]) -> bool:
@@ -111,6 +134,42 @@ class _Editor:
             indent = self._indent(path)
             comments = "".join(f"{comment}\n{indent}" for comment in self._comments_in(start, end))
             self._put(start, end, comments + _entry(path[-1], new, indent))
+
+    def replace_entry(self, path: YamlPath, old: dict[str, Any], new: Sequence[dict[str, str]]) -> None:
+        """Put the entries ``new`` in the place of the entry ``old`` of a list, in the style of that entry."""
+        span = self._spans.get(path)
+        if span is None or any((*path, key) not in self._spans for key in old):
+            return
+        if not new:
+            self._remove(path)
+            return
+        indent = self._indent(path)
+        first, *added = new
+        if span.is_block:
+            self._add_after(span.end, [_item(entry, indent) for entry in added])
+        else:
+            self._add_after(span.end, [f"{indent}- {_inline(entry)}" for entry in added])
+        self._change_cells(path, old, first)
+
+    def _change_cells(self, path: YamlPath, old: dict[str, Any], new: dict[str, str]) -> None:
+        start, end, is_block = self._spans[path]
+        column = start - self.text.rfind("\n", 0, start) - 1
+        separator = "\n" + " " * column if is_block else ", "
+        if not new.keys() >= old.keys():
+            comments = "".join(f"{comment}{separator}" for comment in self._comments_in(start, end))
+            cells = separator.join(_entry(key, cell, "") for key, cell in new.items())
+            self._put(start, end, comments + cells if is_block else _inline(new))
+            return
+        added = [_entry(key, cell, "") for key, cell in new.items() if key not in old]
+        if is_block:
+            self._add_after(end, [" " * column + cell for cell in added])
+        else:
+            last_end = self._spans[(*path, next(reversed(old)))].end
+            self._put(last_end, last_end, "".join(separator + cell for cell in added))
+        for key in reversed(old):
+            if new[key] != old[key]:
+                cell_start, cell_end, _is_block = self._spans[(*path, key)]
+                self._put(cell_start, cell_end, _entry(key, new[key], ""))
 
     def _change_items(self, path: YamlPath, old: list[Any], new: list[Any]) -> None:
         indent = self._indent((*path, 0))

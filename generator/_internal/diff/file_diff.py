@@ -7,6 +7,7 @@ from dataclasses import field, replace
 from decimal import Decimal
 
 from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_result import YamlProblem
 from generator._internal.diff.balance_changes import BalanceChange
 from generator._internal.diff.manual_changes import ManualChanges, find_manual_changes
 from generator._internal.diff.running_numbers import has_running_number
@@ -24,6 +25,7 @@ from generator._internal.diff.text_table import (
 )
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
+from generator._internal.formats.yaml_table import YamlTable, read_yaml_table, yaml_table
 from generator._internal.messages import N_, WORDING, _, translate_message, translate_term
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding
@@ -54,7 +56,7 @@ _DIGEST_DIGITS = 12
 
 @frozen
 class TableChange:
-    """The changes of one table; ``part`` is "" for a CSV file, else the name of a document's list.
+    """The changes of one table; ``part`` is "" for a table's file, else the name of a document's list.
 
     ``difference`` has all changes, and ``entered`` only those made by hand. ``after`` is the later version of
     the table, including its unchanged rows. If ``is_list_summary`` is true, the rows are the count, totals
@@ -139,7 +141,7 @@ def compare_versions(
 def wrong_total(before: bytes | None, after: bytes | None, subject: RecordPath) -> FileChanges:
     """Report a wrong total as the ``refusal``, if the two versions do not have the same wrong totals.
 
-    The row diff would miss this, because it ignores total rows. Only public CSV tables are examined.
+    The row diff would miss this, because it ignores total rows. Only public tables are examined.
     """
     if not (before and after and subject.item) or _is_of_facts(subject):
         return FileChanges()
@@ -214,7 +216,15 @@ def _schemas(
 
 def _is_of_facts(subject: RecordPath) -> bool:
     is_told = subject.item is not None and (subject.item.is_private or subject.item.is_document)
-    return is_told or format_of(subject.path) != "csv"
+    return is_told or not is_table(subject)
+
+
+def is_table(subject: RecordPath) -> bool:
+    """Return whether a file has rows: a CSV file other than a document, or a public table in YAML."""
+    item = subject.item
+    if item is None:
+        return format_of(subject.path) == "csv"
+    return not item.is_document and format_of(subject.path) in item.formats
 
 
 def tables_by_part(
@@ -242,12 +252,22 @@ def tables_by_part(
             translate_message(WORDING[problem.code].message).format_map(problem.facts), problem.line
         )
     is_list = subject.item is not None and subject.item.is_private
-    if format_of(subject.path) != "csv" or (subject.item is not None and subject.item.is_document):
+    if not is_table(subject):
         return {} if is_list else _document(text, subject.path, subject.item)
+    source = yaml_table(text)
+    if source is not None:
+        text = source.csv_text([column.name for column in subject.schema.columns_of(())])
+    elif format_of(subject.path) == "yaml" and not looks_canonical(text, subject.schema):
+        problems = read_yaml_table(text)
+        assert not isinstance(problems, YamlTable)
+        # The lines of a broken YAML file are not rows, and may have keys that are never published.
+        if saved_table(content, subject.schema, subject.path, mappings_of(subject)) is None:
+            return _yaml_refusal(problems[0])
     near_table = EMPTY if near is None or isinstance(near, CompareProblem) else near.get("", EMPTY)
     is_plain = looks_canonical(text, subject.schema)
     table = None if is_plain else respelt_table(content, subject.schema, subject.path, mappings_of(subject))
-    table = parse_text_table(text, near_table) if table is None else table
+    if table is None:
+        table = parse_text_table(text, near_table) if source is None else _yaml_rows(source, subject.schema)
     if isinstance(table, CompareProblem):
         return table
     if is_list:
@@ -259,6 +279,19 @@ def tables_by_part(
         return table
     titles = table_titles(subject.stored_as or subject.path, "" if is_plain else text)
     return {"": replace(table, titles=titles) if titles else table}
+
+
+def _yaml_rows(source: YamlTable, schema: TableSchema) -> TextTable:
+    """Return a YAML table as it is written, with the line of each entry."""
+    keys = source.keys or tuple(column.name for column in schema.columns_of(()))
+    rows = [tuple(entry.get(key, "") for key in keys) for entry in source.entries]
+    lines = list(map(source.entry_line, range(len(rows))))
+    return TextTable(keys, rows, lines)
+
+
+def _yaml_refusal(problem: YamlProblem) -> CompareProblem:
+    message = translate_message(WORDING[problem.code].message)
+    return CompareProblem(message.format_map(problem.facts), problem.line)
 
 
 def _with_public_accounts(table: TextTable, schema: TableSchema) -> TextTable:
@@ -354,10 +387,7 @@ def _document(text: str, path: str, item: DisclosureItem | None) -> dict[str, Te
     """
     document = typed_document(text, path, item.schema, item.parts) if item else read_yaml(text)
     if document.problems:
-        problem = document.problems[0]
-        return CompareProblem(
-            translate_message(WORDING[problem.code].message).format_map(problem.facts), problem.line
-        )
+        return _yaml_refusal(document.problems[0])
     if item is not None and item.is_document:
         # Imported late, because the commit of a ledger compares no documents.
         from generator._internal.records.full_form import full_form

@@ -24,6 +24,7 @@ from generator._internal.model.reading import Reading
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Package, RegisterKind, WordLine
 from generator._internal.model.village import Village
+from generator._internal.records.edit_csv import StoredFile, in_stored_format
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding, SkippedCells
 
 
@@ -108,6 +109,13 @@ class ImportedTable:
         self.is_registered = False
         self.findings[:] = [one for one in self.findings if one.finding.code != "sheet-register-open"]
         self.findings += (CellFinding(reason, self.draft.sheet) for reason in reasons)
+
+    def file_content(self) -> bytes:
+        """Return the bytes to store, which keep the format of the file that they replace."""
+        target = self.target
+        existing = target.path.read_bytes() if target.path.is_file() else b""
+        stored = StoredFile(existing, target.display_path, target.mappings)
+        return in_stored_format(target.content, stored, self.draft.item.schema)
 
     def rows(self) -> list[dict[str, str]]:
         """Return the records with the target file's columns; hidden cells hold a placeholder."""

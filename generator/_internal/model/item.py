@@ -35,6 +35,8 @@ FALSE_TEXTS = ("否", "false", "False", "FALSE", "0")
 BOUNDS = ("minimum", "maximum")
 # The suffixes that the file of a record can have.
 FORMATS = ("csv", "yaml", "md", "txt")
+# The formats of a public table. A list of persons is always CSV.
+TABLE_FORMATS = ("csv", "yaml")
 CADENCES = ("monthly", "quarterly", "half_yearly", "yearly", "event", "standing")
 # The posts of a committee that the statute names. No schema lists them, because a village may have others.
 STATUTORY_POSTS = (
@@ -483,7 +485,9 @@ class DisclosureItem:
     @property
     def formats(self) -> tuple[str, ...]:
         """Return the suffixes that its files may have; the program writes the first."""
-        return ("yaml", *self.other_formats) if self.is_document else ("csv",)
+        if self.is_document:
+            return ("yaml", *self.other_formats)
+        return ("csv",) if self.is_private else TABLE_FORMATS
 
     def is_valid_on(self, day: date) -> bool:
         """Return whether this version governs a period that ends on ``day``."""

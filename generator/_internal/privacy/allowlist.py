@@ -17,7 +17,7 @@ from generator._internal.messages import _
 from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.model.finding import Severity
 from generator._internal.model.frozen import frozen
-from generator._internal.privacy.leaks import UNUSED, Leak
+from generator._internal.privacy.leaks import PERSON_LIST, UNREAD_FILE, UNUSED, Leak
 
 FILE = "site_config/privacy_allow.yaml"
 _LITERAL_CHAR = re.compile(r"[^*?/.]")
@@ -42,8 +42,10 @@ class AllowlistEntry:
         # An allowance for unreadable files must not let a readable table into the history unscanned.
         if leak.where == TOO_MANY_ROWS:
             return False
+        # Earlier versions called an unread file a list, and a county may have allowed it under that kind.
+        kinds = (UNREAD_FILE, PERSON_LIST) if leak.kind == UNREAD_FILE else (leak.kind,)
         return (
-            leak.kind == self.kind
+            self.kind in kinds
             and (self.column is None or leak.column in (self.column, *labels_of([self.column])))
             and (self.until is None or day <= self.until)
             and _pattern(self.file).fullmatch(file) is not None

@@ -12,6 +12,8 @@ from generator._internal.model.frozen import frozen
 UNREADABLE = "unreadable"
 LISTED_NAME = "listed-name"
 PERSON_LIST = "person-list"
+# A file in the public folder of an item that lists people, in which no table could be read.
+UNREAD_FILE = "unread-file"
 PARTY_COLUMN = "party-column"
 UNUSED = "allowance-unused"
 ACCOUNT = "account"

@@ -1,14 +1,18 @@
-"""Reads a CSV record, by a fast path if it is in the canonical form, or else by the full table reader."""
+"""Reads a table, by a fast path if it is in the canonical form, or else by the full table reader.
+
+A YAML table is converted to CSV first, so every function here takes the bytes of either format.
+"""
 
 from __future__ import annotations
 
 import csv
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.formats.csv_text import format_csv
+from generator._internal.formats.yaml_table import YamlTable, as_csv, yaml_table
 from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding, Place
@@ -39,14 +43,29 @@ _QUESTIONS = ("row-doubt", "row-unread", "total-wrong", "row-no-money")
 csv.field_size_limit(SIZE_LIMIT)
 
 
+class _TableText(NamedTuple):
+    """The CSV text of a table, whether its file is plain UTF-8, and its ``source`` if the file is YAML."""
+
+    text: str
+    is_utf8: bool
+    source: YamlTable | None
+
+
 def read_csv(
     content: bytes, file: str, reader: TableReader, village: Village | None = None
 ) -> tuple[Table, list[Finding]]:
     """Return the table in ``content`` and what is wrong with it; unreadable content is an empty table."""
-    decoded = _decode(content, file)
+    decoded = _decode_table(content, file, reader.schema)
     if isinstance(decoded, Finding):
         return Table.empty(reader.schema), [decoded]
-    text, is_utf8 = decoded
+    found = _read_text(decoded, file, reader, village)
+    return _at_own_lines(found, decoded, file, reader)
+
+
+def _read_text(
+    decoded: _TableText, file: str, reader: TableReader, village: Village | None
+) -> tuple[Table, list[Finding]]:
+    text, is_utf8, _source = decoded
     plain = plain_columns(text, reader)
     if is_utf8 and plain and (found := read_canonical(plain, file, reader)):
         return found
@@ -67,10 +86,17 @@ def read_as_shown(
     Each doubtful row is read as an ordinary entry, and the reader's questions become warnings. Returns None
     if there are no such questions, or if the table has other errors.
     """
-    decoded = _decode(content, file)
+    decoded = _decode_table(content, file, reader.schema)
     if isinstance(decoded, Finding):
         return None
-    text, is_utf8 = decoded
+    found = _read_leniently(decoded, file, reader, village)
+    return _at_own_lines(found, decoded, file, reader) if found else None
+
+
+def _read_leniently(
+    decoded: _TableText, file: str, reader: TableReader, village: Village
+) -> tuple[Table, list[Finding]] | None:
+    text, is_utf8, _source = decoded
     asked = _read_saved(text, file, reader, village)
     notes = limit_notes(asked.findings)
     if notes:
@@ -90,6 +116,18 @@ def read_as_shown(
         if not _has_error(found[1]):
             return found
     return None
+
+
+def _at_own_lines(
+    found: tuple[Table, list[Finding]], decoded: _TableText, file: str, reader: TableReader
+) -> tuple[Table, list[Finding]]:
+    """Return a table and its findings with the lines of the file, which differ from the rows in YAML."""
+    if decoded.source is None:
+        return found
+    # Imported late, because most tables are CSV.
+    from generator._internal.records.yaml_file import at_yaml_lines
+
+    return at_yaml_lines(*found, decoded.source, file, reader)
 
 
 def _validated(
@@ -152,27 +190,34 @@ def saved_table(
     content: bytes, schema: TableSchema, file: str = "", mappings: Sequence[ColumnMapping] = ()
 ) -> SavedTable | None:
     """Return a file's canonical cells without validating them; None if its rows cannot be read."""
-    text = decode_csv(content, file)
-    if isinstance(text, Finding):
+    decoded = _decode_table(content, file, schema)
+    if isinstance(decoded, Finding):
         return None
-    saved = _read_saved(text, file, TableReader(schema, mappings=mappings), None)
-    return None if _has_error([one for one in saved.findings if one.code not in BESIDE_THE_ROWS]) else saved
+    saved = _read_saved(decoded.text, file, TableReader(schema, mappings=mappings), None)
+    if _has_error([one for one in saved.findings if one.code not in BESIDE_THE_ROWS]):
+        return None
+    if decoded.source is None:
+        return saved
+    return replace(saved, lines=[decoded.source.line_of(row) for row in saved.lines])
 
 
 def canonical_csv(
     content: bytes, schema: TableSchema, file: str = "", mappings: Sequence[ColumnMapping] = ()
 ) -> bytes:
     """Convert a file to the canonical form. A file with encoding or layout errors is returned unchanged."""
-    decoded = _decode(content, file)
+    decoded = _decode_table(content, file, schema)
     if isinstance(decoded, Finding):
         return content
-    text, is_utf8 = decoded
+    text, is_utf8, source = decoded
+    as_written = content if source is None else text.encode()
     reader = TableReader(schema, mappings=mappings)
     if is_utf8 and (plain := plain_columns(text, reader)) and read_canonical(plain, file, reader):
-        return content
+        return as_written
     saved = _read_saved(text, file, reader, None)
-    if _has_error(saved.findings) or (is_utf8 and saved.is_canonical):
+    if _has_error(saved.findings):
         return content
+    if is_utf8 and saved.is_canonical:
+        return as_written
     return format_csv([saved.columns, *zip(*saved.columns.values(), strict=True)]).encode()
 
 
@@ -224,6 +269,24 @@ def decode_csv(content: bytes, file: str) -> str | Finding:
     """Decode a file as UTF-8, GB18030 or UTF-16; return a finding if that fails."""
     decoded = _decode(content, file)
     return decoded if isinstance(decoded, Finding) else decoded[0]
+
+
+def table_text(content: bytes | None) -> str:
+    """Return the CSV text of a table in either format; "" if it cannot be decoded."""
+    text = decode_csv(content or b"", "")
+    return as_csv(text) if isinstance(text, str) else ""
+
+
+def _decode_table(content: bytes, file: str, schema: TableSchema) -> _TableText | Finding:
+    decoded = _decode(content, file)
+    if isinstance(decoded, Finding):
+        return decoded
+    text, is_utf8 = decoded
+    source = yaml_table(text)
+    if source is None:
+        return _TableText(text, is_utf8, None)
+    header = [field.name for field in schema.columns_of(())]
+    return _TableText(source.csv_text(header), is_utf8, source)
 
 
 def _decode(content: bytes, file: str) -> tuple[str, bool] | Finding:

@@ -9,14 +9,26 @@ from dataclasses import field
 
 from generator._internal.config.catalogue.chart import DETAIL_HEADING, OTHER_SIDE_HEADING
 from generator._internal.formats.csv_text import format_csv
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.table import WrittenAccount
 from generator._internal.records.csv_file import canonical_csv, saved_table
+from generator._internal.records.stored_files import format_of
 
 _BOM = "\ufeff"
+
+
+@frozen
+class StoredFile:
+    """The bytes of a table's file, its path, and the mappings with which it is read."""
+
+    content: bytes
+    path: str
+    mappings: Sequence[ColumnMapping] = ()
 
 
 @frozen
@@ -30,6 +42,8 @@ class EditableCsv:
     end: str = "\n"
     # By row, the accounts that the file has in columns of their own, which the canonical form lacks.
     accounts: Mapping[int, WrittenAccount] = field(default_factory=dict)
+    # The file that the rows were read from, if it is YAML and must stay so.
+    yaml_file: StoredFile | None = None
 
     @property
     def column(self) -> str:
@@ -81,9 +95,10 @@ def read_rows(
     if column and text.encode() != content and (saved := saved_table(content, schema, file, mappings)):
         rows = _with_written_accounts(rows, header.index(column.name), saved.written_accounts)
         beside = {row: one for row, one in saved.written_accounts.items() if one.is_beside or one.detail}
-    return EditableCsv(
-        schema, header, rows, text.startswith(_BOM), "\r\n" if "\r\n" in text else "\n", beside
-    )
+    is_yaml = yaml_table(decode_or_none(content) or "") is not None
+    yaml_file = StoredFile(content, file, mappings) if is_yaml else None
+    end = "\r\n" if "\r\n" in text else "\n"
+    return EditableCsv(schema, header, rows, text.startswith(_BOM), end, beside, yaml_file)
 
 
 def set_receipts(rows: EditableCsv, cells: Mapping[int, str]) -> bytes:
@@ -121,5 +136,16 @@ def edited_rows(rows: EditableCsv, header: Sequence[str], lines: Iterable[Iterab
 
 
 def written_rows(rows: EditableCsv, lines: Iterable[Iterable[str]]) -> bytes:
-    """Encode ``lines`` (header first) as CSV, with the line ending and byte order mark of ``rows``."""
-    return f"{_BOM if rows.has_mark else ''}{format_csv(lines, rows.end)}".encode()
+    """Encode ``lines`` (header first) in the format, line ending and byte order mark of ``rows``."""
+    content = f"{_BOM if rows.has_mark else ''}{format_csv(lines, rows.end)}".encode()
+    return content if rows.yaml_file is None else in_stored_format(content, rows.yaml_file, rows.schema)
+
+
+def in_stored_format(canonical: bytes, stored: StoredFile, schema: TableSchema) -> bytes:
+    """Return a table in the format of the file that it replaces."""
+    if format_of(stored.path) != "yaml":
+        return canonical
+    # Imported late, because most tables are CSV.
+    from generator._internal.records.edit_yaml import as_yaml
+
+    return as_yaml(canonical, stored.content, schema, stored.path, stored.mappings)

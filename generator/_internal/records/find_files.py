@@ -15,14 +15,20 @@ from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
+from generator._internal.model.item import TABLE_FORMATS
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import MAPPING_FILE, WORDS
 from generator._internal.model.village import Contact, Township, Village
 from generator._internal.records.guest_tables import is_guest
 from generator._internal.records.shown_files import ShownFiles
-from generator._internal.records.source_file import SourceFile
+from generator._internal.records.source_file import SourceFile, read_bytes
 from generator._internal.records.standing_files import further_books, stored_file
-from generator._internal.records.stored_files import COMMITMENT_SUFFIX, CONTENT_README, PARTIES_SUFFIX
+from generator._internal.records.stored_files import (
+    COMMITMENT_SUFFIX,
+    CONTENT_README,
+    PARTIES_SUFFIX,
+    format_of,
+)
 from generator._internal.records.village_file import (
     last_readable,
     neighbour_findings,
@@ -387,8 +393,10 @@ def _item_files(
                 )
             if all(entry.name.endswith(suffix) for entry in entries):
                 return
-        code = "item-must-be-private" if versions[-1].is_private else "item-must-be-public"
-        findings.append(Finding.of(code, Place(display_path), item=versions[-1].title))
+        if is_private:
+            findings.append(Finding.of("item-must-be-public", Place(display_path), item=versions[-1].title))
+        else:
+            findings += _list_folder_findings(entries, item, display_path, config)
         return
     shown = ShownFiles(config.root / LOG)
     # Use the folder in the county's root: the commit hook reads copies, beside which there is no log.
@@ -401,16 +409,40 @@ def _item_files(
             yield SourceFile(entry.path, path, item, entry.name, is_private, shown, books.get(entry.name, ""))
 
 
+def _list_folder_findings(
+    entries: Iterable[os.DirEntry[str]], item: str, display_path: str, config: CountyConfig
+) -> Iterator[Finding]:
+    """Yield the errors of the files, other than totals, in the public folder of an item that lists people."""
+    from generator._internal.records.list_folder import is_known_list, unread_line
+
+    guest = config.catalogue.guest_of(item)
+    has_list = False
+    for entry in entries:
+        if entry.name.endswith(COMMITMENT_SUFFIX):
+            continue
+        path = f"{display_path}/{printable(entry.name)}"
+        read = read_bytes(entry.path, path) if format_of(entry.name) in TABLE_FORMATS else None
+        if not isinstance(read, bytes):
+            yield Finding.of("private-unread-file", Place(path))
+        elif is_known_list(entry.name, read, guest.schema if guest else None):
+            has_list = True
+        else:
+            yield Finding.of("private-unread-file", Place(path, unread_line(entry.name, read)))
+    if has_list:
+        title = config.catalogue.versions[item][-1].title
+        yield Finding.of("item-must-be-private", Place(display_path), item=title)
+
+
 def placed(file: SourceFile, config: CountyConfig) -> SourceFile:
     """Return ``file``, or a copy assigned to another item if the file is a table of that item.
 
     One item's folder may also hold tables of a second item (see ``guest_tables``). The file's columns decide
     between the two.
 
-    Only public CSV files are examined.
+    Only public tables are examined.
     """
     guest = config.catalogue.guest_of(file.item)
-    if guest is None or file.is_private or file.suffix.lower() != "csv":
+    if guest is None or file.is_private or format_of(file.name) not in TABLE_FORMATS or file.is_commitment:
         return file
     content = file.read()
     if isinstance(content, bytes) and is_guest(content, config.catalogue.versions[file.item][-1], guest):
@@ -428,7 +460,8 @@ def stored_table(village_folder: Path, item: str, stem: str, config: CountyConfi
         path = stored_file(village_folder / host.name, stem)
         if path.is_file() and is_guest(path.read_bytes(), host, versions[item][-1]):
             return path
-    return stored_file(village_folder / item, stem)
+    formats = versions[item][-1].formats if item in versions else ()
+    return stored_file(village_folder / item, stem, *formats)
 
 
 def sorted_entries(folder: Path | str) -> list[os.DirEntry[str]]:

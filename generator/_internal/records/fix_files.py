@@ -11,6 +11,7 @@ from generator._internal.records.csv_file import canonical_csv, read_csv
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.source_file import SourceFile
+from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 
 
@@ -50,6 +51,8 @@ def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator
 
 def _can_be_rewritten(resource: Resource) -> bool:
     if resource.item.is_document or resource.findings or resource.table.written is None:
+        return False
+    if format_of(resource.path) != "csv":
         return False
     # The canonical form has no codes or private sub-accounts, to which words.csv may refer.
     if resource.table.written_accounts:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
+from generator._internal.formats.yaml_table import as_csv
 from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -19,7 +20,7 @@ _DAY = lazy_regex(r"\d{1,4}[-/.年]\d\d?[-/.月]\d{1,4}日?|\d\d?[-/月]\d\d?[�
 
 
 def is_guest(content: bytes, host: DisclosureItem, guest: DisclosureItem) -> bool:
-    """Return whether a CSV file in the folder of ``host`` is a table of ``guest``."""
+    """Return whether a table in the folder of ``host`` is a table of ``guest``."""
     first = content[: content.find(b"\n")].split(b",")
     if any(field.role in _SINGLE_ROLES and field.name.encode() in first for field in host.schema.fields):
         return False
@@ -31,7 +32,7 @@ def is_guest(content: bytes, host: DisclosureItem, guest: DisclosureItem) -> boo
     from generator._internal.formats.csv_layout import SEPARATORS, early_rows
 
     try:
-        head = detect_and_decode(content)[1][:_HEAD_CHARACTERS]
+        head = as_csv(detect_and_decode(content)[1])[:_HEAD_CHARACTERS]
     except TextProblem:
         return False
     tables = ([cells for _index, cells in early_rows(head, one)] for one in SEPARATORS if one in head)

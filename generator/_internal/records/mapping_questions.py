@@ -15,7 +15,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.records.committed_grid import grid_by_shape
-from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.csv_file import table_text
 from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.stored_files import possible_paths
 from generator._internal.tables.columns.mapped_direction import direction_of
@@ -100,7 +100,7 @@ def _follows_a_balance(ledger: Resource, ledgers: Sequence[Resource], shown: Sho
 
 
 def _has_headings(content: bytes | None, headings: Iterable[str]) -> bool:
-    return heading_set(headings) in map(heading_set, top_lines(_text(content)))
+    return heading_set(headings) in map(heading_set, top_lines(table_text(content)))
 
 
 def _states_a_balance(table: Table) -> bool:
@@ -116,7 +116,7 @@ def proposals_for(
 ) -> list[Proposal]:
     """Return the mappings that could read a committed ledger, and that agree with the ``given`` answers."""
     try:
-        grid = grid_by_shape(_text(ledger.committed))
+        grid = grid_by_shape(table_text(ledger.committed))
     except TextProblem:
         return []
     schema = ledger.item.schema
@@ -152,8 +152,3 @@ def _published_content(ledger: Resource, shown: ShownFiles) -> bytes | None:
         return ledger.committed
     digest = shown.last(ledger)
     return committed_version(shown.log.parent, ledger.path, digest, possible_paths) if digest else None
-
-
-def _text(content: bytes | None) -> str:
-    text = decode_csv(content or b"", "")
-    return text if isinstance(text, str) else ""

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
+from generator._internal.records.stored_files import format_of
 
 
 def overlap_finding(ledger: Resource, others: Iterable[Resource]) -> Finding | None:
@@ -28,14 +29,19 @@ def without_overlaps(
 ) -> tuple[list[Resource], list[Finding]]:
     """Return the records to keep, and an error for each ledger that is dropped for overlapping.
 
-    A ledger that is already online wins. Otherwise the one with the shorter period wins.
+    A ledger that is already online wins. Otherwise a CSV file wins over YAML, which version 0.6 skipped, and
+    then the shorter period wins.
     """
     longer = [one for one in resources if one.period.kind in one.item.also_covers]
     if not any(overlap_finding(one, resources) for one in longer):
         return list(resources), []
     kept: list[Resource] = []
     findings = []
-    for one in sorted(resources, key=lambda one: (not online(one.unique_path), len(one.period.months))):
+
+    def precedence(one: Resource) -> tuple[bool, bool, int]:
+        return not online(one.unique_path), format_of(one.path) == "yaml", len(one.period.months)
+
+    for one in sorted(resources, key=precedence):
         if finding := overlap_finding(one, kept):
             findings.append(finding)
         else:

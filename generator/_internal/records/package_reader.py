@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import cast
 
 from generator._internal.config.county_config import CountyConfig, mask_digits
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.messages import _, translate_message
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding, Place
@@ -30,7 +31,7 @@ from generator._internal.model.resource import (
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import read_commitment, read_salt
-from generator._internal.records.csv_file import read_as_shown, read_csv
+from generator._internal.records.csv_file import decode_csv, read_as_shown, read_csv
 from generator._internal.records.document_file import read_document, read_published_document
 from generator._internal.records.exact_keys import needs_exact_keys, with_exact_keys
 from generator._internal.records.find_files import VillageFiles, list_files, placed
@@ -80,7 +81,7 @@ class PackageReader:
         seen: dict[tuple[str, str], SourceFile] = {}
         files = [(one, placed(one, self._config)) for one in self._records(village, listing.files, findings)]
         if len({(file.item, file.stem) for _listed, file in files}) < len(files):
-            files.sort(key=lambda pair: not self._shown.online(pair[0].display_path))
+            files.sort(key=lambda pair: self._precedence(pair[0]))
         for listed, file in files:
             # A period must be unique both in its folder, by which the publication log identifies a record,
             # and in its item, by which the site does. The two differ when items share a folder.
@@ -97,6 +98,11 @@ class PackageReader:
             else:
                 resources.append(resource)
         resources = self._with_commitments(village, resources, listing.commitments, findings)
+        if any(format_of(one.path) == "yaml" and not one.item.is_document for one in resources):
+            from generator._internal.records.yaml_copies import without_yaml_copies
+
+            resources, copies = without_yaml_copies(resources, self._shown.online)
+            findings += copies
         resources, overlaps = without_overlaps(resources, self._shown.online)
         findings += overlaps
         resources = [with_stated_books(one, self._shown) for one in self._as_shown(resources, listing.files)]
@@ -139,6 +145,10 @@ class PackageReader:
             words,
             self._skipped(listing, resources) if findings and self._reads_tables else (),
         )
+
+    def _precedence(self, file: SourceFile) -> tuple[bool, bool]:
+        """Return a key by which a file that is online comes first, and a CSV file before a YAML file."""
+        return not self._shown.online(file.display_path), format_of(file.name) == "yaml"
 
     def _assign_mappings(self, saved: SourceFile, files: Iterable[SourceFile]) -> list[Finding]:
         """Give each file its item's mappings, and return the error in mappings.yaml, if it has one."""
@@ -231,6 +241,8 @@ class PackageReader:
                     table, parts, notes = document
                     resources[index] = replace(one, table=table, parts=parts, findings=tuple(notes))
                 continue
+            if _format_errors(one.item, content, file):
+                continue
             found = read_as_shown(content, one.path, self._table_reader(one.item, file), one.village)
             # The publication log identifies a list of persons by its commitment (salted hash). Accept the
             # lenient reading only if it matches that hash, and so is what was published.
@@ -318,7 +330,9 @@ class PackageReader:
 
                 # Use the paths in the county's root: the commit hook reads temporary copies, from which the
                 # publication log cannot be found.
-                standing = standing_file(self._config.root / file.display_path for file in twins)
+                paths = [self._config.root / file.display_path for file in twins]
+                usual_format = suffix_of(self._config.catalogue.versions[twins[0].item][-1])
+                standing = standing_file(paths, usual_format)
                 twins.sort(key=lambda file: file.name != standing.name)
                 findings += (duplicate_finding(file, twins[0], self._config) for file in twins[1:])
             yield twins[0]
@@ -380,6 +394,8 @@ class PackageReader:
         if item.is_document:
             head, parts = self._document_readers(item, content, file.display_path)
             return read_document(content, file.display_path, head, parts, file.parse_yaml)
+        if errors := _format_errors(item, content, file):
+            return Table.empty(item.schema), {}, errors
         table, findings = read_csv(content, file.display_path, self._table_reader(item, file), village)
         if any(finding.is_error for finding in findings):
             from generator._internal.records.misnamed_files import income_statement_finding
@@ -416,6 +432,23 @@ class PackageReader:
 def _content(file: SourceFile) -> bytes:
     content = file.read()
     return content if isinstance(content, bytes) else b""
+
+
+def _format_errors(item: DisclosureItem, content: bytes, file: SourceFile) -> list[Finding]:
+    """Return the errors of a table whose content is not in the format that its suffix states."""
+    text = decode_csv(content, file.display_path)
+    if isinstance(text, Finding):
+        return []
+    if format_of(file.name) == "yaml":
+        # Imported late, because most tables are CSV.
+        from generator._internal.records.yaml_file import yaml_errors
+
+        return yaml_errors(text, file.display_path)
+    if yaml_table(text) is None:
+        return []
+    suffix = item.formats[-1]
+    advice = _("Its content is YAML, but its name ends in .csv")
+    return [Finding.of("file-type", Place(file.display_path), item=item.title, suffix=suffix, advice=advice)]
 
 
 def _party_file(file: SourceFile) -> PartyFile:

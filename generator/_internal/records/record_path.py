@@ -11,14 +11,14 @@ from generator._internal.config.permissions import BANK_MARKS
 from generator._internal.messages import _, translate_term
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.frozen import frozen
-from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.model.item import TABLE_FORMATS, DisclosureItem, TableSchema
 from generator._internal.model.mapped_item import mapped_item
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import MAPPING_FILE, WORDS
 from generator._internal.records.find_files import COUNTY
 from generator._internal.records.guest_tables import is_guest
 from generator._internal.records.standing_files import logged_file, logged_path
-from generator._internal.records.stored_files import format_of, record_stem
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, format_of, record_stem
 
 _NO_SCHEMA = TableSchema(())
 _REGISTER = "publications.csv"
@@ -140,7 +140,9 @@ def _village_ledger(item: DisclosureItem, folder: str, config: CountyConfig) -> 
 
 def _with_guest(subject: RecordPath, config: CountyConfig) -> RecordPath:
     item, path = subject.item, subject.path
-    if item is None or not config.catalogue.guest_of(item.name) or not path.lower().endswith(".csv"):
+    if item is None or not config.catalogue.guest_of(item.name):
+        return subject
+    if format_of(path) not in TABLE_FORMATS or path.endswith(COMMITMENT_SUFFIX):
         return subject
     # A file in the private folder is always a list of persons, whatever its headings are.
     if item.is_private and not path.startswith(f"{config.display_path(config.settings.content)}/"):

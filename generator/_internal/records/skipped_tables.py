@@ -7,6 +7,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Resource, SkippedTable, publishable
@@ -34,7 +36,7 @@ def skipped_tables(
     """Yield the periods in which the unread public ``files`` may hold money that ``resources`` lack."""
     for file in files:
         # A symlink may lead out of the county, so only its name is used.
-        is_text = format_of(file.name) in _TEXTS and not Path(file.path).is_symlink()
+        is_text = not Path(file.path).is_symlink() and _has_rows(file)
         name = placed(file, config).item if is_text and file.item else file.item
         versions = config.catalogue.versions.get(name or LEDGER)
         if not versions or not _gives_a_balance(versions[-1]):
@@ -47,6 +49,15 @@ def skipped_tables(
         else:
             periods = _periods_by_name(file, item)
         yield from (SkippedTable(item.name, period) for period in periods)
+
+
+def _has_rows(file: SourceFile) -> bool:
+    """Return whether a file is a text that the table reader can try."""
+    suffix = format_of(file.name)
+    if suffix != "yaml":
+        return suffix in _TEXTS
+    content = file.read()
+    return isinstance(content, bytes) and yaml_table(decode_or_none(content) or "") is not None
 
 
 def _gives_a_balance(item: DisclosureItem) -> bool:

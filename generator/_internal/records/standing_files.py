@@ -10,7 +10,7 @@ from pathlib import Path
 from generator._internal.config.county_config import mask_digits
 from generator._internal.git.file_versions import committed_version
 from generator._internal.model.book_kinds import OwnerKind, owner_kind
-from generator._internal.model.item import FORMATS
+from generator._internal.model.item import FORMATS, TABLE_FORMATS
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import BOOK_SLUG
 from generator._internal.records.shown_files import ShownFiles
@@ -25,7 +25,7 @@ from generator._internal.records.stored_files import (
 )
 
 
-def stored_records(folder: Path, formats: Sequence[str] = ("csv",)) -> dict[str, Path]:
+def stored_records(folder: Path, formats: Sequence[str] = TABLE_FORMATS) -> dict[str, Path]:
     """Return the file of each record in ``folder``, keyed and sorted by canonical name, such as 2026-10."""
     found: dict[str, Path] = {}
     paths = [path for suffix in formats for path in stored_files(folder, suffix)]
@@ -33,16 +33,16 @@ def stored_records(folder: Path, formats: Sequence[str] = ("csv",)) -> dict[str,
     for path in paths:
         stem = record_key(books.get(path.name, path.name))
         if stem != path.name and found.setdefault(stem, path) != path:
-            found[stem] = standing_file((found[stem], path))
+            found[stem] = standing_file((found[stem], path), formats[0])
     return dict(sorted(found.items()))
 
 
 def stored_file(folder: Path, stem: str, *formats: str) -> Path:
     """Return the existing file of a record, however it is named, or else the path for a new file.
 
-    ``formats`` are the suffixes that the item accepts. The default is CSV.
+    ``formats`` are the suffixes that the item accepts. The default is those of a public table.
     """
-    formats = formats or ("csv",)
+    formats = formats or TABLE_FORMATS
     return stored_records(folder, formats).get(stem, folder / f"{stem}.{formats[0]}")
 
 
@@ -63,10 +63,13 @@ def further_books(folder: Path, names: Sequence[str]) -> dict[str, str]:
         books = {name: book for name, book in files.items() if book != canonical_path(name)}
         if not books:
             continue
-        online = {name for name, book in books.items() if _online_digest(folder / book)}
-        rest = [folder / name for name in files if name not in online and format_of(name) == "csv"]
+        online = {name for name, book in books.items() if _is_online(folder / book)}
+        tables = [name for name in files if format_of(name) in TABLE_FORMATS]
+        rest = [folder / name for name in tables if name not in online]
         first = standing_file(rest) if rest[1:] else next(iter(rest), None)
-        found |= {name: book for name, book in books.items() if first is None or book != files[first.name]}
+        # A book may have a file in each format, and these are duplicates of each other.
+        first_book = record_key(files[first.name]) if first else ""
+        found |= {name: book for name, book in books.items() if record_key(book) != first_book}
     return found
 
 
@@ -91,7 +94,7 @@ def logged_path(root: Path, path: str) -> str:
     canonical = canonical_path(path)
     if canonical == path or not book_in_name(path):
         return canonical
-    if _online_digest(root / book_path(path)):
+    if _is_online(root / book_path(path)):
         return book_path(path)
     return logged_paths(root, [path, *_of_period(root, canonical)])[path]
 
@@ -128,19 +131,30 @@ def path_on_disk(root: Path, path: str) -> str:
     return f"{folder}/{mask_digits(file.name)}" if file and file.name != name else path
 
 
-def standing_file(twins: Iterable[Path]) -> Path:
-    """Choose among files of the same record: the published one, or else the most canonically named."""
+def standing_file(twins: Iterable[Path], usual_format: str = "csv") -> Path:
+    """Choose among files of the same record: the published one, or else the most canonically named.
+
+    A table in another format than ``usual_format`` comes after all that have it, whatever their names are:
+    version 0.6 read the CSV file, and skipped the YAML.
+    """
 
     def rank(path: Path) -> tuple[object, ...]:
         name = path.name
         suffix = format_of(path.name)
-        unusual = canonical_path(name) != name, suffix != "yaml", path.suffix != f".{suffix}"
+        is_skipped = usual_format == "csv" and suffix != "csv"
+        unusual = canonical_path(name) != name, suffix != usual_format, path.suffix != f".{suffix}"
         # A file that names no book can have no other place. The village's book comes before a group's.
         book = book_in_name(path.as_posix())
         is_of_group = owner_kind(book.get("entity", "")) is OwnerKind.GROUP
-        return not _was_published(path), bool(book), is_of_group, *unusual, len(name), name
+        return not _was_published(path), is_skipped, bool(book), is_of_group, *unusual, len(name), name
 
     return min(twins, key=rank)
+
+
+def _is_online(path: Path) -> bool:
+    """Return whether the table with the canonical ``path`` is online, in either format."""
+    others = (path.with_suffix(f".{suffix}") for suffix in TABLE_FORMATS)
+    return any(map(_online_digest, {path, *others}))
 
 
 def _online_digest(path: Path) -> str:

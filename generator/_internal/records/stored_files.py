@@ -22,7 +22,7 @@ from generator._internal.model.book_kinds import (
     group_number,
     owner_kind,
 )
-from generator._internal.model.item import FORMATS
+from generator._internal.model.item import FORMATS, TABLE_FORMATS
 from generator._internal.model.period import read_stem, stem_of
 from generator._internal.model.resource import BOOK_SLUG
 
@@ -106,7 +106,7 @@ def book_in_name(path: str) -> Mapping[str, str]:
 @lru_cache(maxsize=4_096)
 def _read_book(name: str) -> Mapping[str, str]:
     stem, suffix = _read_name(name)
-    if not stem or name == stem + suffix or format_of(name) != "csv":
+    if not stem or name == stem + suffix or format_of(name) not in TABLE_FORMATS:
         return {}
     from generator._internal.formats.cells.book_names import name_in_titles, names_a_statement
 
@@ -145,7 +145,8 @@ def book_key(path: str) -> str:
     return record_key(book_path(path))
 
 
-def stored_files(folder: Path, suffix: str = "csv", pattern: str = "*.*") -> list[Path]:
-    """Return the files of one format in ``folder``, in the order of their periods."""
-    found = (path for path in folder.glob(pattern) if format_of(path.name) == suffix)
+def stored_files(folder: Path, suffix: str = "", pattern: str = "*.*") -> list[Path]:
+    """Return the files of one format in ``folder``, or else its tables, in the order of their periods."""
+    formats = (suffix,) if suffix else TABLE_FORMATS
+    found = (path for path in folder.glob(pattern) if format_of(path.name) in formats)
     return sorted(found, key=lambda path: (path.parent, f"{record_stem(path.name)}.", path.name))

@@ -12,6 +12,7 @@ from itertools import zip_longest
 from generator._internal.formats.cells.header_names import SERIAL, Vocabulary
 from generator._internal.formats.csv_layout import find_heading
 from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.yaml_table import as_csv
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.system.lazy_regex import lazy_regex
@@ -24,13 +25,15 @@ def is_count(field: Field) -> bool:
     return field.unit in COUNTED_UNITS or field.role == "count"
 
 
-def totals_rows(content: bytes, schema: TableSchema) -> list[list[tuple[Field | None, str]]] | None:
+def totals_rows(
+    content: bytes, schema: TableSchema, *, lead_heading: str = ""
+) -> list[list[tuple[Field | None, str]]] | None:
     """Return the non-empty cells of each row with their fields; None if this is not a table of totals.
 
     In a table of totals, every heading belongs to ``schema``, and one column counts households or persons.
-    The header row is returned empty.
+    The header row is returned empty. ``lead_heading`` is a further heading for the column of subsidies.
     """
-    text = decode_or_none(content) or ""
+    text = as_csv(decode_or_none(content) or "")
     try:
         # A row with 212户 and a mistyped amount has no plain figure, and must not pass for the heading.
         separator, start = find_heading(_COUNTED_UNIT.sub("", text)) or (",", 0)
@@ -38,6 +41,9 @@ def totals_rows(content: bytes, schema: TableSchema) -> list[list[tuple[Field | 
     except csv.Error:
         return None
     labels = [label.strip() for label in rows[start]] if rows else []
+    if lead_heading:
+        lead = schema.name_of("lead") or ""
+        labels = [lead if label.lower() == lead_heading else label for label in labels]
     rows[start : start + 1] = [[]]
     fields = list(map(Vocabulary(schema).field_called, labels))
     unknown = {label for label, field in zip(labels, fields, strict=True) if field is None}

@@ -10,7 +10,7 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.column_mapping import ColumnMapping, shared_answers, with_shared
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import MAPPING_FILE, Resource
-from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.csv_file import table_text
 from generator._internal.records.mapping_file import ItemMappings, read_mappings
 from generator._internal.records.source_file import read_bytes
 from generator._internal.records.village_file import last_readable
@@ -54,8 +54,7 @@ def _saved_for(content: bytes, mappings: Sequence[ColumnMapping]) -> ColumnMappi
     # The full table reader is slow to load, and villages without mappings may not need it.
     from generator._internal.tables.columns.mapped_headings import matching, top_lines
 
-    text = decode_csv(content, "")
-    return matching(top_lines(text), mappings) if isinstance(text, str) else None
+    return matching(top_lines(table_text(content)), mappings)
 
 
 def item_mappings(config: CountyConfig, folder: str, item: str) -> Sequence[ColumnMapping]:

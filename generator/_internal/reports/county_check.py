@@ -40,7 +40,7 @@ from generator._internal.system.parallel_map import parallel_map
 from generator._internal.system.relative_paths import is_below
 
 _Findings = TypeVar("_Findings", FindingStore, FindingDicts)
-_ABOUT_PEOPLE = ("header-personal", "private-person-list")
+_ABOUT_PEOPLE = ("header-personal", "private-person-list", "private-unread-file")
 # Returns the readings of a village's records. The code of the pages does that, and is in a higher layer.
 ReadRecords = Callable[[CheckedVillage], list[Reading]]
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.csv_text import split_table
+from generator._internal.formats.yaml_table import as_csv
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.records.document_keys import field_for, main_list, names_list, outer_field
 from generator._internal.records.record_path import RecordPath
@@ -18,7 +19,9 @@ def record_words(text: str, subject: RecordPath) -> FileWords:
     """Return the spellings in ``text``, the content of the file ``subject``."""
     parts = subject.item.parts if subject.item else {}
     words = FileWords(subject.schema, parts)
-    if format_of(subject.path) == "csv":
+    if subject.item is not None and not subject.item.is_document:
+        _add_table(words, as_csv(text), subject.schema)
+    elif format_of(subject.path) == "csv":
         _add_table(words, text, parts.get(main_list(parts), subject.schema))
         if parts:
             _add_labels(words, text, subject.schema, parts)

@@ -10,6 +10,7 @@ from generator._internal.model.book_kinds import OwnerKind, owner_identity
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
 from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.stored_files import format_of
 from generator._internal.subjects.finance.books import Book
 from generator._internal.subjects.finance.ledger_file import LedgerFile
 from generator._internal.subjects.finance.repeated_books import BookFigures, repeats
@@ -20,12 +21,13 @@ _Filed = tuple[Resource, BookFigures]
 def repeated_files(files: Sequence[Resource], shown: Container[Resource]) -> dict[str, Finding]:
     """Return an error for each of a period's ``files`` that repeats another, or is a bank's statement.
 
-    Of two files, the copy is the one that is not published yet, or else the one whose slug sorts later.
+    Of two files, the copy is the one that is not published yet, or else the one in YAML, or else the one
+    whose slug sorts later.
     """
     findings = {}
     by_owner: dict[str, list[_Filed]] = {}
     ledgers = [one for one in files if one.table.schema.book_fields and not one.is_held_back]
-    for ledger in sorted(ledgers, key=lambda one: (one not in shown, _is_statement(one), one.slug)):
+    for ledger in sorted(ledgers, key=lambda one: (one not in shown, _is_statement(one), *_rank(one))):
         books = list(_books(ledger))
         originals = (
             other
@@ -43,6 +45,10 @@ def repeated_files(files: Sequence[Resource], shown: Container[Resource]) -> dic
             for figures in books:
                 by_owner.setdefault(_owner_key(figures.book), []).append((ledger, figures))
     return findings
+
+
+def _rank(ledger: Resource) -> tuple[bool, str]:
+    return format_of(ledger.path) == "yaml", ledger.slug
 
 
 def _owner_key(book: Book) -> str:
@@ -83,6 +89,7 @@ def _is_statement(ledger: Resource) -> bool:
 
     text = decode_csv(ledger.committed or b"", ledger.path)
     lines = text.splitlines() if isinstance(text, str) else []
+    # In YAML, these are the key above the list, and comments.
     above = lines[: min(ledger.table.lines, default=1) - 1]
     # A header has many cells, and one of them may be the number of the bank's slip.
     titles = [line for line in above if "," not in line.strip(", ")]

@@ -28,15 +28,15 @@ from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import N_, _, for_user, translate_term
 from generator._internal.messages.languages import ASKED, ENGLISH
 from generator._internal.model.english_names import english_columns, english_names
-from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.period import Period
 from generator._internal.programs.server_user import require_owner
 from generator._internal.records.committed_grid import committed_tables
-from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.csv_file import table_text
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.source_file import SourceFile
 from generator._internal.records.standing_files import stored_file
+from generator._internal.records.stored_files import format_of
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.tables.accounts.account_columns import heading_of_accounts
 from generator._internal.tables.heading.split_tables import row_texts
@@ -151,7 +151,7 @@ def short_form(
     if not item.is_ledger:
         return format_csv([_names(fields, schema, words)])
     least = [f for f in fields if f.role in _LEDGER_ROLES or (f.is_required and not f.default)]
-    ledgers = [file for file in files if file.item == item.name and file.suffix.lower() == "csv"]
+    ledgers = [file for file in files if file.item == item.name and format_of(file.name) in item.formats]
     latest = _heading(max(ledgers, key=lambda file: f"{file.stem}."), schema) if ledgers else []
     return format_csv([latest if len(latest) > len(least) else _names(least, schema, words)])
 
@@ -159,10 +159,8 @@ def short_form(
 def _heading(file: SourceFile, schema: TableSchema) -> list[str]:
     """Return the headings of a table as its clerk wrote them, without that of attached receipts."""
     content = file.read()
-    text = decode_csv(content, "") if isinstance(content, bytes) else ""
+    text = table_text(content) if isinstance(content, bytes) else ""
     vocabulary = Vocabulary(schema)
-    if isinstance(text, Finding):
-        return []
     try:
         grid, tables = committed_tables(text, vocabulary)
     except TextProblem:

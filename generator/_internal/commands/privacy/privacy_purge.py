@@ -59,7 +59,7 @@ from generator._internal.system.relative_paths import is_below
 
 _MAX_LISTED = 8
 _PUSH = ("git push --force --all", "git push --force --tags")
-_NO_KIND = ("unreadable", "allowance-unused")
+_NO_KIND = ("unreadable", "unread-file", "allowance-unused")
 _KINDS = (*(kind for kind in KINDS if kind not in _NO_KIND), "name", "other")
 
 

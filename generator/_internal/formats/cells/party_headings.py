@@ -11,6 +11,8 @@ PAYER = 4
 PLACES = (0, 1, 2, 0, 0)
 # Beside a column of votes, this heading means a political party, and not a party to a payment.
 POLITICAL_PARTY = "party"
+# English has one word for the name of a person (姓名) and of a thing (名称).
+ANY_NAME = "name"
 _SIGNED = "(?:姓名|名称|全称|签字|签名|签章|审签|name)?"
 _WHO = "(?:人|单位|方|户名)(?:[或/、及]?(?:单位|个人|人))?"
 _BOTH_SIDES = lazy_regex(

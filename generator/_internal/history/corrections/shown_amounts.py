@@ -17,7 +17,7 @@ from generator._internal.checks.arithmetic.derived_amounts import Amounts
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.derived_cells import complete_as_shown
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.diff.file_diff import FileChanges, Tables, compare_read
+from generator._internal.diff.file_diff import FileChanges, Tables, compare_read, is_table
 from generator._internal.diff.text_table import CompareProblem, TextTable
 from generator._internal.history.logged_lines import LoggedLine, is_held_back, logged_lines
 from generator._internal.history.public_versions import (
@@ -40,7 +40,6 @@ from generator._internal.records.mapping_versions import (
 )
 from generator._internal.records.record_path import RecordPath, shown_subject
 from generator._internal.records.row_doubts import PUNCTUATION
-from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 from generator._internal.records.unnamed_books import with_books
 
@@ -188,7 +187,7 @@ class ShownAmounts:
         folder = self._config.display_path(self._config.settings.content / self._package.village.folder)
         for record, content in self._files(items, line):
             subject = shown_subject(f"{folder}/{record}", self._config).holding(content)
-            if subject.item is not None and format_of(record) == "csv":
+            if subject.item is not None and is_table(subject):
                 if id(subject.item) not in readers:
                     readers[id(subject.item)] = TableReader(subject.item.schema)
                 reader = readers[id(subject.item)]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from enum import StrEnum
 from pathlib import Path
 
@@ -17,6 +18,7 @@ from generator._internal.importer.staging.table_csv import (
     header_of,
     parse_table_rows,
 )
+from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.entry_mark import REMARKS, has_mark, without_mark
 from generator._internal.model.frozen import frozen
 from generator._internal.records.csv_file import canonical_csv
@@ -39,13 +41,17 @@ class ImportState(StrEnum):
 
 @frozen
 class TargetFile:
-    """The file of a draft: absolute ``path``, ``display_path`` as findings name it, its new ``content``."""
+    """The file of a draft: absolute ``path``, ``display_path`` as findings name it, its new ``content``.
+
+    The content of a table is canonical CSV. It is converted to the format of its file when it is stored.
+    """
 
     path: Path
     display_path: str
     content: bytes
     state: ImportState
     difference: RowsDiff = NO_DIFFERENCE
+    mappings: Sequence[ColumnMapping] = ()
 
 
 def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
@@ -81,8 +87,8 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
         return TargetFile(path, display_path, content, ImportState.NEW)
     changes = difference(draft.item.schema, _unmarked(before or [], draft), draft.rows, draft.item)
     if existing == content or (before is not None and not changes):
-        return TargetFile(path, display_path, content, ImportState.SAME)
-    return TargetFile(path, display_path, content, ImportState.DIFFERENT, changes)
+        return TargetFile(path, display_path, content, ImportState.SAME, mappings=mappings)
+    return TargetFile(path, display_path, content, ImportState.DIFFERENT, changes, mappings)
 
 
 def _unmarked(rows: list[Row], draft: ParsedTable) -> list[Row]:

@@ -11,6 +11,7 @@ from generator._internal.records.csv_file import read_csv
 from generator._internal.records.edit_csv import read_rows, written_rows
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 
 
@@ -41,6 +42,7 @@ def shorten_county(config: CountyConfig) -> Iterator[tuple[str, bytes]]:
             if (
                 before
                 and resource.table.written is None
+                and format_of(resource.path) == "csv"
                 and not resource.is_held_back
                 and cells.get(resource.path)
             ):

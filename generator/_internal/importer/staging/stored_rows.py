@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.importer.staging.table_csv import Row, csv_content, header_of, parse_table_rows
 from generator._internal.model.item import TableSchema
 from generator._internal.model.resource import Resource
@@ -45,7 +47,9 @@ def as_sheet(content: bytes, file: str, village: Village, config: CountyConfig) 
     record = parse_record_path(file, config).holding(content)
     rows = stored_rows(content, file, village, config)
     if not rows:
-        return content
+        source = yaml_table(decode_or_none(content) or "")
+        header = [field.name for field in record.schema.columns_of(())]
+        return content if source is None else source.csv_text(header).encode()
     canonical = canonical_csv(content, record.schema, file, mappings_of(record))
     return csv_content(record.schema, rows, header_of(canonical))
 

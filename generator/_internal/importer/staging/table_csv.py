@@ -12,6 +12,7 @@ from generator._internal.diff.manual_changes import MONEY_ROLES, find_manual_cha
 from generator._internal.diff.table_diff import CellChange, TableDiff, compare_tables
 from generator._internal.diff.text_table import CompareProblem, TextTable, table_of
 from generator._internal.formats.csv_text import format_csv
+from generator._internal.formats.yaml_table import as_csv
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
@@ -86,7 +87,7 @@ def parse_table_rows(
 def header_of(content: bytes) -> Row:
     """Return the first row of a table's bytes, () where it cannot be read."""
     try:
-        return tuple(next(csv.reader(io.StringIO(content.decode("utf-8-sig"), newline="")), ()))
+        return tuple(next(csv.reader(io.StringIO(as_csv(content.decode("utf-8-sig")), newline="")), ()))
     except (UnicodeDecodeError, csv.Error):
         return ()
 

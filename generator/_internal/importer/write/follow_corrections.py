@@ -178,8 +178,9 @@ def _follow_up_table(
         for text in (resource.committed, carried.content)
     )
     path = stored_table(config.settings.content / resource.village.folder, item.name, draft.stem, config)
+    changes = difference(item.schema, old, new, item)
     target = TargetFile(
-        path, resource.path, carried.content, ImportState.DIFFERENT, difference(item.schema, old, new, item)
+        path, resource.path, carried.content, ImportState.DIFFERENT, changes, resource.mappings
     )
     table = ImportedTable(
         cause.file, draft, target, ImportState.REPLACED if is_written else ImportState.DIFFERENT

@@ -11,8 +11,10 @@ from itertools import combinations, islice
 
 from generator._internal.checks.arithmetic.balances import RunningBalance, flows_of
 from generator._internal.checks.arithmetic.derived_amounts import derivable_columns
+from generator._internal.config.yaml_reader import read_spans
 from generator._internal.formats.cells.text_file import detect_and_decode
 from generator._internal.formats.csv_text import rows_as_written, split_table
+from generator._internal.formats.yaml_table import YamlTable, yaml_table
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import known_sum
@@ -86,6 +88,9 @@ def _repeatable(table: Resource) -> Iterator[Decimal | None]:
 
 def _numbers(text: str) -> Iterator[tuple[int, int, str]]:
     """Yield each number in the cells of ``text``, after its row and its offset."""
+    if table := yaml_table(text):
+        yield from _yaml_numbers(text, table)
+        return
     split = split_table(text)
     start = 0
     for line, (cells, _source) in enumerate(rows_as_written(text, split[0]) if split else (), 1):
@@ -94,6 +99,16 @@ def _numbers(text: str) -> Iterator[tuple[int, int, str]]:
             start = text.index(piece, start)
             yield from ((line, start + match.start(), match[0]) for match in _NUMBER.finditer(piece))
             start += len(piece)
+
+
+def _yaml_numbers(text: str, table: YamlTable) -> Iterator[tuple[int, int, str]]:
+    """Yield each number in the values of a YAML table, after the line of its entry and its offset."""
+    spans, _comments = read_spans(text)
+    for index, entry in enumerate(table.entries):
+        for key in entry:
+            if span := spans.get((*table.entry_path(index), key)):
+                numbers = _NUMBER.finditer(text, span.start + len(key), span.end)
+                yield from ((table.entry_line(index), number.start(), number[0]) for number in numbers)
 
 
 def _edited(text: str, edits: Sequence[_Edit]) -> str:

@@ -18,7 +18,7 @@ def write_tables(report: ImportReport, config: CountyConfig) -> None:
     valid = [table for table in (*report.placed, *report.following) if table.is_sound]
     for table in valid:
         if table.state != ImportState.SAME:
-            write_atomic(table.target.path, table.target.content)
+            write_atomic(table.target.path, table.file_content())
         if table.parties is not None:
             write_atomic(table.parties.path, table.parties.content)
     write_register_lines([*valid, *report.nothing], config)

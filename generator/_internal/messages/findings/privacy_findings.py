@@ -130,6 +130,18 @@ KINDS: dict[str, Wording] = {
         MOVE_LIST,
         at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
+    "unread-file": Wording(
+        N_(
+            "This file could not be read as a table of totals, and no other file is allowed in this item's "
+            "public folder"
+        ),
+        N_(
+            "Write subsidy totals as CSV or as a YAML list of entries, with the columns scheme (not name), "
+            "households and amount. To publish a list of recipients, save it outside the repository as CSV "
+            "or Excel, and run cunwu import --display FILE"
+        ),
+        at_desk=N_("The table does not need to be changed; report this to the county"),
+    ),
     "party-column": Wording(
         N_(
             "A column that names private individuals, such as payees, cannot be committed to the public repository, because names cannot be removed from its history"

@@ -841,6 +841,14 @@ RECORDS: dict[str, Wording] = {
         N_("Delete it; put content beginning with ! in quotation marks"),
         example="notice/2026-02-20.yaml 第 3 行",
     ),
+    "yaml-table": Wording(
+        N_("This cannot be read as a table: {what}"),
+        N_(
+            "Write one list, alone or under one key. Begin each entry on a new line with “- ”, and give it "
+            "one “column: value” for each cell. You can also save the table as CSV"
+        ),
+        example="finance/2026-02.yaml 第 4 行 | what=这一条没有栏目名",
+    ),
     "yaml-depth": Wording(
         N_("The content is nested too deeply"),
         N_("Check the indentation"),

@@ -24,6 +24,7 @@ from generator._internal.formats.text_piece import (
     unreadable,
     with_location,
 )
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.model.site import AFTER
 from generator._internal.privacy.detectors.masking import may_need_mask
 from generator._internal.privacy.detectors.prefilter import is_suspicious, may_match
@@ -39,7 +40,7 @@ from generator._internal.privacy.extractors.json_text import (
 from generator._internal.privacy.extractors.markdown_text import read_as_shown, read_markdown
 from generator._internal.privacy.extractors.titles import has_telling_name, name_title, with_titles
 from generator._internal.privacy.extractors.wrapped_text import read_wrapped, wrapped_paragraphs
-from generator._internal.privacy.extractors.yaml_text import read_yaml_masks, read_yaml_text
+from generator._internal.privacy.extractors.yaml_text import read_yaml_masks, read_yaml_rows, read_yaml_text
 from generator._internal.system.program_files import is_program_file
 
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
@@ -171,10 +172,14 @@ def extract_text(
     elif suffix in _MARKDOWN:
         yield from read_markdown(text)
     elif suffix in ("csv", "tsv"):
-        if has_telling_name(name, text) or may_match(text) or may_mask_table(text):
+        if _may_hold_hits(name, text):
             yield from read_csv_cells(text, is_tsv=suffix == "tsv")
         elif "*" in text:
             yield from read_masks(text, is_tsv=suffix == "tsv")
+    elif suffix in ("yaml", "yml") and (table := yaml_table(text)):
+        rows = table.csv_text()
+        if "#" in text or "*" in rows or _may_hold_hits(name, rows):
+            yield from read_yaml_rows(text, table)
     elif suffix in ("yaml", "yml"):
         plain = _without_digests(text)
         if "\\" in text or name_title(name) or may_match(plain) or may_need_mask(plain):
@@ -185,6 +190,11 @@ def extract_text(
         yield from read_wrapped(text) if suffix == "txt" else lines_of(text)
     elif suffix == "txt":
         yield from wrapped_paragraphs(text)
+
+
+def _may_hold_hits(name: str, table: str) -> bool:
+    """Return whether a detector may find something in the CSV text of a table."""
+    return has_telling_name(name, table) or may_match(table) or may_mask_table(table)
 
 
 def _without_digests(text: str) -> str:

@@ -9,7 +9,9 @@ from typing import Any
 
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlText
-from generator._internal.formats.text_piece import Extracted, Piece, lines_of
+from generator._internal.formats.csv_layout import labels_of
+from generator._internal.formats.text_piece import Extracted, Piece, Row, lines_of
+from generator._internal.formats.yaml_table import YamlTable
 from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -35,6 +37,30 @@ def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml)
                 yield Piece(plain, number, column_of(plain))
     else:
         yield from _values(document.value, (), None, document, lines, block_lines)
+    yield from _comments(lines, block_lines)
+
+
+def read_yaml_rows(text: str, table: YamlTable) -> Iterator[Extracted]:
+    """Yield the rows that the same table has in CSV, but with the lines of ``text``; then its comments."""
+    lines = text.split("\n")
+    block_lines: set[int] = set()
+    if table.title:
+        yield Row((Piece(table.title, table.line_of(1)),))
+    labels = dict(zip(table.keys, labels_of(table.keys), strict=True))
+    if labels:
+        yield Row(tuple(Piece(label, table.line_of(table.header_row, key)) for key, label in labels.items()))
+    for row, entry in enumerate(table.entries, table.header_row + 1):
+        pieces = [
+            _scalar(entry[key], table.line_of(row, key), label or None, lines, block_lines)
+            for key, label in labels.items()
+            if entry.get(key)
+        ]
+        if pieces:
+            yield Row(tuple(pieces))
+    yield from _comments(lines, block_lines)
+
+
+def _comments(lines: list[str], block_lines: set[int]) -> Iterator[Piece]:
     for number, line in enumerate(lines, start=1):
         start = comment_start(line)
         if start < len(line) and number not in block_lines:

@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
+from generator._internal.config.yaml_edit import with_entries
 from generator._internal.formats.csv_text import format_csv, rows_as_written, split_table
 from generator._internal.formats.decode_text import decode_or_none, encoded_like
 from generator._internal.formats.text_piece import Piece
+from generator._internal.formats.yaml_table import YamlTable, yaml_table
 from generator._internal.model.item import FORMATS
 from generator._internal.privacy.detectors.masking import NO_OFFICES, IsAllowed, masked_cells
 from generator._internal.privacy.detectors.named_facts import TITLE
@@ -32,6 +34,8 @@ def masked_file(
     text = text.removeprefix(_BOM)
     if suffix == "csv":
         masked = _masked_csv(name, text, is_allowed, offices)
+    elif suffix == "yaml" and (table := yaml_table(text)):
+        masked = _masked_yaml_table(name, text, table, is_allowed, offices)
     else:
         masked = masked_document(name, text, is_allowed, offices)
     if masked is None or masked == text:
@@ -68,6 +72,24 @@ def _masked_csv(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[
         line = format_csv([masked], "\r\n", separator=separator).removesuffix("\r\n")
         output.append(line + source[len(source.rstrip("\r\n")) :])
     return "".join(output)
+
+
+def _masked_yaml_table(
+    name: str, text: str, table: YamlTable, is_allowed: IsAllowed, offices: frozenset[str]
+) -> str | None:
+    """Return a YAML table with the cells that the same CSV has when it is masked, and masked comments."""
+    masked_csv = _masked_csv(name, table.csv_text(), is_allowed, offices)
+    if masked_csv is None:
+        return None
+    rows = [row for row, _source in rows_as_written(masked_csv, ",")]
+    edits = {}
+    for index, (entry, row) in enumerate(zip(table.entries, rows[table.header_row :], strict=True)):
+        cells = dict(zip(table.keys, row, strict=True))
+        if any(cells[key] != cell for key, cell in entry.items()):
+            edits[index] = [{key: cells[key] for key in entry}]
+    masked = masked_document(name, with_entries(text, table.title, edits), is_allowed, offices)
+    result = yaml_table(masked or "")
+    return masked if result is not None and result.csv_text() == masked_csv else None
 
 
 def masked_document(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[str]) -> str | None:

@@ -15,6 +15,7 @@ from pathlib import Path
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.yaml_table import as_csv
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Publication, Resource
 from generator._internal.model.table import Table
@@ -214,7 +215,7 @@ def _titles_of(resource: Resource) -> Cells:
     # A canonical file has no line above its heading.
     has_lines_above = resource.table.written is not None and not resource.item.is_document
     text = decode_or_none(resource.committed or b"") if has_lines_above else ""
-    return [(TITLE, title) for title in table_titles(resource.path, text or "")]
+    return [(TITLE, title) for title in table_titles(resource.path, as_csv(text or ""))]
 
 
 def _is_clean(resource: Resource) -> bool:
@@ -224,6 +225,6 @@ def _is_clean(resource: Resource) -> bool:
     if not text:
         return False
     if not resource.item.is_document:
-        return not may_mask_table(text)
+        return not may_mask_table(as_csv(text))
     # A document may write its text as escapes.
     return "\\" not in text and not may_need_mask(text)

@@ -19,14 +19,16 @@ from generator._internal.config.engine_version import LOCK
 from generator._internal.config.schema_files import is_schema, item_name
 from generator._internal.config.vocabulary import VOCABULARY_PATH, MergedSchema, fields_of, mapping_at
 from generator._internal.formats.cells.normalise_label import folded, normalise_label, without_brackets
-from generator._internal.formats.cells.party_headings import POLITICAL_PARTY
+from generator._internal.formats.cells.party_headings import ANY_NAME, POLITICAL_PARTY
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Limits, Piece, Row
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.model.finding import Severity
 from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.resource import MAPPING_FILE
 from generator._internal.privacy.county_context import SETTINGS
 from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.leaks import PARTY_COLUMN, PERSON_LIST, Leak
+from generator._internal.privacy.leaks import PARTY_COLUMN, PERSON_LIST, UNREAD_FILE, Leak
 from generator._internal.privacy.scan.built_in_schemas import with_built_in_schemas
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.party_columns import (
@@ -42,15 +44,17 @@ _SETUP = re.compile(rf"(.*/)?(?:{SETTINGS}|{LOCK}|{SCHEMAS}[^/]+\.(?:ya?ml|json)
 _VOCABULARY = re.compile(rf"(.*/)?{SCHEMAS}{VOCABULARY_PATH.pattern}")
 _SHEETS = (".csv", ".tsv", ".xlsx", ".xlsm", ".xls", ".et", ".ods")
 _TABLES = (*_SHEETS, ".txt", ".docx")
+_YAML = (".yaml", ".yml")
+# These describe a village or a township. Their keys, such as "name", are not the headings of a table.
+_SETTINGS_OF_A_PLACE = ("village.yaml", "township.yaml", MAPPING_FILE)
 _SEPARATOR = re.compile(r'[,，;|"\t\r\n]')
 _HEAD_LINES = 20
 _HEAD_CELLS = 500
-# English has one word for the name of a person (姓名) and of a thing (名称). Beside a public item's own
-# columns, as in a ledger headed "date,name,amount", the word does not make a table a list of persons.
-_ANY_NAME = "name"
 _REGISTER = "publications.csv"
 # Hidden files and notes that may lie beside the commitments.
 _NO_RECORDS = (".", "readme", "thumbs.db", "desktop.ini")
+
+_Read = Callable[[], bytes | None]
 
 
 def is_setup(path: str) -> bool:
@@ -91,6 +95,12 @@ class _SchemaFile:
         roles = [field.get("role") for field in fields_of(self.written)]
         return "income" in roles and "expense" in roles
 
+    @property
+    def is_document(self) -> bool:
+        """Return whether the item's records are documents, and not tables."""
+        stated = self.disclosure("document")
+        return stated == "true" if stated else bool(mapping_at(self.written, "parts"))
+
     def may_name_people(self, heading: str) -> bool:
         """Return whether a column is one of the item's own, or is for office use, such as who approved."""
         # Most files have the columns' own names, and then no vocabulary needs to be parsed.
@@ -123,15 +133,64 @@ class PublicFolders:
             elif not _VOCABULARY.fullmatch(path) and is_schema(path, files, partial(bytes, content)):
                 self._schemas.setdefault(item_name(path), []).append(_SchemaFile(path, files))
 
-    def leak_in(self, path: str, read: Callable[[], bytes | None]) -> Leak | None:
+    def leak_in(self, path: str, read: _Read) -> Leak | None:
         """Return the error that the file at ``path`` is by its place and columns, if it is one."""
         read = cache(read)
-        if self.holds_list(path, read):
-            content = read() or b""
-            row = self._row_of_name(path, content)
-            return _refusal(path, PERSON_LIST, row, self._heading_of_persons(path, content))
-        column = self._column_of_parties(path.lower(), read)
+        name, read_table = self._as_table(path, read)
+        if self.holds_list(name, read_table):
+            return self._list_refusal(
+                path, read() or b"", self._heading_of_persons(name, read_table() or b"")
+            )
+        # The CSV text of a YAML table lacks its comments.
+        if name != path and (row := self._row_of_name(path, read() or b"")):
+            return _refusal(path, PERSON_LIST, row, "")
+        column = self._column_of_parties(name.lower(), read_table)
         return _refusal(path, PARTY_COLUMN, None, column) if column else None
+
+    def _as_table(self, path: str, read: _Read) -> tuple[str, _Read]:
+        """Return the name and the bytes by which a file is judged: those of the same CSV, if it is YAML."""
+        place = self._place_of(path)
+        if place is None or not path.lower().endswith((*_YAML, ".csv")):
+            return path, read
+        item, name = place
+        is_commitment = name.endswith(COMMITMENT_SUFFIX) and item is not None and self._private_schema(item)
+        if is_commitment or (item is None and name in _SETTINGS_OF_A_PLACE):
+            return path, read
+        text = decode_or_none(read() or b"") or ""
+        if yaml_table(text) is None:
+            if name.endswith(".csv") or (item is not None and self._is_document(item)):
+                return path, read
+            # In the folder of a list, only a valid table can be totals.
+            if item is not None and self._private_schema(item):
+                return path, read
+        from generator._internal.privacy.scan.yaml_rows import guarded_csv
+
+        return f"{path}.csv", partial(str.encode, guarded_csv(text))
+
+    def _place_of(self, path: str) -> tuple[str | None, str] | None:
+        """Return the item, if any, and the lower-case name of a public file; None for a file elsewhere."""
+        path = path.lower()
+        root = next((root for root in self._roots if path.startswith(root)), None)
+        if root is None:
+            return None
+        *folders, name = path.removeprefix(root).split("/")
+        return next((folder for folder in reversed(folders[1:]) if folder in self._schemas), None), name
+
+    def _is_document(self, item: str) -> bool:
+        return all(one.is_document for one in self._schemas[item])
+
+    def _list_refusal(self, path: str, content: bytes, heading: str) -> Leak:
+        """Return the error for a file that may be a list. It is called one only if that was seen."""
+        from generator._internal.records.list_folder import is_known_list, unread_line
+
+        row = self._row_of_name(path, content)
+        item, name = self._place_of(path) or (None, "")
+        totals = self._totals_schema(item) if item else None
+        is_refused_by_place = item is not None and bool(totals or self._private_schema(item))
+        shows_people = row is not None or (heading and _word(heading) != ANY_NAME)
+        if is_refused_by_place and not shows_people and not is_known_list(name, content, totals):
+            return _refusal(path, UNREAD_FILE, unread_line(name, content), "")
+        return _refusal(path, PERSON_LIST, row, heading)
 
     def _row_of_name(self, path: str, content: bytes) -> int | None:
         """Return the row for which a table of totals is refused; None for any other file."""
@@ -143,10 +202,11 @@ class PublicFolders:
     def _heading_of_persons(self, path: str, content: bytes) -> str:
         """Return what a list calls its column of persons; "" if it has no known heading for one."""
         of_persons = {word for words, _of_amounts in self._list_headings for word in words}
-        texts = islice(_texts(path, content), _HEAD_CELLS) if path.lower().endswith(_TABLES) else ()
+        is_readable = path.lower().endswith(_TABLES) or decode_or_none(content) is not None
+        texts = islice(_texts(path, content), _HEAD_CELLS) if is_readable else ()
         return next((text.strip() for text in texts if _word(text) in of_persons), "")
 
-    def _column_of_parties(self, path: str, read: Callable[[], bytes | None]) -> str:
+    def _column_of_parties(self, path: str, read: _Read) -> str:
         """Return a public table's column of private persons that its item does not publish, or ""."""
         if not path.startswith(tuple(self._roots)) or not path.endswith(_SHEETS):
             return ""
@@ -165,14 +225,12 @@ class PublicFolders:
             return ""
         return column_of_names(rows, lambda heading: any(one.may_name_people(heading) for one in versions))
 
-    def holds_list(self, path: str, read: Callable[[], bytes | None]) -> bool:
-        """Return whether the file at ``path`` is a list of persons in a public folder."""
-        path = path.lower()
-        root = next((root for root in self._roots if path.startswith(root)), None)
-        if root is None:
+    def holds_list(self, path: str, read: _Read) -> bool:
+        """Return whether the file at ``path`` may be a list of persons in a public folder."""
+        place = self._place_of(path)
+        if place is None:
             return False
-        *folders, name = path.removeprefix(root).split("/")
-        item = next((folder for folder in reversed(folders[1:]) if folder in self._schemas), None)
+        item, name = place
         if item is None:
             return name != _REGISTER and name.endswith(_TABLES) and self._has_headings(name, read() or b"")
         if name.endswith(".csv") and (totals := self._totals_schema(item)):
@@ -224,8 +282,10 @@ class PublicFolders:
         for line in lines:
             texts = set(map(_word, _SEPARATOR.split(line)))
             unknown = texts - own
-            if _ANY_NAME in unknown and self._has_more_than_amounts(texts & own):
-                unknown.remove(_ANY_NAME)
+            # Beside a public item's own columns, as in a ledger headed "date,name,amount", the word "name"
+            # does not make a table a list of persons.
+            if ANY_NAME in unknown and self._has_more_than_amounts(texts & own):
+                unknown.remove(ANY_NAME)
             if self._are_headings(unknown, texts):
                 return True
         return False

@@ -7,9 +7,12 @@ import re
 from generator._internal.formats.cells.find_names import find_names
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import names_a_scheme, proposed_role
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.model.item import TableSchema
 from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.privacy.detectors.person_names import is_person
+from generator._internal.privacy.extractors.yaml_text import comment_start
 from generator._internal.records.totals_table import is_count, totals_rows
 from generator._internal.tables.heading.footers import is_footer
 
@@ -20,7 +23,22 @@ def lists_persons(content: bytes, schema: TableSchema) -> bool:
 
 
 def named_row(content: bytes, schema: TableSchema) -> int | None:
-    """Return the first row in which a table of totals names a person other than those who sign it."""
+    """Return the first line on which a table of totals names a person other than those who sign it."""
+    row = _named_csv_row(content, schema)
+    text = decode_or_none(content) or ""
+    table = yaml_table(text)
+    if table is None:
+        return row
+    if row is not None:
+        return table.line_of(row)
+    # A comment stays in the history, as a note below a CSV table does.
+    for number, line in enumerate(text.split("\n"), 1):
+        if _holds_name(normalise_label(line[comment_start(line) :].lstrip("#"))):
+            return number
+    return None
+
+
+def _named_csv_row(content: bytes, schema: TableSchema) -> int | None:
     for number, row in enumerate(totals_rows(content, schema) or (), 1):
         counts = [re.sub(r"\D", "", text) for field, text in row if field and is_count(field)]
         if row and is_footer(row[0][1]):

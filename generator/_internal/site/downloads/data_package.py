@@ -19,7 +19,7 @@ from generator._internal.model.table import Table
 from generator._internal.records.commitment_file import commitment_bytes
 from generator._internal.records.document_yaml import document_text, field_name
 from generator._internal.records.frictionless_adapter import table_schema_descriptor
-from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, format_of
 from generator._internal.records.word_file import is_usable, with_words
 from generator._internal.site.public_table import (
     UTF8_BOM,
@@ -96,6 +96,8 @@ def publish_resource(village_data: VillageData, resource: Resource) -> ResourceF
     elif table.is_completed or table.unstated or table.written is not None:
         has_bom = content.startswith(UTF8_BOM)
         content = csv_for_spreadsheets(csv_bytes(table)) if has_bom else csv_bytes(table)
+    elif format_of(resource.path) == "yaml":
+        content = csv_bytes(table)
     file = file_with_digest(f"{folder}{name}.csv", content)
     entry = _entry(resource.item, name, file, resource.title, table)
     readable = csv_for_spreadsheets(content)

@@ -102,7 +102,7 @@ def is_submitted(context: AppContext, source: VillageMonth) -> bool:
     contents = {path: content for path, _now, content in context.office.tables_of(name)}
     parties = context.office.parties_of(name).get(source.draft.path)
     has_parties = table.parties is None or (parties is not None and parties.ours == table.parties.content)
-    return contents.get(source.draft.path) == table.target.content and has_parties
+    return contents.get(source.draft.path) == table.file_content() and has_parties
 
 
 def unproved_accounts(draft: DraftLedger, check: MonthCheck) -> list[SumsView]:

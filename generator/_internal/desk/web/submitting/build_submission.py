@@ -127,7 +127,7 @@ def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSu
             item=imported_table.draft.item.name,
             stem=imported_table.draft.stem,
             path=imported_table.target.path,
-            content=imported_table.target.content,
+            content=imported_table.file_content(),
             seen=imported.upload.seen.get(imported_table.target.display_path, ""),
             register=register_of(imported_table, form),
             notes=(*notes_on(imported_table, imported.upload), *reminder_notes(imported_table, imported))

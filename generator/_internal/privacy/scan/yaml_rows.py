@@ -1,0 +1,45 @@
+"""Gives the guards against lists of people the CSV text of a YAML file, even of one that has errors."""
+
+from __future__ import annotations
+
+import re
+
+from generator._internal.formats.cells.text_file import COLUMN_LIMIT, ROW_LIMIT
+from generator._internal.formats.csv_text import format_csv
+from generator._internal.formats.yaml_table import yaml_table
+
+_BETWEEN_VALUES = re.compile(r"[\r\n,，{}]")
+_COLON = re.compile("[:：]")
+_AROUND_A_VALUE = " \t\u3000-[]\"'"
+
+
+def guarded_csv(text: str) -> str:
+    """Return the CSV text of a YAML table.
+
+    A syntax error or a second list must not hide names from the guards, so such a file is read loosely.
+    """
+    table = yaml_table(text)
+    if table is not None:
+        return table.csv_text()
+    entries = _loose_entries(text)[:ROW_LIMIT]
+    keys = list(dict.fromkeys(key for entry in entries for key in entry))[:COLUMN_LIMIT]
+    rows = ([entry.get(key, "") for key in keys] for entry in entries)
+    return format_csv([keys, *rows])
+
+
+def _loose_entries(text: str) -> list[dict[str, str]]:
+    """Return everything that looks like "key: value". A key that comes again begins the next entry."""
+    entries: list[dict[str, str]] = [{}]
+    for part in _BETWEEN_VALUES.split(text):
+        words = [word.strip(_AROUND_A_VALUE) for word in _COLON.split(part, maxsplit=1)]
+        entry = entries[-1]
+        if len(words) == 2 and words[0] in entry:
+            entry = {}
+            entries.append(entry)
+        # A key without a value of its own gets the first value that is nested below it.
+        last_key = next(reversed(entry), "")
+        if last_key and not entry[last_key]:
+            entry[last_key] = words[-1]
+        if len(words) == 2:
+            entry[words[0]] = words[1]
+    return entries
