@@ -1,35 +1,35 @@
-# 本县的设置。改完运行 cunwu check，写错了会指出是哪一行。
+# The sample county's settings. After editing, run cunwu check, which reports the line of any mistake.
 county: {name: 示范县, code: "999900000000"}
 title: 示范县村（居）务公开
 demo: "true"
 profile: chongqing
 content: content
 private_content: content_private
-# 票据图像放在哪里：不进 git，要另外备份。相对于本文件夹，也可以写成仓库外面的 ../receipts。
+# The folder for images of receipts, relative to the county's folder. It is not in git, so back it up separately.
 receipts: receipts
-# 演示县把这一天算作今天：不论哪天生成、哪天打开，网页都一样；真正使用时删去这一行。
+# The demo treats this date as today, so that its pages never change. Delete this line in a real county.
 as_of: "2026-10-20"
 disclosure_start: "2025-10-01"
-# 网站的地址：二维码、张贴页和搜索引擎用；还没有地址就不写这一行。
+# The site's URL, for QR codes, posters and search engines. Leave it out if there is none yet.
 site_url: https://cunwu.example/
-# 门户上要不要提供全县数据的下载（SQLite 数据库、全部表格），供统计和分析。每次有改动都要重读全县，县大就慢，
-# 所以默认不做；要做就去掉下一行的 #。名单不在里面。每个村自己的数据下载总是有的。
+# Uncomment the next setting to offer the whole county's data for download (SQLite and all tables, without lists).
+# It is off by default, because every change then rereads the county. Each village always has its own downloads.
 # downloads: "true"
-# 网页的语言，主要的写在前面。
+# The languages of the pages, with the main one first.
 languages: [zh-Hans, en]
-# 没有省级规定时，页面上写「建议公开日」：期末后多少天。
+# If the province sets no deadline, pages suggest publishing this many days after a period ends.
 suggested_days: "15"
-# 本县自己定的金额线，单位元。没有全国统一的数：没写的就不按金额检查。
+# The county's thresholds, in yuan. There are no national ones, so a missing threshold is not checked.
 thresholds:
-  # 一笔支出超过这个数，备注里写明哪次会议决定。
+  # A larger payment must cite the meeting that approved it, in its note.
   large_expense: "5000"
-  # 一年租金超过这个数的合同，写明哪次会议决定。
+  # A contract with a higher yearly rent must cite the meeting that approved it.
   large_contract: "20000"
-  # 预算超过这个数的工程，写明哪次会议决定。
+  # A project with a larger budget must cite the meeting that approved it.
   project_decision: "50000"
-  # 预算超过这个数的工程，要经过招标或比选。
+  # A project with a larger budget must be put out to tender or compared with other offers.
   tender: "100000"
-  # 手里的现金不超过这个数。
+  # The most cash that a village may hold.
   cash_limit: "5000"
 categories:
   finance: 财务
@@ -45,10 +45,11 @@ categories:
 contacts:
   - {title: 示范县农业农村局 农经科, phone: 000-12345678, hours: 周一至周五 9:00–17:00}
 filing_numbers: [演备 00000000 号]
-# 除了打电话，村民还可以怎样问：县里的网上表单（{ref} 处填问询编号）、邮箱、收短信的办公号码（先写进 contacts）。没有的不写。
+# Other ways for villagers to ask: a web form ({ref} is the question's reference), an e-mail address,
+# or an office number for text messages, which must also be in contacts. Leave out what the county lacks.
 asking:
   form_url: https://cunwu.example/wen?ref={ref}
   email: wen@cunwu.example
-  # 县里自己定了能不能不留名（anonymous）、几天答复（reply_days）的，写在这里，basis 是那份文件。
+  # The county's rules on anonymous questions and on days to reply (reply_days); basis names the document.
   anonymous: "true"
   basis: 示范县村务问询办法

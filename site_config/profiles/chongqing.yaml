@@ -1,4 +1,5 @@
-# 重庆：应公开日期。只写有省级规定可查的；没有规定的不写，页面上就只有「建议公开日」。
+# Chongqing's deadlines for disclosure. Only those with a provincial source are listed; for other items, pages
+# show a suggested date.
 name: 重庆
 due:
   monthly: {days_after_end: "15", applies_to: [village], basis: CQ13-30}

@@ -1,4 +1,4 @@
-# 全国统一的期限，只列全国性文件写明天数的项目；各省另有规定的，以省的为准。
+# Nationwide deadlines, for the items whose national rules state a number of days. A province's own rules win.
 name: 全国
 due: {}
 items:

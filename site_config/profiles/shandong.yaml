@@ -1,3 +1,4 @@
-# 山东：村务公开条例只规定财务逐项逐笔按月公开（第十二条），没有规定公开到哪一天，页面上只有「建议公开日」。
+# Shandong's regulation requires finances to be published monthly, entry by entry (article 12), but sets no
+# deadline, so pages show a suggested date.
 name: 山东
 due: {}

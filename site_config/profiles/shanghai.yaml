@@ -1,3 +1,3 @@
-# 上海：查到的只有选举办法，没有规定公开到哪一天，页面上只有「建议公开日」。
+# For Shanghai we found only the election rules, which set no deadline, so pages show a suggested date.
 name: 上海
 due: {}

@@ -1,4 +1,5 @@
-# 浙江：农村集体资产管理条例只为重大财务事项规定了期限；其他项目没有可查的期限。
+# Zhejiang's regulation on rural collective assets sets a deadline only for major financial matters. We found
+# none for other items.
 name: 浙江
 due: {}
 items:
