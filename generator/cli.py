@@ -29,7 +29,6 @@ try:
 
     from generator._internal.commands.click_messages import translate_click, translated_command
     from generator._internal.commands.command_language import command_language
-    from generator._internal.commands.stable_reports import keep_reports_stable
     from generator._internal.commands.terminal import say, warn
     from generator._internal.messages import N_, _, for_user, in_user_language, translate_message
     from generator._internal.messages.languages import ASKED  # noqa: F401 (a released name)
@@ -268,9 +267,7 @@ class LazyGroup(click.Group):
         for member in (command, *getattr(command, "commands", {}).values()):
             if all(parameter.name != "verbose" for parameter in member.params):
                 _verbose_option(member)
-        shown = translated_command(command)
-        keep_reports_stable(shown)
-        return shown
+        return translated_command(command)
 
     def resolve_command(
         self, ctx: click.Context, args: list[str]
@@ -300,11 +297,14 @@ class LazyGroup(click.Group):
             exit_crashed()
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        width = max(map(len, VERBS))
         for users, group in _VERBS_BY_USER.items():
             with in_user_language(), formatter.section(translate_message(users)):
-                for verb, (_module, purpose) in group.items():
-                    # Not write_dl: it breaks lines at blanks, which here are those inside the examples.
-                    formatter.write(f"  {verb:<16}{translate_message(purpose)}\n")
+                # The verbs are padded, so that the descriptions of all groups begin in the same column.
+                formatter.write_dl(
+                    (f"{verb:<{width}}", translate_message(purpose))
+                    for verb, (_module, purpose) in group.items()
+                )
 
 
 def _similar_verbs(typed: str) -> list[str]:
@@ -358,6 +358,13 @@ def _print_version(context: click.Context, _option: click.Parameter, is_set: boo
     expose_value=False,
     callback=_print_version,
     help=N_("Show the version"),
+)
+# ``command_language`` takes this option from anywhere on the command line; it is declared for the help.
+@click.option(
+    "--lang",
+    metavar="LANGUAGE",
+    expose_value=False,
+    help=N_("The language of messages: en, zh-Hans or zh-Hant; may be added to any command"),
 )
 @_verbose_option
 def verbs() -> None:

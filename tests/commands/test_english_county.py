@@ -38,6 +38,25 @@ def root(repositories: Path, tmp_path: Path, sweep: None) -> Path:
     return shutil.copytree(repositories, tmp_path / "copy") / "county"
 
 
+def test_a_displayed_list_gets_an_english_register_comment_and_steps(root: Path):
+    written(root, "../list.csv", "name,amount\nAlma Thornquist,500\n")
+    place = ("--village", "qingshi", "--item", "subsidy", "--period", "2026Q3")
+    cunwu("--lang", "zh-Hans", "import", "--display", "../list.csv", *place, cwd=root)
+    village = root / "content/qingxi/qingshi"
+    register = (village / "publications.csv").read_text("utf-8")
+    [sealed] = village.glob("subsidy/*.sealed.yaml")
+
+    done = cunwu("check", "--verbose", cwd=root)
+
+    assert done.returncode == 0
+    assert "\nsubsidy,2026Q3" in register
+    assert chinese_in(register + sealed.read_text("utf-8").splitlines()[0] + done.stderr) == []
+
+
+def test_init_without_answers_says_that_it_made_the_fictitious_county(tmp_path: Path, sweep: None):
+    assert "the fictitious sample county was created" in in_english(tmp_path, "init", "county")
+
+
 @pytest.mark.parametrize("verb", ["check", "build"])
 def test_a_broken_main_template_is_reported_in_english(root: Path, verb: str):
     written(root, "site_config/theme/main.html", '{% extends "base.html" %}\n{% block announce %}Closed')

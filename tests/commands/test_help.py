@@ -10,8 +10,9 @@ import click
 import pytest
 
 from generator._internal.commands.click_messages import MESSAGES
+from generator._internal.system.text_width import text_width
 from generator.cli import VERBS
-from tests.support.cli import cunwu, started
+from tests.support.cli import cunwu, started, use_locale
 
 _ENGLISH = re.compile(
     r"\b(Usage|Options|Commands|Error|Try|Show|Missing|Invalid|No such|default|not|is|mean)\b"
@@ -20,7 +21,7 @@ _ENGLISH = re.compile(
 
 def test_the_help_lists_every_verb_once_under_its_users():
     sections = dict(section.split(":\n") for section in cunwu("--help").stdout.split("\n\n")[3:-1])
-    verbs = {users: [line.split()[0] for line in lines.splitlines()] for users, lines in sections.items()}
+    verbs = {users: re.findall(r"(?m)^  (\S+)", lines) for users, lines in sections.items()}
 
     assert "import" in verbs["报账员、审核人"]
     assert "verify" in verbs["审计、纪检、研究者"]
@@ -53,6 +54,34 @@ def test_a_wrong_command_is_answered_in_chinese(words: str, expected: str):
 
 def test_a_verb_s_help_has_no_english_heading():
     assert _ENGLISH.findall(started("serve", "--help").stdout + started("privacy", "--help").stdout) == []
+
+
+@pytest.mark.parametrize("language", ["en", "zh-Hans"])
+@pytest.mark.parametrize("columns", [60, 100])
+@pytest.mark.parametrize("words", ["", "import", "privacy", "privacy purge"])
+def test_the_help_fits_the_terminal(monkeypatch, language: str, columns: int, words: str):
+    monkeypatch.setenv("COLUMNS", str(columns))
+
+    lines = cunwu("--lang", language, *words.split(), "--help").stdout.splitlines()
+
+    assert columns - 20 < max(map(text_width, lines)) < columns
+
+
+@pytest.mark.parametrize("language", ["en", "zh-Hans"])
+def test_wrapping_loses_no_character(monkeypatch, language: str):
+    texts = set()
+    for columns in ("40", "200"):
+        monkeypatch.setenv("COLUMNS", columns)
+        texts.add("".join(cunwu("--lang", language, "bank", "--help").stdout.split()))
+
+    [text] = texts
+    assert text.count("...") == 1, "only the usage line has an ellipsis"
+
+
+def test_the_quick_english_help_is_that_of_the_whole_catalogue(tmp_path: Path, monkeypatch):
+    use_locale(monkeypatch, "C")
+
+    assert started("--help", cwd=tmp_path).stdout == cunwu("--lang", "en", "--help").stdout
 
 
 def test_click_still_has_every_message_that_is_translated():

@@ -49,11 +49,10 @@ def test_an_upgrade_keeps_the_files_in_english(county: Path):
     assert upgrade.new.language == "en"
 
 
-def test_the_title_is_translated_but_the_logged_setting_is_unchanged(county: Path):
+def test_the_title_is_english(county: Path):
     config = load_config(county)
 
-    assert config.settings.title == "Demo County村（居）务公开"
-    assert re.fullmatch("[A-Za-z ]*Demo County[A-Za-z ]*", config.languages[1].terms[config.settings.title])
+    assert config.settings.title == "Demo County Village and Community Disclosure"
 
 
 @pytest.mark.parametrize(

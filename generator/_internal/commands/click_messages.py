@@ -7,6 +7,8 @@ from copy import copy
 import click
 
 from generator._internal.commands.command_language import ENGLISH_HINT
+from generator._internal.commands.help_layout import HelpContext
+from generator._internal.commands.stable_reports import keep_reports_stable
 from generator._internal.messages import N_, for_user, translate_message
 from generator._internal.messages.languages import ENGLISH
 from generator._internal.messages.translate import user_language
@@ -73,19 +75,23 @@ def translate_click() -> None:
 
 
 def translated_command(command: click.Command) -> click.Command:
-    """Return a copy of ``command`` with its help in the user's language."""
+    """Return a copy of ``command`` with its help in the user's language, wrapped for the terminal."""
     shown = copy(command)
     shown.params = list(map(copy, command.params))
     vars(shown)["_help_option"] = None  # click keeps it, in the language of an earlier run
     language = user_language()
     if language is None or language.code != ENGLISH:
         shown.epilog = ENGLISH_HINT
+    shown.context_class = HelpContext
+    keep_reports_stable(shown)
     shown.options_metavar = N_("[OPTIONS]")
     if isinstance(shown, click.Group):
         shown.subcommand_metavar = N_("COMMAND [ARGS]...")
         shown.commands = {name: translated_command(one) for name, one in shown.commands.items()}
     for part in map(vars, (shown, *shown.params)):
         part.update({name: for_user(translate_message(part[name])) for name in _HELP_TEXTS if part.get(name)})
+    # Click would cut the description short in a group's list of commands.
+    shown.short_help = shown.help
     return shown
 
 

@@ -21,14 +21,16 @@ from generator._internal.config.user_language import (
     choice_in_county,
     default_outside_counties,
 )
-from generator._internal.messages.languages import ASKED, ENGLISH, SOURCE
+from generator._internal.messages.languages import ASKED, ENGLISH, SOURCE, Language
+from generator._internal.messages.shipped_catalogue import ENGLISH_OF_USED
 from generator._internal.messages.system_language import is_system_chinese, locale_name
+from generator._internal.messages.translate import user_reads
 
 ENGLISH_HINT = "For English, add --lang en or set CUNWU_LANG=en."
 # Git sets this variable for every program that it starts, such as the diff driver.
 _STARTED_BY_GIT = "GIT_EXEC_PATH"
-# The help already ends with the hint, and the version is not translated.
-_OPTIONS_WITHOUT_HINT = frozenset({"-h", "--help", "--version"})
+# The options that cunwu answers without running a command.
+_OWN_OPTIONS = frozenset({"-h", "--help", "--version"})
 
 
 @contextmanager
@@ -46,7 +48,11 @@ def command_language(words: list[str]) -> Iterator[None]:
     with ExitStack() as stack:
         stack.enter_context(_exported(NESTED, choice.default))
         stack.enter_context(_exported(ASKED, choice.stated))
-        stack.enter_context(choice.applied(county or Path()))
+        if not choice.stated and choice.default == ENGLISH and _OWN_OPTIONS.issuperset(arguments):
+            # The list of commands needs no plural forms or terms, and loading those would slow it down.
+            stack.enter_context(user_reads(Language(ENGLISH, "English", ENGLISH_OF_USED, {})))
+        else:
+            stack.enter_context(choice.applied(county or Path()))
         yield
 
 
@@ -96,7 +102,8 @@ def _needs_hint(arguments: Sequence[str]) -> bool:
     """Return whether a person ran this command under a locale that names a language other than Chinese."""
     if os.environ.get(NESTED) or os.environ.get(_STARTED_BY_GIT):
         return False
-    if not arguments or not _OPTIONS_WITHOUT_HINT.isdisjoint(arguments):
+    # The help already ends with the hint, and the version is not translated.
+    if not arguments or not _OWN_OPTIONS.isdisjoint(arguments):
         return False
     return locale_name() not in ("C", "POSIX") and not is_system_chinese()
 

@@ -11,9 +11,7 @@ from generator._internal.messages.translate import ignoring_locale
 
 
 def keep_reports_stable(command: click.Command) -> None:
-    """Let ``command`` and its subcommands ignore the locale, unless they report as text on the screen."""
-    for subcommand in getattr(command, "commands", {}).values():
-        keep_reports_stable(subcommand)
+    """Let ``command`` ignore the locale, unless it reports as text on the screen."""
     callback = command.callback
     if callback is None:
         return

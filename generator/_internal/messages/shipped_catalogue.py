@@ -23,6 +23,8 @@ _ENTRY = re.compile(
 )
 _NEXT_FORM = re.compile(rb"\nmsgstr\[\d\] ")
 _ENCODER = json.JSONEncoder(ensure_ascii=False)
+# The English message of each Chinese text that this process has looked up.
+ENGLISH_OF_USED: dict[str, str] = {}
 
 
 @cache
@@ -33,23 +35,32 @@ def chinese_text(message: str, context: str = "") -> str:
     if found is None:
         return message
     text = found.decode()
-    return json.loads(f'"{text}"') if "\\" in text else text
+    if "\\" in text:
+        text = json.loads(f'"{text}"')
+    ENGLISH_OF_USED[text] = message
+    return text
 
 
 @cache
 def _chinese_entries() -> dict[tuple[bytes, bytes], bytes]:
     """Return the Chinese catalogue undecoded: a command uses few messages, and decoding all is slow."""
-    _header, entries = _read_undecoded(CHINESE_CATALOGUE)
+    _header, entries = _chinese_undecoded()
     return {(context, message): text for context, message, _plural, text, _other_forms in entries}
 
 
 def read_shipped(path: Path) -> tuple[str, list[Entry]]:
     """Return the header of a catalogue as it is written, and its translated entries."""
-    header, entries = _read_undecoded(path)
+    header, entries = _chinese_undecoded() if path == CHINESE_CATALOGUE else _read_undecoded(path)
     # JSON escapes strings as gettext does, and decodes all of them in one call.
     rows = [b'["%b","%b","%b","%b"%b]' % entry for entry in entries]
     listed = _NEXT_FORM.sub(b",", b",".join(rows))
     return header.decode(), json.loads(b"[%b]" % listed)
+
+
+@cache
+def _chinese_undecoded() -> tuple[bytes, list[tuple[bytes, ...]]]:
+    """Read the Chinese catalogue once, although English messages are made from it too."""
+    return _read_undecoded(CHINESE_CATALOGUE)
 
 
 def _read_undecoded(path: Path) -> tuple[bytes, list[tuple[bytes, ...]]]:

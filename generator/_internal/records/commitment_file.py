@@ -10,6 +10,7 @@ from decimal import Decimal, InvalidOperation
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlText
 from generator._internal.messages import N_
+from generator._internal.messages.languages import ENGLISH, SOURCE
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.records.csv_file import decode_csv
@@ -19,12 +20,19 @@ _COUNT = re.compile(r"0|[1-9][0-9]{0,6}")
 _KEYS = {"rows", "totals", "root"}
 # Commitments written by version 0.1 lack these keys.
 _OPTIONAL_KEYS = {"standard", "groups", "rates"}
+# The comment follows the county and never the user, because the publication log records the file's hash.
+_COMMENT = N_(
+    "# Commitment of a list, written by cunwu privacy seal; do not edit by hand. "
+    "The list is in the private folder and is deleted when its display period ends."
+)
+_ENGLISH_COMMENT = "# The salted hash of the list, written by cunwu privacy seal. Do not edit."
 # These patterns match what ``commitment_text`` writes without rates. They are a fast path: with its quoted
 # group names, such a file would otherwise have to be parsed by PyYAML.
 _SUM = re.compile(r'  "?(\w+)"?: "(.*)"\n')
 _SUMS = r'((?:  (?:\w{1,100}|"\w{1,100}"): "-?[0-9]+(?:\.[0-9]+)?"\n)+)'
 _CANONICAL_FORM = re.compile(
-    rf'#[\w ，。]*\nrows: "({_COUNT.pattern})"\ntotals:\n{_SUMS}(?:standard:\n{_SUMS})?(?:groups:\n{_SUMS})?'
+    rf'#[\w ,.，。]*\nrows: "({_COUNT.pattern})"\ntotals:\n{_SUMS}'
+    rf"(?:standard:\n{_SUMS})?(?:groups:\n{_SUMS})?"
     rf"root: ({_HEX.pattern})\n"
 )
 
@@ -107,15 +115,11 @@ def commitment_bytes(commitment: ListCommitment) -> bytes:
     return commitment.written or commitment_text(commitment).encode()
 
 
-def commitment_text(commitment: ListCommitment) -> str:
-    """Return the text of a ``.sealed.yaml`` file; equal commitments give equal bytes."""
+def commitment_text(commitment: ListCommitment, language: str = SOURCE) -> str:
+    """Return the text of a ``.sealed.yaml`` file in a county of ``language``."""
     return "".join(
         (
-            # This header is never translated, because the publication log records the file's hash.
-            N_(
-                "# Commitment of a list, written by cunwu privacy seal; do not edit by hand. "
-                "The list is in the private folder and is deleted when its display period ends."
-            ),
+            _ENGLISH_COMMENT if language == ENGLISH else _COMMENT,
             f'\nrows: "{commitment.rows}"\n',
             _block("totals", commitment.totals) or "totals: {}\n",
             _block("standard", commitment.standard),

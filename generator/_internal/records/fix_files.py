@@ -8,6 +8,7 @@ from dataclasses import replace
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.resource import Resource
 from generator._internal.records.csv_file import canonical_csv, read_csv
+from generator._internal.records.english_register import in_language_of
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.source_file import SourceFile
@@ -40,6 +41,8 @@ def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator
             schema = schemas.get(file.display_path)
             if schema is not None and isinstance(before, bytes):
                 after = canonical_csv(before, schema, file.display_path, file.mappings)
+                if file is listing.publications:
+                    after = in_language_of(before, after, config.catalogue)
                 # Rewriting drops the total row, which may be the only proof that another row is an entry and
                 # not a total. Skip the file if a row would become ambiguous.
                 if after != before and not any(

@@ -14,6 +14,7 @@ from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Publication
 from generator._internal.model.table import Table
 from generator._internal.records.csv_file import canonical_csv, read_csv
+from generator._internal.records.english_register import canonical_marker, with_canonical_markers
 from generator._internal.records.row_doubts import PUNCTUATION
 from generator._internal.records.table_reader import TableReader
 
@@ -44,7 +45,7 @@ def kept_register(content: bytes, catalogue: Catalogue) -> bytes:
 
     A file with encoding or layout errors is returned unchanged.
     """
-    return canonical_csv(content, catalogue.register.schema)
+    return with_canonical_markers(canonical_csv(content, catalogue.register.schema))
 
 
 def _publications(
@@ -100,12 +101,12 @@ def _publication(record: Mapping[str, Any], item: str, line: int, receipts: str)
         stem=record["期间"],
         attempt=record["次"],
         kind=record["类型"],
-        prepared_by=record["编制"] or "",
-        reviewed_by=record["审核"] or "",
+        prepared_by=canonical_marker(record["编制"] or ""),
+        reviewed_by=canonical_marker(record["审核"] or ""),
         reviewed_on=record["审核日"],
         posted_from=record["张贴起"],
         posted_to=record["张贴止"],
-        location=record["地点"] or "",
+        location=canonical_marker(record["地点"] or ""),
         note=record["说明"] or "",
         line=line,
         receipts=record.get(receipts, "") or "",

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import unicodedata
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
@@ -22,6 +21,7 @@ from generator._internal.privacy.scan.refused_files import public_folders
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.records.stored_files import format_of
 from generator._internal.reports.record_words import heading_fields, record_words
+from generator._internal.system.text_width import text_width
 
 # Each quoted file is scanned once more, and nobody reads on beyond so many.
 _MOST_FILES = 20
@@ -122,14 +122,9 @@ def _marked(line: str, place: Place, span: tuple[int, int] | None) -> list[str]:
     start, end = span
     before = _cut(line[:start][::-1])[::-1]
     cell = _cut(line[start:end])
-    marks = " " * _width(before) + "^" * max(_width(cell), 1)
+    marks = " " * text_width(before) + "^" * max(text_width(cell), 1)
     return [f"{place.line:>6} | {before}{cell}{_cut(line[end:])}", f"{'':>6} | {marks}"]
 
 
 def _cut(text: str, most: int = _REACH) -> str:
     return text if len(text) <= most else text[:most] + "..."
-
-
-def _width(text: str) -> int:
-    letters = (char for char in text if unicodedata.category(char) != "Mn")
-    return sum(2 if unicodedata.east_asian_width(char) in "WF" else 1 for char in letters)

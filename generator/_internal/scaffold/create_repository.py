@@ -23,6 +23,7 @@ from generator._internal.messages import N_, _, translate_message
 from generator._internal.messages.languages import SOURCE
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
+from generator._internal.records.english_register import empty_register
 from generator._internal.scaffold.editor_schemas import editor_files
 from generator._internal.scaffold.engine_lock import FILE as LOCK
 from generator._internal.scaffold.engine_lock import EngineLock, lock_of
@@ -99,7 +100,7 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
         values["private"] = "content_private"
     else:
         files["content/.gitkeep"] = b""
-        locations = place_files(answers.townships, answers.villages, catalogue)
+        locations = place_files(answers.townships, answers.villages, catalogue, language=answers.language)
         files |= {f"content/{name}": content for name, content in locations.items()}
         values |= {"name": answers.name, "title": answers.title}
         settings = {
@@ -131,13 +132,14 @@ def place_files(
     villages: Sequence[VillageAnswer],
     catalogue: Catalogue,
     first_day: date | None = None,
+    language: str = SOURCE,
 ) -> dict[str, bytes]:
     """Return the first files of townships and villages, by their paths below the content folder.
 
     The villages owe no period that begins before ``first_day``.
     """
     since = f'valid_from: "{first_day}"\n' if first_day else ""
-    header = ",".join(field.name for field in catalogue.register.schema.columns_of(()))
+    register = empty_register(catalogue.register.schema, language).decode()
     files = {}
     for township in townships:
         text = f'name: {_quoted(township.name)}\ncode: "{township.code}"\ncontacts: []\n'
@@ -150,7 +152,7 @@ def place_files(
             f"slug: {village.slug}\nname: {name}\ncode: {_quoted(village.code)}\n"
             f"kind: {village.kind}\n{households}{since}contacts: []\n"
         )
-        files[f"{folder}/publications.csv"] = f"{header}\n"
+        files[f"{folder}/publications.csv"] = register
     return {path: text.encode() for path, text in files.items()}
 
 

@@ -6,8 +6,10 @@ import re
 from collections.abc import Iterable
 from datetime import date
 
-from generator._internal.config.translations import USUAL_TITLE
-from generator._internal.messages import WordedError, _, translate_message
+from generator._internal.config.translations import USUAL_TITLE, in_english
+from generator._internal.messages import WordedError, _
+from generator._internal.messages.languages import ENGLISH, SOURCE
+from generator._internal.messages.translate import LazyMessage
 from generator._internal.model.frozen import frozen
 from generator._internal.records.find_files import COUNTY, RESERVED_SLUGS
 from generator._internal.site.parts.pinyin import typed
@@ -21,6 +23,7 @@ _IN_PLACE_NAMES = str.maketrans(
 )
 # Provinces whose own due dates ship, by the first two digits of a division code.
 _PROFILES = {"31": "shanghai", "33": "zhejiang", "37": "shandong", "50": "chongqing"}
+_CHINESE = re.compile(r"[\u4e00-\u9fff]")
 
 
 class AnswerError(WordedError):
@@ -57,11 +60,18 @@ class CountyAnswers:
     townships: tuple[TownshipAnswer, ...]
     start: date
     villages: tuple[VillageAnswer, ...] = ()
+    language: str = SOURCE
+
+    @property
+    def is_kept_in_english(self) -> bool:
+        """Return whether the title and comments are English; with a Chinese name, they stay Chinese."""
+        return self.language == ENGLISH and not _CHINESE.search(self.name)
 
     @property
     def title(self) -> str:
         """Return the portal's title."""
-        return translate_message(USUAL_TITLE).format(county=self.name)
+        title = in_english(LazyMessage(USUAL_TITLE)) if self.is_kept_in_english else USUAL_TITLE
+        return title.format(county=self.name)
 
     @property
     def profile(self) -> str:

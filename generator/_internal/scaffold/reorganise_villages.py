@@ -18,6 +18,7 @@ from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
+from generator._internal.records.english_register import empty_register
 from generator._internal.records.find_files import County, walk_county
 
 _VILLAGE = "village.yaml"
@@ -138,8 +139,7 @@ def _new_village_files(
     bodies = list(dict.fromkeys(body for old in olds for body in old.bodies))
     facts = {"name": new.name, "code": new.code, "kind": olds[0].kind, "bodies": bodies or None}
     values = facts | {"contacts": written_contacts(contacts), "valid_from": str(first)}
-    header = ",".join(field.name for field in config.catalogue.register.schema.columns_of(()))
     return {
         folder / _VILLAGE: with_values(f"slug: {new.slug}\n".encode(), values),
-        folder / _REGISTER: f"{header}\n".encode(),
+        folder / _REGISTER: empty_register(config.catalogue.register.schema, config.settings.language),
     }

@@ -183,7 +183,7 @@ def _renewed_commitments(config: CountyConfig, resources: Sequence[Resource]) ->
         salt = resource.salt
         if old and salt and not resource.is_held_back and old.rows != len(table) and old.binds(table, salt):
             path = config.settings.content / resource.village.folder / record_name(resource)
-            new = commitment_text(commitment_of(table, salt)).encode()
+            new = commitment_text(commitment_of(table, salt), config.settings.language).encode()
             yield UpgradeStep(config.display_path(path), FileAction.CHANGED, old.written, new)
 
 

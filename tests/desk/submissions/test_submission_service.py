@@ -16,6 +16,7 @@ from generator._internal.desk.submission_service import (
     SubmissionStatus,
 )
 from generator._internal.importer.staging.table_csv import RowsDiff
+from generator._internal.records.english_register import empty_register
 from generator._internal.records.package_reader import PackageReader
 from tests.support.desk.county import (
     CLERK,
@@ -380,6 +381,19 @@ def test_undo_takes_out_its_own_line_of_the_register_alone(county: DeskCounty):
 
     lines = county.read(REGISTER).removeprefix(before).decode().splitlines()
     assert [line.split(",")[1] for line in lines] == ["2026-08"]
+
+
+def test_an_english_register_stays_english_through_a_landing_and_its_undoing(county: DeskCounty):
+    before = empty_register(load_config(county.root).catalogue.register.schema, "en")
+    (county.root / REGISTER).write_bytes(before)
+    county.repo.commit("Begin an English register")
+    reviewer = county.enrol()
+
+    landed = county.sign_off(county.hand_in().name, reviewer)
+    assert county.read(REGISTER).startswith(before + b"finance,2026-09,1,")
+
+    county.office.undo(landed.name, CLERK, "核对", after(8), reviewer.name, PASSPHRASE)
+    assert county.read(REGISTER) == before
 
 
 def test_a_returned_submission_is_kept_with_the_reason(county: DeskCounty):

@@ -192,7 +192,11 @@ def import_statement(
 @_village_options
 @click.option("--period", help=N_("Show only this period, such as 2026-03 or 2026Q1"))
 @click.option(
-    "--format", "form", type=click.Choice(["text", "html"]), default="text", help=N_("Output format")
+    "--format",
+    "form",
+    type=click.Choice(["text", "html"]),
+    default="text",
+    help=N_("The format of the report"),
 )
 @output_option
 def show(
@@ -261,7 +265,9 @@ def explain(reference: str, text: str, village: str, root: Path, as_of: date | N
 )
 @click.argument("references", nargs=-1, required=True)
 @_village_options
-@click.option("--undo", is_flag=True, help=N_("Not the same"))
+@click.option(
+    "--undo", is_flag=True, help=N_("Undo the pairing of these lines, or take back an answer about a payee")
+)
 @click.option(
     "--by",
     "role",

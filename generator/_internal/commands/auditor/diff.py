@@ -121,7 +121,7 @@ _FORMATS: Mapping[str, Callable[[SnapshotDiff], str]] = {
     "form",
     type=click.Choice([*_FORMATS, "csv"]),
     default="text",
-    help=N_("Output format; csv requires --corrections"),
+    help=N_("The format of the report; csv requires --corrections"),
 )
 @click.option(
     "--names",

@@ -55,7 +55,11 @@ _CRASHED = 70
 )
 @as_of_option
 @click.option(
-    "--format", "form", type=click.Choice(["text", "csv", "json"]), default="text", help=N_("Output format")
+    "--format",
+    "form",
+    type=click.Choice(["text", "csv", "json"]),
+    default="text",
+    help=N_("The format of the report"),
 )
 @output_option
 @workers_option

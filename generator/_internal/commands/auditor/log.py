@@ -26,7 +26,11 @@ from generator._internal.messages import N_, for_user, in_user_language
 )
 @root_option
 @click.option(
-    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+    "--format",
+    "form",
+    type=click.Choice(["text", "json"]),
+    default="text",
+    help=N_("The format of the report"),
 )
 @output_option
 def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> None:

@@ -70,7 +70,11 @@ _MAX_LISTED = 50
     ),
 )
 @click.option(
-    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+    "--format",
+    "form",
+    type=click.Choice(["text", "json"]),
+    default="text",
+    help=N_("The format of the report"),
 )
 def verify(
     site: str | None,

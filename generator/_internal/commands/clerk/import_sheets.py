@@ -287,7 +287,7 @@ keep_option = click.option(
     "form",
     type=click.Choice(["text", "json", "html", "markdown"]),
     default="text",
-    help=N_("Output format"),
+    help=N_("The format of the report"),
 )
 @output_option
 def import_sheets(

@@ -44,7 +44,7 @@ def clear_expired_posters(root: Path) -> None:
     "--paper",
     type=click.Choice(("a4", "a3"), case_sensitive=False),
     default="a4",
-    help=N_("Paper size; defaults to A4"),
+    help=N_("The paper size; defaults to A4"),
 )
 @click.option(
     "--rows",

@@ -23,6 +23,7 @@ from generator._internal.model.period import stem_of
 from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.programs.server_user import require_owner
+from generator._internal.records.english_register import empty_register
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.system.atomic_write import write_atomic
@@ -52,8 +53,8 @@ from generator._internal.system.atomic_write import write_atomic
         "The last date on which the notice is posted; the names in a private list are shown until this date"
     ),
 )
-@click.option("--place", default="", help=N_("Posted at"))
-@click.option("--note", default="", help=N_("A note, which will be made public"))
+@click.option("--place", default="", help=N_("Where the notice is posted, such as the village notice board"))
+@click.option("--note", default="", help=N_("A note for the register, which will be made public"))
 @click.option("--correction", default="", help=N_("Register a correction with this reason"))
 @click.option("--nothing", is_flag=True, help=N_("Declare that there is nothing to report for this period"))
 def register(
@@ -92,6 +93,7 @@ def register(
     stem = _record_meant(PackageReader(config).read_package(found), version.name, stem, kind)
     path = config.settings.content / found.folder / "publications.csv"
     before = path.read_bytes() if path.is_file() else b""
+    before = before or empty_register(config.catalogue.register.schema, config.settings.language)
     file = config.display_path(path)
     try:
         after = with_statement(

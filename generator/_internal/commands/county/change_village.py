@@ -100,8 +100,8 @@ def move(old: str, township: str, into: tuple[str, ...], first: date, root: Path
     help=N_("Change a village's name or code; its URL stays the same, and the old code redirects to it")
 )
 @click.argument("old", metavar="VILLAGE")
-@click.option("--name", default="", help=N_("New name"))
-@click.option("--code", default="", help=N_("New 12-digit division code"))
+@click.option("--name", default="", help=N_("The village's new name"))
+@click.option("--code", default="", help=N_("The village's new 12-digit division code"))
 @root_option
 def rename(old: str, name: str, code: str, root: Path) -> None:
     """Give a village another name, another code or both."""

@@ -60,7 +60,7 @@ _HOST_REPORTS = {"markdown": "comment.md", "gitlab": "gitlab.json", "junit": "ju
     "form",
     type=click.Choice(["text", "json", "github", *REPORTS]),
     default="text",
-    help=N_("Output format"),
+    help=N_("The format of the report"),
 )
 @output_option
 @click.option(

@@ -59,14 +59,24 @@ class MergeRequest:
 
 @click.command()
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
-@click.option("--host", required=True, type=click.Choice(HOSTS), help=N_("Code hosting platform"))
+@click.option(
+    "--host",
+    required=True,
+    type=click.Choice(HOSTS),
+    help=N_("The code hosting platform that has the merge request"),
+)
 @click.option("--api", required=True, help=N_("The platform's API URL, such as https://api.github.com"))
 @click.option(
     "--repository",
     required=True,
     help=N_("The repository, as ORGANISATION/NAME; GitLab also accepts the project ID"),
 )
-@click.option("--number", required=True, type=click.IntRange(1), help=N_("Number of the merge request"))
+@click.option(
+    "--number",
+    required=True,
+    type=click.IntRange(1),
+    help=N_("The number of the merge request to comment on"),
+)
 def comment(file: Path, host: str, api: str, repository: str, number: int) -> None:
     """Post FILE (from cunwu check --format markdown) on a merge request, using CUNWU_TOKEN.
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import sys
 from collections.abc import Callable
 from dataclasses import replace
@@ -51,8 +50,6 @@ from generator._internal.scaffold.plan_villages import listed_county, plan_villa
 from generator._internal.scaffold.template_files import HOSTS
 from generator._internal.scaffold.village_list import read_village_list
 from generator._internal.system.verbose import log_step
-
-_CHINESE = re.compile(r"[\u4e00-\u9fff]")
 
 
 @click.command()
@@ -149,11 +146,12 @@ def init(
         answers = _answers(code, name, townships, start, is_demo=sample)
     else:
         answers, notes = _listed_answers(village_list, code, name, townships, start)
+    if answers is not None and has_english:
+        answers = replace(answers, language=ENGLISH)
     installed = engine_version()
     wheel = wheel_to_carry(requirement or git_requirement(), installed)
     pinned = wheel.requirement if wheel else requirement_for(requirement, installed)
-    # A county with a Chinese name keeps its files in Chinese, whichever language its commands print.
-    is_kept_in_english = has_english and answers is not None and not _CHINESE.search(answers.name)
+    is_kept_in_english = answers is not None and answers.is_kept_in_english
     engine = EngineVersion(installed, pinned, hosts or HOSTS, ENGLISH if is_kept_in_english else SOURCE)
     private_folder = (private or folder.with_name(f"{folder.name}-private")).absolute()
     if answers is not None and private_folder.resolve().is_relative_to(folder):
@@ -207,6 +205,13 @@ def init(
         warn(warning)
     if answers is not None:
         _print_required_items(config)
+    if answers is None and not sample:
+        say(
+            _(
+                "No answers were given, so the fictitious sample county was created. "
+                "To create your own county, run cunwu init with --code and --name"
+            )
+        )
     _print_next_steps(folder, private_folder, answers)
 
 

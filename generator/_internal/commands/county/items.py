@@ -22,7 +22,11 @@ from generator._internal.model.item import DisclosureItem
 @click.command()
 @root_option
 @click.option(
-    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+    "--format",
+    "form",
+    type=click.Choice(["text", "json"]),
+    default="text",
+    help=N_("The format of the report"),
 )
 def items(root: Path, form: str) -> None:
     """List the catalogue, newest version of each item."""

@@ -132,7 +132,7 @@ def _plan_of_one(village: VillageAnswer, county: County, root: Path) -> VillageP
 def _write(plan: VillagePlan, config: CountyConfig, county: County, first_day: date | None) -> list[Path]:
     """Write the plan's files and return their paths; removes them again if the county cannot read them."""
     content = config.settings.content
-    files = place_files(plan.townships, plan.villages, config.catalogue, first_day)
+    files = place_files(plan.townships, plan.villages, config.catalogue, first_day, config.settings.language)
     folders = dict.fromkeys((content / name).parent for name in files)
     for folder in folders:
         if folder.exists():

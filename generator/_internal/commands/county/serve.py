@@ -28,7 +28,13 @@ if TYPE_CHECKING:
 @click.command()
 @root_option
 @as_of_option
-@click.option("--port", type=click.IntRange(0, 65535), default=8000, show_default=True, help=N_("Port"))
+@click.option(
+    "--port",
+    type=click.IntRange(0, 65535),
+    default=8000,
+    show_default=True,
+    help=N_("The port on which to show the preview"),
+)
 def serve(root: Path, as_of: date | None, port: int) -> None:
     """Build, serve on the loopback address, and build again when a watched file changes."""
     from generator._internal.site.mkdocs.live_reload import serve_and_reload as serve_output

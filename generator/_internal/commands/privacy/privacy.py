@@ -71,7 +71,11 @@ def privacy() -> None:
     help=N_("Check the commit message in this file (for the commit-msg hook)"),
 )
 @click.option(
-    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+    "--format",
+    "form",
+    type=click.Choice(["text", "json"]),
+    default="text",
+    help=N_("The format of the report"),
 )
 @click.option(
     "--exclude",

@@ -105,7 +105,9 @@ _KINDS = (*(kind for kind in KINDS if kind not in _NO_KIND), "name", "other")
     "--reason", help=N_("The reason for the purge, which is recorded; do not include the leaked content")
 )
 @click.option(
-    "--key", type=click.Path(exists=True, dir_okay=False, path_type=Path), help=N_("SSH key to sign with")
+    "--key",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help=N_("Sign the purge record with this SSH key"),
 )
 @click.option(
     "--unsigned",

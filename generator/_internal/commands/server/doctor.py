@@ -54,7 +54,11 @@ _HEALTH_LABELS = {
     ),
 )
 @click.option(
-    "--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("Output format")
+    "--format",
+    "form",
+    type=click.Choice(["text", "json"]),
+    default="text",
+    help=N_("The format of the report"),
 )
 @click.option(
     "--named-files",

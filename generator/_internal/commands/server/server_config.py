@@ -62,8 +62,12 @@ _FILE = click.Path(dir_okay=False, path_type=Path)
     type=_FILE,
     help=N_("TLS certificate file; if omitted, Caddy obtains a certificate automatically"),
 )
-@click.option("--key", type=_FILE, help=N_("Private key file of the certificate"))
-@click.option("--brotli", is_flag=True, help=N_("Use this if nginx has the brotli_static module"))
+@click.option("--key", type=_FILE, help=N_("The private key file of the TLS certificate"))
+@click.option(
+    "--brotli",
+    is_flag=True,
+    help=N_("Serve the Brotli copies of pages; nginx needs the brotli_static module for this"),
+)
 @click.option(
     "--part",
     is_flag=True,

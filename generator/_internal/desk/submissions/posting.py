@@ -24,6 +24,7 @@ from generator._internal.desk.submissions.submission_message import (
 from generator._internal.desk.submissions.submission_status import LapsedError, find_submission, list_beside
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
+from generator._internal.records.english_register import in_language_of
 from generator._internal.records.publications_file import kept_register
 from generator._internal.records.stored_files import record_key
 
@@ -104,11 +105,12 @@ def posted_registers(
     for path, name in sorted(standing):
         location = roots.locate(path)
         register = roots.register_of(location)
-        before = registers.get(register) or roots.committed(register) or b""
-        before = kept_register(before, roots.open().catalogue)
+        original = registers.get(register) or roots.committed(register) or b""
+        catalogue = roots.open().catalogue
+        before = kept_register(original, catalogue)
         after = with_posting(before, location, cells, replaces=request.is_again)
         if after is not None and after != before:
-            registers[register] = after
+            registers[register] = in_language_of(original, after, catalogue)
             posted.add((path, name))
     if not posted:
         raise LapsedError(

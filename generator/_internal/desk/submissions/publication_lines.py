@@ -25,6 +25,7 @@ from generator._internal.model.list_commitment import commitment_of
 from generator._internal.model.resource import RegisterKind
 from generator._internal.records.commitment_file import commitment_text, read_commitment, read_salt
 from generator._internal.records.csv_file import read_csv
+from generator._internal.records.english_register import empty_register, in_language_of
 from generator._internal.records.publications_file import kept_register
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, SALT_SUFFIX, format_of
 from generator._internal.records.table_reader import TableReader
@@ -43,7 +44,8 @@ def with_publication_lines(
     committed: Callable[[Path], bytes | None],
 ) -> dict[Path, bytes]:
     """Return the registers with the lines of ``tables``, signed off by the role ``reviewer`` on ``day``."""
-    catalogue = record_roots.open().catalogue
+    config = record_roots.open()
+    catalogue = config.catalogue
     schema = catalogue.register.schema
     names = [column.name for column in schema.columns_of(())]
     registers: dict[Path, bytes] = {}
@@ -51,8 +53,8 @@ def with_publication_lines(
         if not table.sheet.register:
             continue
         path = record_roots.register_of(table.location)
-        before = registers.get(path, committed(path))
-        before = None if before is None else kept_register(before, catalogue)
+        original = registers.get(path) or committed(path) or empty_register(schema, config.settings.language)
+        before = kept_register(original, catalogue)
         cells = dict(zip(names, csv_cells(table.sheet.register), strict=False))
         if len(cells) != len(names):
             raise GitRefusedError(
@@ -90,7 +92,7 @@ def with_publication_lines(
                     "ask the administrator to correct it first"
                 ).format(path=display_path)
             )
-        registers[path] = content
+        registers[path] = in_language_of(original, content, catalogue)
     return registers
 
 
@@ -173,5 +175,6 @@ def commitments_of(
         stored = committed(commitment_path) or b""
         # Other bytes for the same rows would be logged as a correction.
         is_unchanged = bool(stored) and read_commitment(stored, submitted.sheet.path) == commitment
-        files[commitment_path] = stored if is_unchanged else commitment_text(commitment).encode()
+        language = record_roots.open().settings.language
+        files[commitment_path] = stored if is_unchanged else commitment_text(commitment, language).encode()
     return files

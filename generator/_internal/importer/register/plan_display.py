@@ -17,6 +17,7 @@ from generator._internal.importer.staging.register_entry import register_path
 from generator._internal.messages import _
 from generator._internal.model.finding import Severity
 from generator._internal.model.resource import ONLINE, Package, RegisterKind, postings_of
+from generator._internal.records.english_register import empty_register
 from generator._internal.records.package_reader import PackageReader
 
 _USUAL_DAYS = 15  # where no statute sets a minimum
@@ -57,8 +58,9 @@ def plan_displays(
             _require_same_list(table, package)
         if statement := _statement(table, package, config, today, until):
             path = register_path(draft, config)
+            empty = empty_register(config.catalogue.register.schema, config.settings.language)
             registers[path] = with_statement(
-                registers.get(path, package.register),
+                registers.get(path, package.register or empty),
                 config.display_path(path),
                 item=draft.item,
                 stem=draft.stem,

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
-from generator._internal.importer.register.english_register import in_language_of
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.register_entry import register_path, with_line
+from generator._internal.records.english_register import empty_register, in_language_of
 from generator._internal.records.publications_file import kept_register
 from generator._internal.system.atomic_write import write_atomic
 
@@ -28,13 +28,14 @@ def write_tables(report: ImportReport, config: CountyConfig) -> None:
 
 def write_register_lines(tables: Sequence[ImportedTable | EmptyPeriod], config: CountyConfig) -> None:
     """Append the complete lines of ``tables``; one that its register cannot take stays unregistered."""
+    schema = config.catalogue.register.schema
     for imported in tables:
         if imported.is_registered:
             path = register_path(imported.draft, config)
             original = path.read_bytes() if path.is_file() else b""
-            before = kept_register(original, config.catalogue) if original else None
-            text = with_line(before, imported.register, config.catalogue.register.schema)
+            original = original or empty_register(schema, config.settings.language)
+            text = with_line(kept_register(original, config.catalogue), imported.register, schema)
             if text is None:
                 imported.is_registered = False
             else:
-                write_atomic(path, in_language_of(original, text, config.catalogue.register.schema))
+                write_atomic(path, in_language_of(original, text, config.catalogue))

@@ -79,7 +79,7 @@ def write_commitment(
         config.settings.content / village.folder / resource.item.name / f"{resource.stem}{COMMITMENT_SUFFIX}"
     )
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_bytes(commitment_text(commitment).encode())
+    path.write_bytes(commitment_text(commitment, config.settings.language).encode())
     return CommittedList(village.name + " " + resource.title, config.display_path(path), commitment.rows)
 
 

@@ -75,7 +75,7 @@ def add_village() -> AnyResponse:
             raise AnswerError(
                 _("The server already holds files of this village; ask the county's technician")
             )
-        files = place_files((), added, snapshot.config.catalogue, month.start)
+        files = place_files((), added, snapshot.config.catalogue, month.start, settings.language)
         return {settings.content / path: content for path, content in files.items()}
 
     try:

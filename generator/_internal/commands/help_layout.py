@@ -1,0 +1,102 @@
+"""Lays out help for the width of the terminal.
+
+Click's own layout counts a Chinese character as one column, breaks lines only at spaces, and splits examples.
+"""
+
+from __future__ import annotations
+
+import re
+import shutil
+from collections.abc import Iterable, Iterator
+
+import click
+
+from generator._internal.system.text_width import text_width
+
+# Longer lines are hard to read, however wide the terminal is.
+_WIDEST = 120
+_NARROWEST = 30
+# A longer term has its description on the next line.
+_WIDEST_TERM = 24
+_GAP = 2
+# Chinese may break between any two characters, except after an opening mark and before a closing one.
+_WORD = re.compile(
+    r" *[（「“]*(?:[\u3400-\u9fff]|[^ \u3000-\u9fff\uff00-\uffef]+|[^ ])[，。、；：）」”？！]*"
+)
+# An option's list of choices may break after each bar.
+_TERM_PART = re.compile(r" *[^ |]+\|?")
+# A description may end with a command to copy.
+_EXAMPLE = re.compile(r"(?:(?<=: )|(?<=：))cunwu .*")
+
+
+class HelpLayout(click.HelpFormatter):
+    """Wraps paragraphs and the descriptions of options and commands."""
+
+    def write_text(self, text: str) -> None:
+        """Write a paragraph."""
+        indent = " " * self.current_indent
+        for line in _wrapped(text, self.width - self.current_indent):
+            self.write(f"{indent}{line}\n")
+
+    def write_dl(self, rows: Iterable[tuple[str, str]], col_max: int = 0, col_spacing: int = 0) -> None:
+        """Write terms with their descriptions in two columns, whose widths follow from the terminal's."""
+        listed = list(rows)
+        limit = min(_WIDEST_TERM, self.width // 3)
+        widths = [text_width(term) for term, _description in listed]
+        term_width = max((width for width in widths if width <= limit), default=limit)
+        column = self.current_indent + term_width + _GAP
+        for term, description in listed:
+            start = " " * self.current_indent + term
+            if text_width(term) > term_width:
+                self._write_long_term(term)
+                start = ""
+            for line in _wrapped(description, self.width - column):
+                padding = " " * (column - text_width(start))
+                self.write(f"{start}{padding}{line}\n")
+                start = ""
+            if start:
+                self.write(f"{start}\n")
+
+    def _write_long_term(self, term: str) -> None:
+        indent = " " * self.current_indent
+        for line in _filled(_TERM_PART.findall(term), self.width - 2 * self.current_indent):
+            self.write(f"{indent}{line}\n")
+            indent = " " * 2 * self.current_indent
+
+
+class HelpContext(click.Context):
+    """A context whose help fits the terminal."""
+
+    def make_formatter(self) -> click.HelpFormatter:
+        """Return a layout that leaves the last column empty, where some terminals would add a line."""
+        columns = min(shutil.get_terminal_size().columns, _WIDEST)
+        return HelpLayout(width=max(columns - 1, _NARROWEST))
+
+
+def _wrapped(text: str, width: int) -> Iterator[str]:
+    """Return the lines of ``text``. An example at its end is kept on one line if it fits."""
+    text = " ".join(text.split())
+    example = _EXAMPLE.search(text)
+    if example and text_width(example[0]) <= width:
+        before = text[: example.start()]
+        space = " " if before.endswith(" ") else ""
+        words = [*_WORD.findall(before), space + example[0]]
+    else:
+        words = _WORD.findall(text)
+    return _filled(words, width)
+
+
+def _filled(words: Iterable[str], width: int) -> Iterator[str]:
+    """Yield lines with as many of ``words`` as fit; a word brings the space before it."""
+    line = ""
+    used = 0
+    for word in words:
+        used += text_width(word)
+        if line and used > width:
+            yield line
+            line = word.lstrip()
+            used = text_width(line)
+        else:
+            line += word
+    if line:
+        yield line

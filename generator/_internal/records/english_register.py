@@ -1,0 +1,71 @@
+"""Converts a publications.csv between its English form and the canonical one, in which commands edit it."""
+
+from __future__ import annotations
+
+import codecs
+import csv
+import io
+
+from generator._internal.config.catalogue.schemas import Catalogue
+from generator._internal.formats.csv_text import format_csv
+from generator._internal.messages.languages import ENGLISH
+from generator._internal.model.english_names import english_columns, english_word
+from generator._internal.model.item import TableSchema
+from generator._internal.model.resource import ONLINE, UNREGISTERED
+
+# The texts with which cunwu itself fills a cell. Files contain their English forms, which must never change.
+_ENGLISH_MARKERS = {UNREGISTERED: "Not registered", ONLINE: "Online only"}
+_CANONICAL_MARKERS = {english: marker for marker, english in _ENGLISH_MARKERS.items()}
+
+
+def empty_register(schema: TableSchema, language: str) -> bytes:
+    """Return the register with which a village begins in a county of ``language``."""
+    header = [column.name for column in schema.columns_of(())]
+    if language == ENGLISH:
+        header = _english_header(header, schema)
+    return format_csv([header]).encode()
+
+
+def canonical_marker(cell: str) -> str:
+    """Return the Chinese marker that ``cell`` spells in English, or else ``cell``."""
+    return _CANONICAL_MARKERS.get(cell, cell)
+
+
+def with_canonical_markers(content: bytes) -> bytes:
+    """Return a register in which each marker is Chinese."""
+    if not any(english.encode() in content for english in _CANONICAL_MARKERS):
+        return content
+    try:
+        rows = _rows(content.decode("utf-8-sig"))
+    except UnicodeDecodeError:
+        return content
+    return format_csv([map(canonical_marker, row) for row in rows]).encode()
+
+
+def in_language_of(original: bytes, canonical: bytes, catalogue: Catalogue) -> bytes:
+    """Return the register ``canonical`` in its English form, if ``original`` has English headings."""
+    first_line = original.removeprefix(codecs.BOM_UTF8).partition(b"\n")[0].strip(b", \r")
+    if not first_line or not first_line.isascii():
+        return canonical
+    header, *rows = _rows(canonical.decode("utf-8-sig"))
+    present = set(map(tuple, _rows(original.decode("utf-8-sig", "replace"))))
+    items = {version.title: name for name, versions in catalogue.versions.items() for version in versions}
+    english_rows = [_english_header(header, catalogue.register.schema)]
+    for row in rows:
+        cells = dict.fromkeys(header, "") | dict(zip(header, row, strict=False))
+        cells["类型"] = english_word(cells["类型"])
+        # A row that the file already has with Chinese cells stays as it is.
+        if tuple(cells.values()) not in present:
+            cells = {column: _ENGLISH_MARKERS.get(cell, cell) for column, cell in cells.items()}
+            cells["项目"] = items.get(cells["项目"], cells["项目"])
+        english_rows.append(list(cells.values()))
+    return format_csv(english_rows).encode()
+
+
+def _english_header(header: list[str], schema: TableSchema) -> list[str]:
+    names = english_columns(schema)
+    return [names.get(name, name) for name in header]
+
+
+def _rows(text: str) -> list[list[str]]:
+    return [row for row in csv.reader(io.StringIO(text, newline="")) if row]

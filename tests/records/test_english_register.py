@@ -1,0 +1,54 @@
+"""An English register means the same as a Chinese one, and stays English when it is edited."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.config.catalogue.schemas import Catalogue
+from generator._internal.records.english_register import empty_register, in_language_of
+from generator._internal.records.publications_file import kept_register, read_register
+from generator._internal.records.table_reader import TableReader
+from generator._internal.scaffold.template_files import shipped_catalogue
+
+CHINESE_ROW = "财务收支,2026-09,1,公开,未登记,未登记,,2026-10-04,2026-10-18,仅网上公示,\n".encode()
+ENGLISH_ROW = (
+    b"finance,2026-09,1,Disclosure,Not registered,Not registered,,2026-10-04,2026-10-18,Online only,\n"
+)
+
+
+@pytest.fixture(scope="module")
+def catalogue() -> Catalogue:
+    return shipped_catalogue()
+
+
+def header(catalogue: Catalogue, language: str) -> bytes:
+    return empty_register(catalogue.register.schema, language)
+
+
+def test_a_new_row_of_an_english_register_is_english(catalogue: Catalogue):
+    english = header(catalogue, "en")
+
+    assert in_language_of(english, header(catalogue, "") + CHINESE_ROW, catalogue) == english + ENGLISH_ROW
+
+
+def test_a_chinese_register_keeps_its_headings(catalogue: Catalogue):
+    chinese = header(catalogue, "")
+
+    assert in_language_of(chinese, chinese + CHINESE_ROW, catalogue) == chinese + CHINESE_ROW
+
+
+def test_both_forms_are_read_as_the_same_publication(catalogue: Catalogue):
+    reader = TableReader(catalogue.register.schema)
+    forms = (header(catalogue, "en") + ENGLISH_ROW, header(catalogue, "") + CHINESE_ROW)
+
+    english, chinese = (read_register(form, "publications.csv", reader, catalogue) for form in forms)
+
+    assert len(english[0]) == 1
+    assert english == chinese
+
+
+@pytest.mark.parametrize("row", [ENGLISH_ROW, CHINESE_ROW.replace("公开,".encode(), b"Disclosure,")])
+def test_an_existing_row_is_written_back_unchanged(catalogue: Catalogue, row: bytes):
+    original = header(catalogue, "en") + row
+
+    assert in_language_of(original, kept_register(original, catalogue), catalogue) == original
