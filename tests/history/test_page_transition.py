@@ -6,6 +6,7 @@ from datetime import date
 
 import pytest
 
+from generator._internal.history.corrections.aspect_changes import has_upgraded_schema
 from generator._internal.history.corrections.page_transition import PageTransition
 from generator._internal.history.logged_lines import LoggedLine
 
@@ -35,23 +36,32 @@ def test_only_an_unchanged_file_is_read_differently(
 
 
 @pytest.mark.parametrize(
-    ("name", "own", "has_new_rules", "authors"),
-    [
-        ("rules", {}, True, []),
-        ("money", {}, False, []),
-        ("money", {}, True, ["admin"]),
-        ("rules", {"own_schema": "yes"}, True, ["admin"]),
-        ("look", {}, True, ["admin"]),
-    ],
+    ("name", "has_new_rules", "authors"),
+    [("rules", True, []), ("money", False, []), ("money", True, ["admin"]), ("look", True, ["admin"])],
 )
-def test_whoever_commits_an_upgrade_is_not_the_author_of_a_built_in_schema(name, own, has_new_rules, authors):
+def test_whoever_commits_an_upgrade_is_not_the_author_of_a_built_in_schema(name, has_new_rules, authors):
     line = LoggedLine(2, date(2026, 10, 1), date(2026, 10, 1), files=set(), by={"site_config": "admin"})
 
     page = PageTransition(
-        RECORD, line, {name: "a"}, {name: "b"} | own, has_new_rules, False, has_new_built_in=True
+        RECORD, line, {name: "a"}, {name: "b"}, has_new_rules, False, has_upgraded_schema=True
     )
 
     assert page.authors([name]) == authors
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_upgraded"),
+    [
+        ({"built_in": "a"}, {"built_in": "b"}, True),
+        ({"built_in": "a"}, {"built_in": "b", "own_items": "finance/water"}, True),
+        ({"built_in": "a"}, {"built_in": "b", "own_items": "debts/water"}, False),
+        ({"built_in": "a", "own_items": "debts"}, {"built_in": "b"}, False),
+        ({"built_in": "a"}, {"built_in": "a"}, False),
+        ({}, {}, False),
+    ],
+)
+def test_an_upgrade_does_not_explain_a_change_of_a_county_s_own_schema(before, after, is_upgraded):
+    assert has_upgraded_schema("debts", before, after) == is_upgraded
 
 
 @pytest.mark.parametrize(

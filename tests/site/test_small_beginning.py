@@ -27,8 +27,8 @@ def test_a_new_county_lists_the_items_of_the_law_first_and_every_other_after_the
 
     (title, chosen), *others = config.item_groups(config.catalogue.latest())
 
-    assert (title, len(chosen), chosen[0].name) == ("", 14, "finance")
-    assert sum(len(items) for _title, items in others) == len(config.catalogue.versions) - 14
+    assert (title, len(chosen), chosen[0].name) == ("", 15, "finance")
+    assert sum(len(items) for _title, items in others) == len(config.catalogue.versions) - 15
     assert {"consultation", "audit_result"} <= {item.name for item in chosen}
 
 

@@ -43,10 +43,10 @@ NEWLY = "newly"
 # reads some files differently, so that the resulting corrections are attributed to the program.
 READER = "reader"
 READER_EDITION = "3"
-# In a county that uses the built-in schemas: the village's aspect that holds their digest, and the aspect of
-# a record whose schema the county has added or changed.
+# The aspects of a village whose county uses the built-in schemas: their digest, and the items whose schemas
+# the county has added or changed, joined by slashes.
 BUILT_IN = "built_in"
-OWN_SCHEMA = "own_schema"
+OWN_ITEMS = "own_items"
 # The aspect of a document in Markdown, plain text or CSV: a digest of everything that was read from it.
 TEXT = "text"
 # The aspect of a record whose file an error stops, so that the page shows the version before it.

@@ -18,6 +18,7 @@ from generator._internal.model.shown_records import (
     BUILT_IN,
     CARRIES,
     CURRENCY,
+    OWN_ITEMS,
     TEXT,
     UNSEALED,
     WHOLE,
@@ -37,9 +38,11 @@ def has_other_rules(before: Aspects, after: Aspects) -> bool:
     return any(before.get(name) != after.get(name) for name in ("setup", "village"))
 
 
-def has_other_built_in(before: Aspects, after: Aspects) -> bool:
-    """Return whether a village's aspects show that an upgrade changed the built-in schemas that it uses."""
-    return BUILT_IN in before and BUILT_IN in after and before[BUILT_IN] != after[BUILT_IN]
+def has_upgraded_schema(item: str, before: Aspects, after: Aspects) -> bool:
+    """Return whether a village's aspects show new built-in schemas, and that ``item`` has such a schema."""
+    if BUILT_IN not in before or BUILT_IN not in after or before[BUILT_IN] == after[BUILT_IN]:
+        return False
+    return not any(item in aspects.get(OWN_ITEMS, "").split("/") for aspects in (before, after))
 
 
 def is_away(aspects: Aspects) -> bool:

@@ -27,7 +27,6 @@ from generator._internal.model.shown_records import (
     MAPPED,
     MAPPING,
     NIL,
-    OWN_SCHEMA,
     TEXT,
     UNSEALED,
     ShownState,
@@ -57,8 +56,8 @@ class PageTransition:
     rules_changed_while_hidden: bool = False
     # Whether the page before called its totals only money in and money out wherever a category was unknown.
     had_neutral_sums: bool = False
-    # Whether the entry is the first after an upgrade that changed the built-in schemas which the county uses.
-    has_new_built_in: bool = False
+    # Whether the record's schema is built in, and the entry follows an upgrade that may have changed it.
+    has_upgraded_schema: bool = False
 
     @property
     def last(self) -> Aspects:
@@ -73,11 +72,6 @@ class PageTransition:
         if is_away(self.before) or is_away(self.after):
             return False
         return all(self.before.get(name) != self.after.get(name) for name in (MAPPING, MAPPED))
-
-    @property
-    def has_upgraded_schema(self) -> bool:
-        """Return whether the record's schema is the program's, and the upgrade may have changed it."""
-        return self.has_new_built_in and OWN_SCHEMA not in self.before and OWN_SCHEMA not in self.after
 
     def is_by_built_in_schema(self, names: list[str]) -> bool:
         """Return whether the aspects ``names`` changed only because an upgrade changed the schema."""

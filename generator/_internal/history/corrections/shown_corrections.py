@@ -23,8 +23,8 @@ from generator._internal.history.corrections.aspect_changes import (
     Aspects,
     carried_amount,
     content_of,
-    has_other_built_in,
     has_other_rules,
+    has_upgraded_schema,
     is_away,
     kind_of,
     moved_totals,
@@ -50,6 +50,7 @@ from generator._internal.model.item import TableSchema
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.model.resource import Package
 from generator._internal.model.shown_records import (
+    BUILT_IN,
     CARRIES,
     MAPPED,
     NEWLY,
@@ -330,6 +331,7 @@ class _VillageCorrections:
         old_village, new_village = village
         after = read_aspects(line.shown[record])
         has_new_rules = has_other_rules(old_village, new_village)
+        item = self._subject(record)[1].item if BUILT_IN in new_village else None
         has_new_reader = old_village.get(READER) != new_village.get(READER)
         page = PageTransition(
             record,
@@ -340,7 +342,7 @@ class _VillageCorrections:
             has_new_reader,
             # Neutral sums came with the first release that logged the edition of its readers.
             had_neutral_sums=READER in old_village,
-            has_new_built_in=has_other_built_in(old_village, new_village),
+            has_upgraded_schema=item is not None and has_upgraded_schema(item.name, old_village, new_village),
         )
         if is_away(after) and not is_away(before):
             self._last_shown[record] = before, old_village
