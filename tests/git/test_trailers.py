@@ -24,6 +24,12 @@ def test_a_reason_may_go_on_in_the_next_line_and_be_given_twice():
     )
 
 
+def test_a_wrapped_english_reason_keeps_its_words_apart():
+    message = "Correction-Reason: The bill was\n  for another meter\n"
+
+    assert read_trailers(message).reason == "The bill was for another meter"
+
+
 @pytest.mark.parametrize(
     "message",
     ["更正原因: 抄错\n多付 30 元\n", "更正原因: 抄错\n \n  凭证 12 号\n", "  村里来电\n更正原因: 抄错\n"],

@@ -62,10 +62,16 @@ def read_trailers(message: str) -> Trailers:
             current.append(presentable(match[2]))
             margin = indent
         elif current and indent > margin and line.strip():
-            current[-1] += presentable(line.strip())
+            current[-1] = _unwrapped(current[-1], presentable(line.strip()))
         else:
             current = None
     return Trailers(**{name: "；".join(filter(None, dict.fromkeys(texts))) for name, texts in values.items()})
+
+
+def _unwrapped(start: str, rest: str) -> str:
+    """Join two lines of a wrapped text. English has a space between its words, and Chinese has none."""
+    is_spaced = start[-1:].isascii() and rest[:1].isascii()
+    return f"{start} {rest}".strip() if is_spaced else start + rest
 
 
 def trailer_lines(trailers: Trailers) -> list[str]:
