@@ -24,6 +24,9 @@ if _STANDBY and sys.argv[1:] != ["--stand-by"]:
 
     hand_over(_STANDBY)
 
+# Loaded modules live until the end, so frequent garbage collection would find nothing.
+gc.set_threshold(50_000)
+
 try:
     import click
 
@@ -244,7 +247,6 @@ _VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
 }
 _VERBS = {verb: entry for group in _VERBS_BY_USER.values() for verb, entry in group.items()}
 VERBS = {verb: purpose for verb, (_module, purpose) in _VERBS.items()}
-_GC_THRESHOLD = 50_000
 _HELP = N_("Village affairs disclosure: check records and build the site")
 # What a shell reports for a program that SIGINT or SIGPIPE ended.
 _INTERRUPTED = 130
@@ -380,8 +382,6 @@ def main() -> None:
 
 
 def _run_verb() -> None:
-    # Loaded modules live until the end, so frequent garbage collection would find nothing.
-    gc.set_threshold(_GC_THRESHOLD)
     # Skip garbage collection at exit: the system frees all memory at once.
     atexit.register(gc.freeze)
     _write_on_any_console()

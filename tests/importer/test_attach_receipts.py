@@ -157,6 +157,17 @@ def test_a_period_as_a_whole_has_receipts_in_the_newest_line_of_the_register(tmp
     assert verdict_on(root).lines == []
 
 
+def test_an_english_register_keeps_its_headings_when_a_receipt_is_attached(tmp_path: Path):
+    root = county_with_store(tmp_path)
+    header = "item,period,times,type,prepared_by,reviewed_by,review_date,posted_from,posted_until,place,note"
+    line = "finance,2026-02,1,Disclosure,Not registered,Not registered,,,,,"
+    written(root, REGISTER, f"{header}\n{line}\n")
+
+    outcome = attached(root, spot_in(root), offer(caption="Invoice"))
+
+    assert outcome.content.decode().startswith(f"{header},attached_receipts\n{line},Invoice ")
+
+
 def test_a_document_has_receipts_as_a_whole(tmp_path: Path):
     root = county_with_store(tmp_path)
     spot = spot_in(root, item="election", stem="2026-02-08")

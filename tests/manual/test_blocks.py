@@ -30,6 +30,7 @@ NOT_RUN = {
     ),
     ("installation", "python3 -m venv .venv"): "installs from an index, as scripts/setup.sh does with pip",
     ("installation", "uv tool install .             # or: pipx install ."): "the same",
+    ("installation", '"$(uv tool dir)/cunwu/bin/mkdocs" --version'): "needs that installation",
     ("performance", "dask scheduler --host 10.0.0.1 --no-dashboard                     # on one"): (
         "asks for several machines: tests/builder/test_dask_executor.py starts a scheduler and workers"
     ),

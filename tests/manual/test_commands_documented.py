@@ -20,7 +20,15 @@ _SPAN = re.compile(r"(?<!`)`([^`\n]+)`(?!`)")
 _OPTION = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
 _PLACEHOLDER = re.compile(r"\{(\w+)")
 # Options of other programs, or of no single command, that the pages name alone.
-_OF_OTHERS = {"--yes", "--help", "--lang", "--models", "--ext-diff"}
+_OF_OTHERS = {
+    "--yes",
+    "--help",
+    "--lang",
+    "--models",
+    "--ext-diff",
+    "--include-deps",
+    "--with-executables-from",
+}
 
 
 @pytest.fixture(scope="module")
@@ -49,7 +57,7 @@ def test_every_command_has_its_heading_and_every_option_its_line(
     page = Parsed((manual / "commands/index.html").read_text(encoding="utf-8"))
     told = {text.split(" ")[0] for text in page.texts("code")}
 
-    assert page.texts("h2") == list(commands)
+    assert [heading for heading in page.texts("h2") if heading.startswith("cunwu")] == list(commands)
     assert {option for command in commands.values() for option in options_told(command)} <= told
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.commands.server import publish, rollback
-from tests.support.cli import chinese_in, cunwu
+from tests.support.cli import chinese_in, cunwu, use_locale
 from tests.support.publish.hooked_server import AUGUST, published_server
 from tests.support.publish.hooked_server import LEDGER as AUGUST_LEDGER
 from tests.support.receipts import photograph
@@ -112,3 +112,18 @@ def test_a_server_answers_a_push_in_the_language_of_its_pusher(tmp_path_factory:
     assert refused.returncode == 1 and "git rebase -i" in refused.stderr
     # The reading of the pushed ledger names its village, and names are not translated.
     assert chinese_in(taken.stdout + taken.stderr + refused.stderr) == ["青石村"]
+
+
+def test_a_chinese_countys_server_answers_in_chinese_in_the_c_locale(tmp_path_factory, monkeypatch):
+    server = published_server(tmp_path_factory)
+    store = server.git("remote", "get-url", "origin").strip()
+    use_locale(monkeypatch, "C")
+    server.write(AUGUST, AUGUST_LEDGER.replace("维修水渠", "疏通水渠"))
+    server.commit()
+
+    pushed = server.attempt("origin", "main")
+    examined = cunwu("doctor", store, cwd=tmp_path_factory.mktemp("elsewhere"))
+
+    assert pushed.returncode == 0
+    assert chinese_in(pushed.stdout + pushed.stderr) and "Published" not in pushed.stdout + pushed.stderr
+    assert chinese_in(examined.stdout.splitlines()[0])

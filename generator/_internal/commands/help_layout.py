@@ -5,12 +5,12 @@ Click's own layout counts a Chinese character as one column, breaks lines only a
 
 from __future__ import annotations
 
-import re
 import shutil
 from collections.abc import Iterable, Iterator
 
 import click
 
+from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.system.text_width import text_width
 
 # Longer lines are hard to read, however wide the terminal is.
@@ -20,13 +20,11 @@ _NARROWEST = 30
 _WIDEST_TERM = 24
 _GAP = 2
 # Chinese may break between any two characters, except after an opening mark and before a closing one.
-_WORD = re.compile(
-    r" *[（「“]*(?:[\u3400-\u9fff]|[^ \u3000-\u9fff\uff00-\uffef]+|[^ ])[，。、；：）」”？！]*"
-)
+_WORD = lazy_regex(r" *[（「“]*(?:[!-~]+|[^ ])[，。、；：）」”？！]*")
 # An option's list of choices may break after each bar.
-_TERM_PART = re.compile(r" *[^ |]+\|?")
+_TERM_PART = lazy_regex(r" *[^ |]+\|?")
 # A description may end with a command to copy.
-_EXAMPLE = re.compile(r"(?:(?<=: )|(?<=：))cunwu .*")
+_EXAMPLE = lazy_regex(r"(?:(?<=: )|(?<=：))cunwu .*")
 
 
 class HelpLayout(click.HelpFormatter):

@@ -7,16 +7,16 @@ users read the county's language too.
 from __future__ import annotations
 
 import os
-import re
 from pathlib import Path
 
 from generator._internal import PACKAGE_FOLDER
 from generator._internal.config.staff_language import SETTINGS, language_in
 from generator._internal.messages.languages import ENGLISH
+from generator._internal.system.lazy_regex import lazy_regex
 
 # Beside county.git, a server keeps county-private.git, county-work and county-desk.
-_SERVER_FOLDER = re.compile(r"(.+)-(?:private\.git|work|desk)")
-_PRIVATE_CONTENT = re.compile(r"""(?m)^private_content *: *["']?([^"'#\r\n]+)""")
+_SERVER_FOLDER = lazy_regex(r"(.+)-(?:private\.git|work|desk)")
+_PRIVATE_CONTENT = lazy_regex(r"""(?m)^private_content *: *["']?([^"'#\r\n]+)""")
 # The README that ``cunwu init`` gives a private repository, by the language that it stands for.
 _PRIVATE_READMES = {
     "": PACKAGE_FOLDER / "_internal/scaffold/files/private-readme.md",

@@ -14,12 +14,13 @@ from generator._internal.messages.languages import SOURCE
 from generator._internal.messages.translate import for_terminal, terminal_language
 from generator._internal.privacy.printed_paths import without_personal_paths
 from generator._internal.system.console import Console
+from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.system.verbose import is_verbose
 
 # Set by hooks, and by a publication at a terminal: what went well is not told step by step.
 QUIET = "CUNWU_QUIET"
 # Characters that steer a terminal, or turn the text around.
-_CONTROL = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]|\r(?!\n|$)")
+_CONTROL = lazy_regex(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]|\r(?!\n|$)")
 _CLEAR = "\r\033[K"
 _BAR = 24
 _LONGEST_DRAWN = 56

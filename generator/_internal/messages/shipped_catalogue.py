@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import re
 from functools import cache
+from json.encoder import encode_basestring
 from pathlib import Path
 
 from generator._internal import PACKAGE_FOLDER
@@ -22,7 +23,6 @@ _ENTRY = re.compile(
     rb'\nmsgstr(?:\[0\])? "(.+)"((?:\nmsgstr.*)*)'
 )
 _NEXT_FORM = re.compile(rb"\nmsgstr\[\d\] ")
-_ENCODER = json.JSONEncoder(ensure_ascii=False)
 # The English message of each Chinese text that this process has looked up.
 ENGLISH_OF_USED: dict[str, str] = {}
 
@@ -30,7 +30,7 @@ ENGLISH_OF_USED: dict[str, str] = {}
 @cache
 def chinese_text(message: str, context: str = "") -> str:
     """Return the Chinese text of an English message, or ``message`` if the catalogue does not have it."""
-    escaped = _ENCODER.encode(message)[1:-1]
+    escaped = encode_basestring(message)[1:-1]
     found = _chinese_entries().get((context.encode(errors="replace"), escaped.encode(errors="replace")))
     if found is None:
         return message

@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import re
 
-_SUFFIX = re.compile(r"\.(?:csv|tsv|ya?ml|json|md|txt|html?|xls[xm]?|et|ods|docx?|wps|pdf|png|jpe?g)\b", re.I)
+from generator._internal.system.lazy_regex import lazy_regex
+
+_SUFFIX = lazy_regex(r"\.(?:csv|tsv|ya?ml|json|md|txt|html?|xls[xm]?|et|ods|docx?|wps|pdf|png|jpe?g)\b", re.I)
 _BEFORE_PATH = '\n"“<>'
 _LONGEST_PATH = 1_000
 

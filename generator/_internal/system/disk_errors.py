@@ -15,6 +15,7 @@ from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError, SetupError
+from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.system.windows import IS_WINDOWS
 
 _FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
@@ -22,7 +23,7 @@ _FORBIDDEN = (errno.EACCES, errno.EPERM, errno.EROFS)
 _NO_FOLDER = (errno.EEXIST, errno.ENOTDIR)
 _TEMPORARY_NAME = r"(?<=[/\\])\.([^/\\]+)\.[0-9]+$"
 # How git and SQLite say it.
-_FULL_WORDS = re.compile("No space left on device|Disk quota exceeded|disk is full")
+_FULL_WORDS = lazy_regex("No space left on device|Disk quota exceeded|disk is full")
 _SQLITE_FULL = ("SQLITE_FULL", "SQLITE_IOERR_WRITE")
 _RESERVE = 4 * 1024 * 1024
 

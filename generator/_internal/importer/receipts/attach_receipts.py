@@ -49,6 +49,7 @@ from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.stored_names import always_new
 from generator._internal.records.edit_csv import EditableCsv, read_rows, set_receipts
+from generator._internal.records.english_register import in_language_of
 from generator._internal.records.find_files import County, stored_table, walk_county
 from generator._internal.records.invoice_file import Invoices
 from generator._internal.records.mapping_versions import (
@@ -75,6 +76,7 @@ __all__ = [
     "table_path",
 ]
 _DIGEST_PREFIX = 8
+_REGISTER = "publications.csv"
 
 
 @frozen
@@ -182,7 +184,7 @@ def table_path(location: ReceiptTarget, config: CountyConfig) -> Path:
     return (
         stored_table(folder, location.item.name, location.stem, config)
         if location.key
-        else folder / "publications.csv"
+        else folder / _REGISTER
     )
 
 
@@ -254,7 +256,7 @@ def attach_files(
         return replace(outcome, findings=(Finding.of("attach-too-many", place, count=len(attached)),))
     for receipt, (kind, content) in cleaned_files.items():
         _store_receipt(store, receipt.sha256, kind, content)
-    return _with_receipts(replace(outcome, invoices=invoices), cell, (*cell.receipts, *added), added)
+    return _with_receipts(config, replace(outcome, invoices=invoices), cell, (*cell.receipts, *added), added)
 
 
 def detach_receipt(
@@ -273,7 +275,7 @@ def detach_receipt(
         finding = Finding.of("attach-detached", place, digest=digest[:_DIGEST_PREFIX])
         return replace(outcome, findings=(finding,))
     remaining = tuple(receipt for receipt in cell.receipts if receipt not in removed)
-    return _with_receipts(outcome, cell, remaining, removed)
+    return _with_receipts(config, outcome, cell, remaining, removed)
 
 
 def _find_cell(
@@ -428,9 +430,15 @@ def _store_receipt(store: ReceiptStore, digest: str, kind: str, content: bytes) 
 
 
 def _with_receipts(
-    outcome: AttachResult, cell: _Cell, receipts: Sequence[Receipt], changed: Sequence[Receipt]
+    config: CountyConfig,
+    outcome: AttachResult,
+    cell: _Cell,
+    receipts: Sequence[Receipt],
+    changed: Sequence[Receipt],
 ) -> AttachResult:
     if not changed:
         return replace(outcome, receipts=tuple(receipts))
     content = set_receipts(cell.rows, {cell.index: receipts_text(receipts)})
+    if outcome.path.name == _REGISTER:
+        content = in_language_of(outcome.before, content, config.catalogue)
     return replace(outcome, content=content, receipts=tuple(receipts), added=tuple(changed))
