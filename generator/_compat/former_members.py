@@ -69,7 +69,8 @@ def _complete_class(owner: Any, changes: ClassChanges) -> None:
     for name, renamed in changes.keywords.items():
         today = changes.members.get(name, name)
         if ":" not in today:
-            method = getattr_static(owner, today)
+            # A frozen class compiles its constructor only when the constructor is looked up.
+            method = owner.__init__ if today == "__init__" else getattr_static(owner, today)
             if isinstance(method, classmethod | staticmethod):
                 setattr(owner, today, type(method)(accepting(method.__func__, renamed)))
             else:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 import pickle
 from dataclasses import FrozenInstanceError, dataclass, field, replace
 
@@ -55,6 +56,30 @@ def test_a_frozen_subclass_may_call_its_constructor():
 def test_a_field_cannot_be_assigned():
     with pytest.raises(FrozenInstanceError):
         Entry(1).number = 2
+
+
+def test_a_field_cannot_be_deleted():
+    with pytest.raises(FrozenInstanceError):
+        del Entry(1).number
+
+
+def test_each_value_gets_its_own_default_from_a_factory():
+    assert Entry(1).cells is not Entry(1).cells
+
+
+def test_the_constructor_takes_and_computes_fields_as_a_dataclass_does():
+    @frozen
+    class Total:
+        unit: str = field(default="yuan", kw_only=True)
+        amounts: tuple[int, ...]
+        seen: list[int] = field(default_factory=list, init=False)
+        count: int = field(init=False)
+
+        def __post_init__(self) -> None:
+            object.__setattr__(self, "count", len(self.amounts))
+
+    assert str(inspect.signature(Total)) == "(amounts: 'tuple[int, ...]', *, unit: 'str' = 'yuan') -> None"
+    assert repr(Total((3, 4))).endswith("Total(unit='yuan', amounts=(3, 4), seen=[], count=2)")
 
 
 def test_a_method_of_its_own_is_kept():

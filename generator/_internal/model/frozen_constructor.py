@@ -1,0 +1,68 @@
+"""Compiles the constructor of a frozen class when it is first needed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import MISSING, Field, fields
+from typing import Any
+
+# The default of a parameter whose field has a default factory.
+_NOT_GIVEN = object()
+
+
+class LazyConstructor:
+    """Stands in for the ``__init__`` of a dataclass, and replaces itself when it is looked up.
+
+    A command imports hundreds of classes and creates values of few, and compiling is the slow part of both.
+    """
+
+    def __init__(self, owner: Any) -> None:
+        self._owner = owner
+
+    def __get__(self, instance: object, kind: type | None = None) -> Any:
+        constructor = _compile_constructor(self._owner)
+        self._owner.__init__ = constructor
+        return constructor.__get__(instance, kind)
+
+
+def _compile_constructor(owner: Any) -> Callable[..., None]:
+    """Return the ``__init__`` that ``dataclass(frozen=True, slots=True)`` would give ``owner``."""
+    scope: dict[str, Any] = {"__name__": owner.__module__, "_NOT_GIVEN": _NOT_GIVEN}
+    body = []
+    for each in fields(owner):
+        # A slot's own setter bypasses the __setattr__ that keeps the class frozen.
+        scope[f"_set_{each.name}"] = getattr(owner, each.name).__set__
+        scope[f"_factory_{each.name}"] = each.default_factory
+        scope[f"_default_{each.name}"] = each.default if each.default_factory is MISSING else _NOT_GIVEN
+        if each.init or _has_default(each):
+            body.append(f"_set_{each.name}(self, {_value(each)})")
+    if hasattr(owner, "__post_init__"):
+        body.append("self.__post_init__()")
+    given = [each for each in fields(owner) if each.init]
+    parameters = ["self", *(_parameter(each) for each in given if not each.kw_only)]
+    if keywords := [_parameter(each) for each in given if each.kw_only]:
+        parameters += ["*", *keywords]
+    # The source contains only the names of fields, which our own classes declare.
+    exec(f"def __init__({', '.join(parameters)}): {'; '.join(body) or 'pass'}", scope)  # noqa: S102
+    constructor: Callable[..., None] = scope["__init__"]
+    constructor.__qualname__ = f"{owner.__qualname__}.__init__"
+    constructor.__annotations__ = {each.name: each.type for each in given} | {"return": None}
+    return constructor
+
+
+def _has_default(each: Field[Any]) -> bool:
+    return each.default is not MISSING or each.default_factory is not MISSING
+
+
+def _parameter(each: Field[Any]) -> str:
+    return f"{each.name}=_default_{each.name}" if _has_default(each) else each.name
+
+
+def _value(each: Field[Any]) -> str:
+    """Return the expression for a field's first value."""
+    name = each.name
+    if each.default_factory is MISSING:
+        return name if each.init else f"_default_{name}"
+    if each.init:
+        return f"_factory_{name}() if {name} is _NOT_GIVEN else {name}"
+    return f"_factory_{name}()"
