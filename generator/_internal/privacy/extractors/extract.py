@@ -61,6 +61,8 @@ _MARKDOWN = ("md", "markdown")
 # The SHA-256 of a list commitment or a salt, which the detectors blank out too. Four letters distinguish a
 # digest from a run of digits.
 _DIGEST = re.compile(r"^(?:root: )?(?=(?:[0-9]*[a-f]){4})[0-9a-f]{64}$", re.MULTILINE)
+# A line of a lock file that has only such a digest. A county's lock has over a thousand of them.
+_PINNED_HASH = re.compile(r"^ *--hash=sha256:(?=(?:[0-9]*[a-f]){4})[0-9a-f]{64}(?: \\)?\r?$", re.MULTILINE)
 
 
 def read_file(
@@ -161,6 +163,8 @@ def extract_text(
         if is_suspicious(unescaped(text)):
             yield from read_json(without_repeats(text, is_suspicious), is_clean)
         return
+    if suffix == "txt":
+        text = _PINNED_HASH.sub("", text)
     if suffix in (*_MARKDOWN, "txt"):
         yield from read_as_shown(text)
     is_markup = suffix in _MARKUP or text[:200].lstrip().lower().startswith(
