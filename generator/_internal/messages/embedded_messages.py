@@ -7,6 +7,7 @@ or browser therefore takes Chinese text, as counties' own templates expect, and 
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from generator._internal.messages.shipped_catalogue import chinese_text
 
@@ -24,6 +25,8 @@ _CALL = re.compile(
 _DECLARATION = "{# messages: English"
 
 
+# A template is converted for its checksum in each language, and again when it is compiled.
+@lru_cache(maxsize=256)
 def with_chinese_messages(template: str) -> str:
     """Return a template with Chinese messages, if it declares that its messages are in English."""
     if _DECLARATION not in template:
@@ -31,6 +34,7 @@ def with_chinese_messages(template: str) -> str:
     return _CALL.sub(_chinese_call, template)
 
 
+@lru_cache(maxsize=64)
 def file_with_chinese_messages(content: bytes, suffix: str) -> bytes:
     """Return the content of a theme's file, with Chinese messages if it is a template or script."""
     source = content.decode(errors="surrogateescape")

@@ -43,6 +43,7 @@ from generator._internal.site.templating.escaping import figure_rows, no_break, 
 from generator._internal.site.templating.page_styles import page_style
 from generator._internal.site.templating.template_compiler import (
     LocalisedBytecodeCache,
+    ParseOnceEnvironment,
     TranslatingCodeGenerator,
 )
 from generator._internal.site.templating.template_sandbox import cache_for, environment_kind, template_error
@@ -99,6 +100,20 @@ class _OriginalsLoader(jinja2.FileSystemLoader):
         return super().get_source(environment, template)
 
 
+class _LazyMacros:
+    """A file's macros, which are compiled when the first is used. Most counties need only some files."""
+
+    def __init__(self, environment: jinja2.Environment, template: str) -> None:
+        self._environment = environment
+        self._template = template
+
+    def __getattr__(self, name: str) -> Any:
+        macro = getattr(_macros(self._environment, self._template), name)
+        # Stored on the instance, so that later lookups do not come here.
+        setattr(self, name, macro)
+        return macro
+
+
 class Renderer:
     """Turns views into HTML; made once per process. Every template can use the macros in ``_MACROS``.
 
@@ -113,7 +128,7 @@ class Renderer:
         overrides = _OriginalsLoader(theme) if uses_originals else jinja2.FileSystemLoader(theme)
         loader = jinja2.ChoiceLoader([overrides, _PackageLoader(folders)])
         compiled = cache_for(cache, kind) if cache is not None else None
-        self._environment = kind(
+        self._environment = (kind if kind.sandboxed else ParseOnceEnvironment)(
             loader=loader,
             bytecode_cache=LocalisedBytecodeCache(compiled),
             autoescape=True,
@@ -220,7 +235,9 @@ class Renderer:
             environment.globals = dict(self._environment.globals)
             # The macros are globals: an import in a template would be resolved again for each page.
             for name, template in _MACROS.items():
-                environment.globals[name] = _macros(environment, template)
+                # An error in a county's macros must be reported even if no page of this build uses them.
+                load = _macros if environment.sandboxed else _LazyMacros
+                environment.globals[name] = load(environment, template)
             self._environments[code] = environment
         return self._environments[code]
 

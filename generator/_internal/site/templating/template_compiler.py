@@ -103,6 +103,23 @@ class TranslatingCodeGenerator(CodeGenerator):
             super()._output_child_pre(node, frame, finalize)
 
 
+class ParseOnceEnvironment(Environment):
+    """Parses each template once, although its overlays compile the template for every language."""
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**options)
+        self._parsed: dict[tuple[str | None, str], nodes.Template] = {}
+
+    def compile(self, source: Any, name: str | None = None, *others: Any, **options: Any) -> Any:
+        """Return the code of a template, as Jinja does."""
+        if isinstance(source, str):
+            key = (name, source)
+            if key not in self._parsed:
+                self._parsed[key] = self.parse(source, name)
+            source = self._parsed[key]
+        return super().compile(source, name, *others, **options)
+
+
 def plain_macro(environment: Environment, body: Any, *traits: Any) -> Callable[..., str]:
     """Return a macro that leaves positional arguments to Python; the parameters are those of ``Macro``."""
     macro = Macro(environment, body, *traits)
