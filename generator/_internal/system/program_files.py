@@ -6,6 +6,7 @@ import os
 import posixpath
 from collections.abc import Iterator, Mapping
 from functools import cache
+from io import FileIO
 from operator import attrgetter
 from pathlib import Path
 
@@ -38,7 +39,11 @@ def program_files() -> Mapping[str, Path]:
 def is_program_file(name: str, content: bytes) -> bool:
     """Return whether ``content`` is, byte for byte, the running program's own file of that name."""
     path = program_files().get(name) if name.startswith((_PACKAGE, *_API)) else None
-    return path is not None and path.read_bytes() == content
+    if path is None:
+        return False
+    # A wheel has thousands of members, and FileIO opens a file with fewer system calls.
+    with FileIO(path) as file:
+        return file.read() == content
 
 
 def files_below(folder: Path, names: tuple[str, ...]) -> dict[str, Path]:

@@ -12,7 +12,7 @@ from generator._internal.formats.decode_text import decode_or_none, raw_runs
 from generator._internal.formats.office.word_text import read_word
 from generator._internal.formats.office.xlsx_text import read_workbook
 from generator._internal.formats.office.xml_parts import parse_xml, read_xml
-from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
+from generator._internal.formats.office.zip_reader import Member, UnpackError, ZipMembers
 from generator._internal.formats.text_piece import Extracted, Limits, Piece, unreadable, with_location
 
 # Extracts the text of a member, given its name and bytes.
@@ -25,8 +25,16 @@ _SKIPPED_PARTS = ("printerSettings",)
 _XML = (".xml", ".rels", ".vml", ".rdf")
 
 
-def read_package(content: bytes, limits: Limits, read_member: ReadMember) -> Iterator[Extracted]:
-    """Yield the pieces of a zip file or of the office document that it is."""
+def read_package(
+    content: bytes,
+    limits: Limits,
+    read_member: ReadMember,
+    select: Callable[[Iterator[Member]], Iterator[Member]] = iter,
+) -> Iterator[Extracted]:
+    """Yield the pieces of a zip file or of the office document that it is.
+
+    ``select`` returns those members of an ordinary zip file that must be read.
+    """
     try:
         package = ZipMembers(content, limits)
     except UnpackError as problem:
@@ -38,7 +46,7 @@ def read_package(content: bytes, limits: Limits, read_member: ReadMember) -> Ite
     if any(name in package for name in _OFFICE):
         yield from _read_office(package, read_member)
     else:
-        for name, member in package.members():
+        for name, member in select(package.members()):
             display_name = package.shown(name)
             yield Piece(display_name, where="member-name")
             if isinstance(member, str):

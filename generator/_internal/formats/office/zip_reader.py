@@ -14,6 +14,8 @@ from generator._internal.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE
 CHUNK = 1024 * 1024
 _ENCRYPTED = 0x1
 _UTF8_NAME = 0x800
+# A member's name, with its bytes or with the reason why it has none.
+Member = tuple[str, bytes | str]
 
 
 class UnpackError(Exception):
@@ -80,7 +82,7 @@ class ZipMembers:
         except (zlib.error, lzma.LZMAError):
             raise UnpackError(DAMAGED) from None
 
-    def members(self) -> Iterator[tuple[str, bytes | str]]:
+    def members(self) -> Iterator[Member]:
         """Yield each member's name with its bytes, or with the reason why it has none."""
         for name in self.names:
             try:

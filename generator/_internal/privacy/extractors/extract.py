@@ -41,7 +41,6 @@ from generator._internal.privacy.extractors.markdown_text import read_as_shown, 
 from generator._internal.privacy.extractors.titles import has_telling_name, name_title, with_titles
 from generator._internal.privacy.extractors.wrapped_text import read_wrapped, wrapped_paragraphs
 from generator._internal.privacy.extractors.yaml_text import read_yaml_masks, read_yaml_rows, read_yaml_text
-from generator._internal.system.program_files import is_program_file
 
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
@@ -100,13 +99,13 @@ class _FileExtractor:
             return
 
         def read_member(inner: str, inside: bytes) -> Iterator[Extracted]:
-            # A county carries this program's wheel; a member that equals our own file tells nothing new.
-            return iter(()) if is_program_file(inner, inside) else self.read(inner, inside, depth + 1)
+            return self.read(inner, inside, depth + 1)
 
         if content.startswith(_ZIP):
             from generator._internal.formats.office.office_zip import read_package
+            from generator._internal.privacy.extractors.own_wheel import without_program_files
 
-            yield from read_package(content, limits, read_member)
+            yield from read_package(content, limits, read_member, without_program_files)
         elif content.startswith(_OLE):
             from generator._internal.formats.office.ole_file import read_ole
 
