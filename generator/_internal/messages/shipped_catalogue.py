@@ -63,6 +63,8 @@ def _chinese_undecoded() -> tuple[bytes, list[tuple[bytes, ...]]]:
     return _read_undecoded(CHINESE_CATALOGUE)
 
 
+# An English command reads the Chinese catalogue in both directions.
+@cache
 def _read_undecoded(path: Path) -> tuple[bytes, list[tuple[bytes, ...]]]:
     content = path.read_bytes().replace(b"\r", b"")
     header = content[: content.index(b"\n\n")]

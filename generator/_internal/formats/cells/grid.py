@@ -12,6 +12,7 @@ from enum import StrEnum
 from generator._internal.formats.cells.look_alikes import without_look_alikes
 from generator._internal.formats.cells.number_format import ShownNumber, hides_year, shown_number, shown_text
 from generator._internal.model.frozen import frozen
+from generator._internal.system.lazy_regex import lazy_regex
 
 # A spreadsheet keeps 15 digits and loses the rest.
 EXACT_DIGITS = 15
@@ -19,9 +20,9 @@ _TOO_LONG = Decimal(10) ** EXACT_DIGITS
 # Symbols that a format may add to an amount without changing its value.
 _NEUTRAL_SYMBOLS = re.compile(r"[\s+¥￥]|RMB|CNY|人民币")
 # Words or punctuation among the digits (3角5分, 0123-4567) turn a number into text.
-_NON_NUMERAL = re.compile(r"[^0-9., /〇零一二三四五六七八九十百千万亿壹贰叁肆伍陆柒捌玖拾佰仟]")
+_NON_NUMERAL = lazy_regex(r"[^0-9., /〇零一二三四五六七八九十百千万亿壹贰叁肆伍陆柒捌玖拾佰仟]")
 CELL_NAME = re.compile(r"([A-Z]{1,3})([1-9][0-9]{0,6})")
-_MINUS = re.compile(r"[-−(（)）]")
+_MINUS = lazy_regex(r"[-−(（)）]")
 XML_LIMIT = 128 * 1024 * 1024
 CELL_LIMIT = 400_000
 AREA_LIMIT = 2_000_000

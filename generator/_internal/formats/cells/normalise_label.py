@@ -9,9 +9,10 @@ from functools import lru_cache
 from generator._internal.formats.cells.damaged_text import without_unseen
 from generator._internal.model.english_names import choice_in_english, unit_in_english
 from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
 
 _SPACES = re.compile(r"\s+")
-_SPACE_IN_CHINESE = re.compile(r"(?<=[\u4e00-\u9fff]) | (?=[\u4e00-\u9fff])")
+_SPACE_IN_CHINESE = lazy_regex(r"(?<=[\u4e00-\u9fff]) | (?=[\u4e00-\u9fff])")
 _JOINER = re.compile("(?<=[a-z])[_.-]+")
 _BRACKET = re.compile(r"\(([^()]*)\)")
 _ROUND = str.maketrans("[]【】〔〕〈〉<>", "()()()()()")

@@ -10,9 +10,10 @@ from functools import lru_cache
 
 from generator._internal.formats.cells.numerals import chinese_digits, chinese_number
 from generator._internal.model.frozen import frozen
+from generator._internal.system.lazy_regex import lazy_regex
 
 # 「!」 and 「\\」 quote the next character, 「_」 leaves its width free, 「*」 fills the cell with it.
-_TOKEN = re.compile(
+_TOKEN = lazy_regex(
     r'"(?P<quoted>[^"]*)"|[\\!](?P<escaped>.)|_(?P<space>.)|\*(?P<fill>.)|\[(?P<bracket>[^\]]*)\]'
     r"|(?P<general>General|G/通用格式)|E[+-](?P<exponent>[0#?]+)|(?P<digit>[0#?])|(?P<other>.)",
     re.IGNORECASE | re.DOTALL,

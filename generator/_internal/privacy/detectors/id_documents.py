@@ -8,14 +8,15 @@ from collections.abc import Iterator
 from generator._internal.privacy.detectors.check_digits import is_old_foreign_permit
 from generator._internal.privacy.detectors.number_labels import NumberLabel, label_before
 from generator._internal.privacy.leaks import Match, error
+from generator._internal.system.lazy_regex import lazy_regex
 
 PLATE_PROVINCES = "京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼"
-_LETTERED = re.compile(
+_LETTERED = lazy_regex(
     r"(?<![0-9A-Z])(?:(?P<permit>[A-Z]{3}[0-9]{12})|(?P<hong_kong>[A-Z]{1,2}[0-9]{6}\([0-9A]\))"
     r"|(?P<paper>[A-Z]{1,2}[ -]?[0-9]{7,10}|[0-9]{8}(?:[0-9]{2})?|"
     r"[157][0-9]{6}\([0-9]\)))(?![0-9A-Z])"
 )
-_PLATE = re.compile(
+_PLATE = lazy_regex(
     rf"[{PLATE_PROVINCES}][A-HJ-NP-Z][·. -]{{0,2}}"
     r"(?:[0-9]{5}[A-HJK]|[A-HJK][A-HJ-NP-Z0-9][0-9]{4}|(?=[A-Z]{0,2}[0-9]|"
     r"[0-9]{1,3}[A-Z])[A-HJ-NP-Z0-9]{4}[A-HJ-NP-Z0-9挂学警港澳领])"

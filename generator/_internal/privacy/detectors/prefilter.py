@@ -33,7 +33,7 @@ _WORDS = _LABELS + (
 )
 # Markup is full of Latin letters: as branches of the pattern these words would slow it to a quarter.
 _LATIN = tuple(word for word in _WORDS.split() if word.isascii())
-_WORD = re.compile(
+_WORD = lazy_regex(
     "|".join(
         (
             by_rare_char([word for word in _WORDS.split() if word not in _LATIN]),
@@ -67,8 +67,8 @@ _ODD_BYTES = (
     (0xC2, re.compile(rb"\xc2[\xad\xb2\xb3\xb9]")),
     (0xE3, re.compile(rb"\xe3\x83\xbb")),
 )
-_PLATE = re.compile(f"[{PLATE_PROVINCES}] ?[A-Za-z]")
-_NUMBERED = re.compile("号(?<=[0-9一二三四五六七八九十 ]号)")
+_PLATE = lazy_regex(f"[{PLATE_PROVINCES}] ?[A-Za-z]")
+_NUMBERED = lazy_regex("号(?<=[0-9一二三四五六七八九十 ]号)")
 _LETTERS = bytes(range(65, 91)) + bytes(range(97, 123))
 
 
