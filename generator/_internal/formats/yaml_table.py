@@ -33,17 +33,19 @@ class YamlTable(NamedTuple):
     title: str | None
     keys: tuple[str, ...]
     entries: tuple[Mapping[str, str], ...]
+    # Whether the CSV text has the title as a row above its headings.
+    has_title_row: bool = False
 
     @property
     def header_row(self) -> int:
         """Return the number, from 1, of the row of the CSV text that has the headings."""
-        return 2 if self.title else 1
+        return 2 if self.has_title_row else 1
 
     def csv_text(self, blank_header: Sequence[str] = ()) -> str:
         """Return the table as CSV. A list without entries has no keys, and gets ``blank_header``."""
         rows: list[Sequence[str]] = []
-        if self.title:
-            rows.append([self.title])
+        if self.has_title_row:
+            rows.append([self.title or ""])
         rows.append(self.keys or blank_header)
         for entry in self.entries:
             rows.append([entry.get(key, "") for key in self.keys])
@@ -114,11 +116,25 @@ def read_yaml_table(text: str) -> YamlTable | list[YamlProblem]:
     problems = list(_entry_problems(table, entries, lines))
     if problems:
         return problems
-    keys = tuple(dict.fromkeys(key for entry in entries for key in entry))
-    if len(keys) > COLUMN_LIMIT:
+    if len({key for entry in entries for key in entry}) > COLUMN_LIMIT:
         return [YamlProblem("columns-too-many", 1, {"limit": str(COLUMN_LIMIT)})]
     cells = (_without_nulls(entry, table, index, lines) for index, entry in enumerate(entries))
-    return YamlTable(document, title, keys, tuple(cells))
+    return YamlTable(document, title, _ordered_keys(entries), tuple(cells), has_title_row=bool(title))
+
+
+def _ordered_keys(entries: Sequence[Mapping[str, str]]) -> tuple[str, ...]:
+    """Return all keys. One that earlier entries left out comes before the key that follows it."""
+    keys: list[str] = []
+    for entry in entries:
+        if set(keys).issuperset(entry):
+            continue
+        position = len(keys)
+        for key in reversed(list(entry)):
+            if key in keys:
+                position = keys.index(key)
+            else:
+                keys.insert(position, key)
+    return tuple(keys)
 
 
 def _entry_problems(

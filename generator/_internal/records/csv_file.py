@@ -55,7 +55,7 @@ def read_csv(
     content: bytes, file: str, reader: TableReader, village: Village | None = None
 ) -> tuple[Table, list[Finding]]:
     """Return the table in ``content`` and what is wrong with it; unreadable content is an empty table."""
-    decoded = _decode_table(content, file, reader.schema)
+    decoded = _decode_table(content, file, reader, village)
     if isinstance(decoded, Finding):
         return Table.empty(reader.schema), [decoded]
     found = _read_text(decoded, file, reader, village)
@@ -86,7 +86,7 @@ def read_as_shown(
     Each doubtful row is read as an ordinary entry, and the reader's questions become warnings. Returns None
     if there are no such questions, or if the table has other errors.
     """
-    decoded = _decode_table(content, file, reader.schema)
+    decoded = _decode_table(content, file, reader, village)
     if isinstance(decoded, Finding):
         return None
     found = _read_leniently(decoded, file, reader, village)
@@ -190,10 +190,11 @@ def saved_table(
     content: bytes, schema: TableSchema, file: str = "", mappings: Sequence[ColumnMapping] = ()
 ) -> SavedTable | None:
     """Return a file's canonical cells without validating them; None if its rows cannot be read."""
-    decoded = _decode_table(content, file, schema)
+    reader = TableReader(schema, mappings=mappings)
+    decoded = _decode_table(content, file, reader, None)
     if isinstance(decoded, Finding):
         return None
-    saved = _read_saved(decoded.text, file, TableReader(schema, mappings=mappings), None)
+    saved = _read_saved(decoded.text, file, reader, None)
     if _has_error([one for one in saved.findings if one.code not in BESIDE_THE_ROWS]):
         return None
     if decoded.source is None:
@@ -205,12 +206,12 @@ def canonical_csv(
     content: bytes, schema: TableSchema, file: str = "", mappings: Sequence[ColumnMapping] = ()
 ) -> bytes:
     """Convert a file to the canonical form. A file with encoding or layout errors is returned unchanged."""
-    decoded = _decode_table(content, file, schema)
+    reader = TableReader(schema, mappings=mappings)
+    decoded = _decode_table(content, file, reader, None)
     if isinstance(decoded, Finding):
         return content
     text, is_utf8, source = decoded
     as_written = content if source is None else text.encode()
-    reader = TableReader(schema, mappings=mappings)
     if is_utf8 and (plain := plain_columns(text, reader)) and read_canonical(plain, file, reader):
         return as_written
     saved = _read_saved(text, file, reader, None)
@@ -277,7 +278,9 @@ def table_text(content: bytes | None) -> str:
     return as_csv(text) if isinstance(text, str) else ""
 
 
-def _decode_table(content: bytes, file: str, schema: TableSchema) -> _TableText | Finding:
+def _decode_table(
+    content: bytes, file: str, reader: TableReader, village: Village | None
+) -> _TableText | Finding:
     decoded = _decode(content, file)
     if isinstance(decoded, Finding):
         return decoded
@@ -285,8 +288,25 @@ def _decode_table(content: bytes, file: str, schema: TableSchema) -> _TableText 
     source = yaml_table(text)
     if source is None:
         return _TableText(text, is_utf8, None)
-    header = [field.name for field in schema.columns_of(())]
+    if source.has_title_row and _is_title_idle(source, file, reader, village):
+        source = source._replace(has_title_row=False)
+    header = [field.name for field in reader.schema.columns_of(())]
     return _TableText(source.csv_text(header), is_utf8, source)
+
+
+def _is_title_idle(source: YamlTable, file: str, reader: TableReader, village: Village | None) -> bool:
+    """Return whether a title, such as "entries", only keeps a table from being in the canonical form."""
+    if list(source.keys) != [field.name for field in reader.schema.columns_of(source.keys)]:
+        return False
+
+    def meaning(table: YamlTable) -> tuple[object, ...]:
+        saved = _read_saved(table.csv_text(), file, reader, village)
+        codes = [finding.code for finding in (*saved.findings, *saved.mistakes)]
+        # Only a table with a title has its amounts padded to their full decimal places.
+        values = _read_columns(saved.columns, saved.lines, file, reader)[0].values if saved.lines else {}
+        return values, codes, saved.unconfirmed_unit, saved.states_opening
+
+    return meaning(source) == meaning(source._replace(has_title_row=False))
 
 
 def _decode(content: bytes, file: str) -> tuple[str, bool] | Finding:

@@ -54,6 +54,14 @@ class EditableCsv:
         """Return a cell, or "" for a column that the table does not have."""
         return self.rows[index][self.header.index(name)] if name in self.header else ""
 
+    def line_of(self, index: int) -> int:
+        """Return the line on which a row begins in its YAML file, or else in the canonical form."""
+        if stored := self.yaml_file:
+            saved = saved_table(stored.content, self.schema, stored.path, stored.mappings)
+            if saved is not None:
+                return saved.lines[index]
+        return index + 2
+
     def index_of(self, cells: Mapping[str, str]) -> int | None:
         """Return the index of the only row that matches ``cells``, or None for none or several."""
         found = [

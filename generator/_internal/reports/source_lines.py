@@ -18,6 +18,7 @@ from generator._internal.model.item import TableSchema
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.refused_files import public_folders
+from generator._internal.privacy.scan.yaml_rows import guarded_csv
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.records.stored_files import format_of
 from generator._internal.reports.record_words import heading_fields, record_words
@@ -52,6 +53,9 @@ class SourceLines:
         text = self._public_text(file)
         if format_of(file) == "csv":
             return _table_lines(text, places, subject.schema)
+        # A table without any known column may be anything, also a list of persons.
+        if not subject.item.is_document and not _has_known_column(guarded_csv(text), subject.schema):
+            return {}
         lines = dict(enumerate(text.split("\n"), 1))
         return {one: _document_line(lines.get(one.line or 0, ""), one) for one in places}
 
@@ -84,6 +88,11 @@ class SourceLines:
         if any(leaks) or self._folders.leak_in(file, lambda: content):
             return ""
         return decode_or_none(content) or ""
+
+
+def _has_known_column(text: str, schema: TableSchema) -> bool:
+    _separator, rows, heading = split_table(text) or (",", [], -1)
+    return heading >= 0 and any(heading_fields(rows[heading], schema))
 
 
 def _table_lines(text: str, places: Sequence[Place], schema: TableSchema) -> dict[Place, list[str]]:

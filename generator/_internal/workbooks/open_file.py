@@ -19,9 +19,11 @@ from generator._internal.formats.cells.grid import (
     number_cell,
 )
 from generator._internal.formats.cells.text_file import TextProblem, is_plausible, read_text_grid
+from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.sheets.stale_formulas import without_stale_results
 from generator._internal.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.model.finding import Finding, FindingError, Place
 from generator._internal.model.size_limits import LIMITS
@@ -42,7 +44,7 @@ _FORMS = {
     "xls": (".xls", ".et", ".xlt"),
     FORM: (".jpg", ".jpeg", ".png", ".webp", ".gif", ".pdf"),
 }
-_TEXT_SUFFIXES = (".csv", ".txt", ".tsv")
+_TEXT_SUFFIXES = (".csv", ".txt", ".tsv", ".yaml", ".yml")
 # The finding for each reason why a file cannot be unpacked.
 _UNPACK_FINDINGS: dict[str, tuple[str, dict[str, object]]] = {
     DAMAGED: ("sheet-damaged", {}),
@@ -217,6 +219,8 @@ def holds_anything(grid: Grid) -> bool:
 def _open_text(content: bytes, file: str) -> Workbook:
     if _FLAT_DOCUMENT in content[:_SNIFFED_BYTES]:
         return _open_ods((content,), file)
+    if table := yaml_table(decode_or_none(content) or ""):
+        content = table.csv_text().encode()
     kind = kind_of_text(content)
     if kind:
         raise FindingError("sheet-other", what=translate_message(kind))

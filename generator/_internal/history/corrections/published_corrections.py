@@ -279,7 +279,7 @@ def _current_files(
 def _former_names(
     logged: _VersionsByRecord, present: Mapping[str, _CurrentFile], timeline: Timeline
 ) -> Iterator[tuple[str, str]]:
-    """Yield (old name, new name) for each published record that was renamed, according to git."""
+    """Yield (old name, new name) for each published record that was renamed or changed its format."""
     gone = {record for record in logged if record not in present}
     if not gone:
         return
@@ -297,6 +297,11 @@ def _former_names(
             # its versions to those of a record that is logged itself.
             if former in gone and name and (name == named(path) or name not in logged):
                 yield former, name
+    # Git shows no renaming if the file in the new format was committed before the old one was deleted.
+    for former in sorted(gone):
+        name = names.get(record_key(former))
+        if name and (name not in logged or logged[former][-1].line <= logged[name][0].line):
+            yield former, name
 
 
 def _existing_files(

@@ -30,7 +30,12 @@ from generator._internal.importer.documents.identify_document import (
     title_texts,
 )
 from generator._internal.importer.documents.reading.text_source import Paragraph, SourceError, read_source
-from generator._internal.importer.documents.reading.yaml_record import YamlRecord, is_yaml, read_record
+from generator._internal.importer.documents.reading.yaml_record import (
+    YamlRecord,
+    is_yaml,
+    is_yaml_document,
+    read_record,
+)
 from generator._internal.importer.documents.recognise_document import (
     RecognisedDocument,
     recognise_document,
@@ -139,10 +144,13 @@ def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: Docume
     """Import tables and documents; a document is written only when it has no open line."""
     texts: list[tuple[str, bytes, str]] = []
     others: list[tuple[str, bytes | Finding]] = []
+    items = [versions[-1] for versions in run.county_index.items.values()]
+    named = run.options.asked.item
     for name, content in sources:
         file = printable(name)
         if isinstance(content, bytes) and (
-            is_yaml(file) or is_document_text(file, content, run.county_index, run.options.asked.item)
+            is_yaml_document(file, content, items, named)
+            or is_document_text(file, content, run.county_index, named)
         ):
             texts.append((file, content, ""))
         else:

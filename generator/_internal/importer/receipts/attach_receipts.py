@@ -216,7 +216,7 @@ def attach_files(
     outcome, cell = _find_cell(config, location, before)
     if cell is None:
         return outcome
-    place = Place(outcome.display_path, cell.index + 2, cell.rows.column)
+    place = Place(outcome.display_path, cell.rows.line_of(cell.index), cell.rows.column)
     findings: list[Finding] = [] if has_looked else [Finding.of("attach-unlooked", place)]
     county = walk_county(config) if county is None else county
     guard = FileGuard(config, public_phone_numbers(location.village, county.townships, config), as_of)
@@ -271,7 +271,7 @@ def detach_receipt(
         return outcome
     removed = [receipt for receipt in cell.receipts if receipt.sha256.startswith(digest)]
     if len(removed) != 1 or len(digest) < _DIGEST_PREFIX:
-        place = Place(outcome.display_path, cell.index + 2, cell.rows.column)
+        place = Place(outcome.display_path, cell.rows.line_of(cell.index), cell.rows.column)
         finding = Finding.of("attach-detached", place, digest=digest[:_DIGEST_PREFIX])
         return replace(outcome, findings=(finding,))
     remaining = tuple(receipt for receipt in cell.receipts if receipt not in removed)

@@ -847,7 +847,7 @@ RECORDS: dict[str, Wording] = {
             "Write one list, alone or under one key. Begin each entry on a new line with “- ”, and give it "
             "one “column: value” for each cell. You can also save the table as CSV"
         ),
-        example="finance/2026-02.yaml 第 4 行 | what=这一条没有栏目名",
+        example="finance/2026-03.yaml 第 3 行 | what=这一格里又套了列表或别的栏目",
     ),
     "yaml-depth": Wording(
         N_("The content is nested too deeply"),

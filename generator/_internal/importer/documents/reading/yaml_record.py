@@ -6,10 +6,13 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from generator._internal.formats.csv_text import format_csv
+from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.office.text_blocks import Block, DocumentTable, Paragraph
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem
 from generator._internal.records.document_file import read_document
+from generator._internal.records.document_keys import names_list
 from generator._internal.records.document_yaml import fields_of
 from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
@@ -31,6 +34,20 @@ class YamlRecord(NamedTuple):
 def is_yaml(name: str) -> bool:
     """Return whether a file is named as YAML."""
     return format_of(name) == "yaml"
+
+
+def is_yaml_document(name: str, content: bytes, items: Iterable[DisclosureItem], named: str) -> bool:
+    """Return whether a file is YAML, and not a table; ``named`` is the item that the clerk chose, or ""."""
+    if not is_yaml(name):
+        return False
+    table = yaml_table(decode_or_none(content) or "")
+    if table is None:
+        return True
+    documents = [item for item in items if item.is_document]
+    if named:
+        return any(item.name == named for item in documents)
+    # A document may consist of one list, such as the candidates of an election.
+    return any(names_list(table.title or "", part, item.schema) for item in documents for part in item.parts)
 
 
 def read_record(file: str, content: bytes, items: Iterable[DisclosureItem], named: str) -> YamlRecord | None:

@@ -1,0 +1,99 @@
+"""Commands that write a table keep it in YAML, and leave no second file."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.support.cli import cunwu
+from tests.support.counties import changed, written
+from tests.support.receipts import county_with_store, photograph
+from tests.support.yaml_tables import converted
+
+FINANCE = "content/dong/xi/finance"
+FEBRUARY = f"{FINANCE}/2026-02.yaml"
+WHERE = ("--village", "xi", "--item", "finance", "--period", "2026-02")
+
+
+@pytest.fixture(params=[False, True], ids=["block", "flow"])
+def root(tmp_path: Path, request: pytest.FixtureRequest) -> Path:
+    """Return a county whose February is YAML. The CSV that it was converted from is beside the county."""
+    root = county_with_store(tmp_path / "county")
+    original = (root / FINANCE / "2026-02.csv").rename(tmp_path / "2026-02.csv")
+    text = converted(original.read_text("utf-8"), is_flow=request.param)
+    return written(root, FEBRUARY, f"# 二月\n{text}# 完\n")
+
+
+def run(root: Path, *words: str | Path) -> str:
+    """Run a command, check that February is still one valid file, and return its text."""
+    done = cunwu(*words, "--root", root)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert sorted(path.name for path in (root / FINANCE).iterdir()) == ["2026-01.csv", "2026-02.yaml"]
+    checked = cunwu("check", FEBRUARY, cwd=root)
+    assert checked.returncode == 0, checked.stdout
+    return (root / FEBRUARY).read_text("utf-8")
+
+
+def test_attaching_adds_one_key_and_detaching_removes_it(root: Path):
+    photo = root.parent / "receipt.jpg"
+    photo.write_bytes(photograph())
+
+    text = run(root, "attach", photo, *WHERE, "--row", "004", "--looked-at")
+
+    assert text.count("票据: ") == 1
+    assert text.endswith("# 完\n")
+    digest = text.partition("sha256:")[2][:8]
+    assert "票据" not in run(root, "attach", *WHERE, "--row", "004", "--detach", digest)
+
+
+def test_carrying_changes_only_the_balances(root: Path):
+    before = (root / FEBRUARY).read_text("utf-8")
+    changed(root, f"{FINANCE}/2026-01.csv", (",50.00,250.00", ",60.00,240.00"))
+
+    assert run(root, "carry", "xi") == before.replace("250.00", "240.00").replace("150.00", "140.00")
+
+
+def test_importing_the_same_rows_changes_nothing(root: Path):
+    before = (root / FEBRUARY).read_text("utf-8")
+
+    assert run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace") == before
+
+
+def test_replacing_writes_the_new_rows_as_yaml(root: Path):
+    changed(root.parent, "2026-02.csv", ("修三组路灯", "修四组路灯"))
+
+    text = run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace")
+
+    assert '摘要: "修四组路灯"' in text
+    assert text.endswith("# 完\n")
+
+
+def test_replacing_a_broken_file_writes_yaml(root: Path):
+    written(root, FEBRUARY, "- [\n")
+
+    assert run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace").startswith("- 序号: ")
+
+
+def test_a_yaml_table_can_be_imported(root: Path):
+    before = (root / FEBRUARY).read_text("utf-8")
+    written(root.parent, "new.yaml", before.replace("修三组路灯", "修四组路灯"))
+
+    assert "修四组路灯" in run(root, "import", root.parent / "new.yaml", *WHERE, "--replace")
+
+
+def test_a_list_of_people_in_yaml_is_imported_into_the_private_folder(tmp_path: Path):
+    root = county_with_store(tmp_path / "county")
+    written(tmp_path, "list.yaml", "- {姓名: 张大山, 金额: 500}\n- {姓名: 王小明, 金额: 300}\n")
+    where = ("--village", "xi", "--item", "subsidy", "--period", "2026Q1", "--slug", "elderly")
+
+    done = cunwu("import", tmp_path / "list.yaml", *where, "--root", root)
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "王小明" in (root / "content_private/dong/xi/subsidy/2026Q1--elderly.csv").read_text("utf-8")
+
+
+def test_fixing_leaves_yaml_as_it_is(root: Path):
+    before = changed(root, FEBRUARY, ("2026-02-12", "2026/2/12")).joinpath(FEBRUARY).read_text("utf-8")
+
+    assert run(root, "check", "--fix") == before

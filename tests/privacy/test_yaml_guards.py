@@ -1,0 +1,117 @@
+"""The guards treat a YAML table as they treat the same CSV, and a broken one hides nothing from them."""
+
+from __future__ import annotations
+
+from datetime import date
+from functools import cache
+
+import pytest
+
+from generator._internal.privacy.allowlist import Allowlist, AllowlistEntry
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.redact.mask_files import masked_file
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.misplaced_lists import PublicFolders
+from generator._internal.privacy.scan.refused_files import public_folders
+from tests.support.counties import sample_config
+from tests.support.yaml_tables import converted
+
+VILLAGE = "content/qingxi/qingshi"
+LIST = "序号,姓名,金额\n1,张大山,500\n"
+LEDGER = "date,description,expense,{}\n2026-10-08,Canal repair,300,{}\n"
+TOTALS = "补贴项目,户数,金额\n高龄津贴,12,3600\n"
+
+
+@cache
+def folders() -> PublicFolders:
+    return public_folders(sample_config())
+
+
+def refusal(file: str, text: str) -> Leak | None:
+    return folders().leak_in(f"{VILLAGE}/{file}", text.encode)
+
+
+def kind_of(file: str, text: str) -> str | None:
+    leak = refusal(file, text)
+    return leak.kind if leak else None
+
+
+@pytest.mark.parametrize("key", ["", "rows"])
+@pytest.mark.parametrize(
+    ("stem", "text", "kind"),
+    [
+        ("subsidy/2026Q4", LIST, "person-list"),
+        ("subsidy_totals/2026Q4", LIST, "person-list"),
+        ("welfare_list/2026-10-08", TOTALS, "person-list"),
+        ("finance/2026-10", LIST, "person-list"),
+        ("notice/2026-10-08", LIST, "person-list"),
+        ("名单", LIST, "person-list"),
+        ("subsidy/2026Q4", "name,amount\nJohn Smith,500\n", "person-list"),
+        ("subsidy/2026Q4", TOTALS + "张大山,1,300\n", "person-list"),
+        ("subsidy/2026Q4", "name,households,amount\nWinter heating,41,12300\n", "unread-file"),
+        ("finance/2026-10", LEDGER.format("payee", "John Smith"), "party-column"),
+        ("finance/2026-10", LEDGER.format("其他", "张大山"), "party-column"),
+        ("finance/2026-10", LEDGER.format("voucher", "12"), None),
+        ("subsidy/2026Q4", TOTALS, None),
+    ],
+)
+def test_both_formats_get_the_same_verdict(stem: str, text: str, kind: str | None, key: str):
+    assert kind_of(f"{stem}.csv", text) == kind
+    assert kind_of(f"{stem}.yaml", converted(text, key=key)) == kind
+    assert kind_of(f"{stem}.YML", converted(text, key=key, is_flow=True)) == kind
+
+
+@pytest.mark.parametrize(
+    ("text", "kind"),
+    [
+        ("title: 名单\nrows:\n" + converted(LIST), "person-list"),
+        (converted(LIST) + "---\n[", "person-list"),
+        ("- &first {姓名: 张大山, 金额: 500}\n", "person-list"),
+        ("- 姓名：张大山\n  金额：500\n", "person-list"),
+        ("- date: 2026-10-08\n  payee:\n    - John Smith\n  expense: 300\n", "party-column"),
+        ("- {date: 2026-10-08, payee: John Smith, expense: 1,300}\n", "party-column"),
+    ],
+)
+def test_a_table_with_a_yaml_error_is_refused_for_its_names(text: str, kind: str):
+    assert kind_of("finance/2026-10.yaml", text) == kind
+
+
+@pytest.mark.parametrize("more", ["- {补贴项目: 张大山, 户数: 1, 金额: 300}\n", "# 张大山\n"])
+def test_a_name_among_totals_is_reported_at_its_line(more: str):
+    leak = refusal("subsidy/2026Q4.yaml", converted(TOTALS) + more)
+
+    assert leak is not None
+    assert (leak.kind, leak.line) == ("person-list", 4)
+
+
+@pytest.mark.parametrize(
+    ("name", "kind"),
+    [("2026Q4.yaml", "unread-file"), ("2026Q4.pdf", "unread-file"), ("README.md", None), (".gitkeep", None)],
+)
+def test_an_unreadable_file_beside_the_commitments_is_refused_without_being_called_a_list(name, kind):
+    assert kind_of(f"subsidy/{name}", "total: 3600\n") == kind
+
+
+def test_an_allowance_for_a_list_also_covers_the_file_as_unread():
+    leak = refusal("subsidy/scan.pdf", "")
+    allowlist = Allowlist((AllowlistEntry(f"{VILLAGE}/subsidy/*", "person-list", "checked", "county"),))
+
+    assert leak is not None
+    assert list(allowlist.keep([leak], date(2026, 10, 1))) == []
+
+
+def test_the_key_above_a_list_is_a_title_that_concerns_every_row():
+    content = "低保户慰问:\n- 日期: 2026-10-08\n  摘要: 慰问张大山\n  支出: 300\n".encode()
+
+    leaks = LeakScanner().scan("2026-10.yaml", read_file("2026-10.yaml", content), is_content=True)
+
+    assert [(leak.kind, leak.line) for leak in leaks] == [("welfare", 3)]
+
+
+def test_masking_changes_only_the_cell_and_the_comment_that_name_a_person():
+    text = "# 低保户张大山\n- {日期: 2026-10-08, 摘要: 慰问低保户张大山, 支出: 300}\n"
+
+    masked = masked_file("2026-10.yaml", text.encode(), lambda _column, _kind: False)
+
+    assert masked == '# 低保户某某\n- {日期: 2026-10-08, 摘要: "慰问低保户某某", 支出: 300}\n'.encode()
