@@ -103,7 +103,7 @@ def test_what_is_not_one_flat_list_is_refused_at_its_line(root: Path, text: str,
 def test_yaml_in_a_file_that_is_named_csv_is_refused(root: Path):
     written(root, f"{FINANCE}/2026-03.csv", ENTRY)
 
-    assert errors(root) == [("2026-03.csv", None, "file-type")]
+    assert errors(root) == [("2026-03.csv", None, "yaml-table")]
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from generator._internal.formats.cells.title_dates import find_dates, period_of
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.item import FORMATS, DisclosureItem
+from generator._internal.model.item import FORMATS, TABLE_FORMATS, DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Village
 from generator._internal.records.csv_file import decode_csv
@@ -57,7 +57,10 @@ def misnamed_finding(file: SourceFile, village: Village, config: CountyConfig) -
         advice = _("Import it, then move it out of the repository: {command}").format(
             command=_command(*words)
         )
-    return Finding.of("file-type", place, item=item.title, suffix=item.formats[0], advice=advice)
+    endings = item.formats[0]
+    if item.formats == TABLE_FORMATS:
+        endings = _("{first} or .{second}").format(first=TABLE_FORMATS[0], second=TABLE_FORMATS[1])
+    return Finding.of("file-type", place, item=item.title, suffix=endings, advice=advice)
 
 
 def income_statement_finding(file: SourceFile, village: Village, config: CountyConfig) -> Finding | None:

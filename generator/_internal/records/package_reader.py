@@ -241,7 +241,7 @@ class PackageReader:
                     table, parts, notes = document
                     resources[index] = replace(one, table=table, parts=parts, findings=tuple(notes))
                 continue
-            if _format_errors(one.item, content, file):
+            if _format_errors(content, file):
                 continue
             found = read_as_shown(content, one.path, self._table_reader(one.item, file), one.village)
             # The publication log identifies a list of persons by its commitment (salted hash). Accept the
@@ -394,7 +394,7 @@ class PackageReader:
         if item.is_document:
             head, parts = self._document_readers(item, content, file.display_path)
             return read_document(content, file.display_path, head, parts, file.parse_yaml)
-        if errors := _format_errors(item, content, file):
+        if errors := _format_errors(content, file):
             return Table.empty(item.schema), {}, errors
         table, findings = read_csv(content, file.display_path, self._table_reader(item, file), village)
         if any(finding.is_error for finding in findings):
@@ -434,7 +434,7 @@ def _content(file: SourceFile) -> bytes:
     return content if isinstance(content, bytes) else b""
 
 
-def _format_errors(item: DisclosureItem, content: bytes, file: SourceFile) -> list[Finding]:
+def _format_errors(content: bytes, file: SourceFile) -> list[Finding]:
     """Return the errors of a table whose content is not in the format that its suffix states."""
     text = decode_csv(content, file.display_path)
     if isinstance(text, Finding):
@@ -446,9 +446,8 @@ def _format_errors(item: DisclosureItem, content: bytes, file: SourceFile) -> li
         return yaml_errors(text, file.display_path)
     if yaml_table(text) is None:
         return []
-    suffix = item.formats[-1]
-    advice = _("Its content is YAML, but its name ends in .csv")
-    return [Finding.of("file-type", Place(file.display_path), item=item.title, suffix=suffix, advice=advice)]
+    what = _("the content is YAML, but the file's name ends in .csv")
+    return [Finding.of("yaml-table", Place(file.display_path), what=what)]
 
 
 def _party_file(file: SourceFile) -> PartyFile:
