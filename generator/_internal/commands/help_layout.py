@@ -5,7 +5,7 @@ Click's own layout counts a Chinese character as one column, breaks lines only a
 
 from __future__ import annotations
 
-import shutil
+import os
 from collections.abc import Iterable, Iterator
 
 import click
@@ -16,6 +16,7 @@ from generator._internal.system.text_width import text_width
 # Longer lines are hard to read, however wide the terminal is.
 _WIDEST = 120
 _NARROWEST = 30
+_IN_A_PIPE = 80
 # A longer term has its description on the next line.
 _WIDEST_TERM = 24
 _GAP = 2
@@ -67,8 +68,19 @@ class HelpContext(click.Context):
 
     def make_formatter(self) -> click.HelpFormatter:
         """Return a layout that leaves the last column empty, where some terminals would add a line."""
-        columns = min(shutil.get_terminal_size().columns, _WIDEST)
+        columns = min(_terminal_columns(), _WIDEST)
         return HelpLayout(width=max(columns - 1, _NARROWEST))
+
+
+def _terminal_columns() -> int:
+    """Return the width as ``shutil.get_terminal_size`` does, without the slow import of that module."""
+    stated = os.environ.get("COLUMNS", "")
+    if stated.isdecimal() and int(stated):
+        return int(stated)
+    try:
+        return os.get_terminal_size().columns or _IN_A_PIPE
+    except OSError:
+        return _IN_A_PIPE
 
 
 def _wrapped(text: str, width: int) -> Iterator[str]:

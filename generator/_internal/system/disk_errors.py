@@ -8,7 +8,6 @@ from __future__ import annotations
 import errno
 import os
 import re
-import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -47,6 +46,9 @@ def raise_if_database_is_full(error: Exception, path: Path) -> None:
 
 
 def _lacks_room(folder: Path) -> bool:
+    # Every command loads this module, and shutil would load three compression libraries with it.
+    import shutil
+
     try:
         usage = shutil.disk_usage(folder)
     except OSError:
