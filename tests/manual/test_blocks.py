@@ -16,8 +16,9 @@ from tests.support.chinese_sample import remove_english
 from tests.support.counties import changed, sample_config, written
 from tests.support.git.recording import Records
 from tests.support.manual.blocks import PAGES, Block, Reader, blocks_of, every_block
+from tests.support.new_counties import QINGXI, init_county
 from tests.support.pages.parsing import Parsed
-from tests.support.sample import lean_sample
+from tests.support.sample import ROOT, lean_sample
 
 # By page and first line: what is not run here, and why. Those of "operators" are walked in test_walk.py.
 NOT_RUN = {
@@ -85,13 +86,23 @@ def test_the_upgrade_guide_merges_an_edited_schema_and_replaces_it(clone: Path):
     reader = Reader(clone, {"COMMIT": "HEAD"})
 
     reader.follow(fresh)
-    new = (clone.parent / "fresh/schemas/finance.yaml").read_text("utf-8")
+    new = (clone.parent / "manual/built-in/schemas/finance.yaml").read_text("utf-8")
     reader.follow(merging)
     merged = schema.read_text("utf-8")
     reader.follow(replacing)
 
     assert merged == f"{new}# Our edit.\n"
     assert schema.read_text("utf-8") == new
+
+
+def test_the_page_on_schemas_copies_a_built_in_file(tmp_path: Path):
+    (copying,) = runnable("schemas.en")
+    county = init_county(tmp_path / "county", *QINGXI)
+
+    Reader(county).follow(copying)
+
+    assert (county / "schemas/meeting.yaml").read_bytes() == (ROOT / "schemas/meeting.yaml").read_bytes()
+    assert [block.text for block in runnable("schemas")] == [copying.text]
 
 
 @pytest.mark.parametrize("page", ["importing", "importing.en"])
@@ -194,6 +205,7 @@ def test_every_block_is_run_or_has_a_reason_why_not():
         "importing.en",
         "new-item",
         "new-item.en",
+        "schemas.en",
         "theming",
         "theming.en",
         "performance",
