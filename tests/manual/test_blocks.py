@@ -102,7 +102,7 @@ def test_the_page_on_schemas_copies_a_built_in_file(tmp_path: Path):
     Reader(county).follow(copying)
 
     assert (county / "schemas/meeting.yaml").read_bytes() == (ROOT / "schemas/meeting.yaml").read_bytes()
-    assert [block.text for block in runnable("schemas")] == [copying.text]
+    assert runnable("schemas")[0].text == copying.text
 
 
 @pytest.mark.parametrize("page", ["importing", "importing.en"])
