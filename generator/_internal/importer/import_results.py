@@ -113,6 +113,9 @@ class ImportedTable:
     def file_content(self) -> bytes:
         """Return the bytes to store, which keep the format of the file that they replace."""
         target = self.target
+        # A document is already in the format of its file.
+        if self.draft.item.is_document or not target.content:
+            return target.content
         existing = target.path.read_bytes() if target.path.is_file() else b""
         stored = StoredFile(existing, target.display_path, target.mappings)
         return in_stored_format(target.content, stored, self.draft.item.schema)

@@ -83,7 +83,9 @@ def _masked_yaml_table(
         return None
     rows = [row for row, _source in rows_as_written(masked_csv, ",")]
     edits = {}
-    for index, (entry, row) in enumerate(zip(table.entries, rows[table.header_row :], strict=True)):
+    for index, (entry, row) in enumerate(zip(table.entries, rows[table.header_row :], strict=False)):
+        if len(row) != len(table.keys):
+            return None
         cells = dict(zip(table.keys, row, strict=True))
         if any(cells[key] != cell for key, cell in entry.items()):
             edits[index] = [{key: cells[key] for key in entry}]
