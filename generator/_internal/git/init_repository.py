@@ -42,7 +42,9 @@ def init_repository(
     if not names:
         return ""
     pathspecs = "".join(f"{name}\0" for name in names).encode()
-    run_git(root, "add", "--pathspec-from-file=-", "--pathspec-file-nul", content=pathspecs)
+    # Nearly all the bytes of a new county are in its wheel, which is compressed already.
+    adding = ("-c", "core.looseCompression=0", "add")
+    run_git(root, *adding, "--pathspec-from-file=-", "--pathspec-file-nul", content=pathspecs)
     # Windows file systems have no executable bit, so set it in the index.
     scripts = [name for name in names if name.endswith(".sh")]
     if scripts:

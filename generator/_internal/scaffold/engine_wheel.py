@@ -16,6 +16,8 @@ from generator._internal.scaffold.engine_lock import requirement_for, requiremen
 from generator._internal.system.program_files import program_files
 
 _FOLDER = "ci"
+# The default level takes 40% longer and saves only 2%.
+_ZIP_LEVEL = 4
 _WHEEL = b"Wheel-Version: 1.0\nGenerator: cunwu\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
 
 
@@ -56,7 +58,7 @@ def _packed(version: str) -> CarriedWheel:
     files[f"{about}/RECORD"] = _record(files) + f"{about}/RECORD,,\n".encode()
     with ZipFile(packed := io.BytesIO(), "w") as archive:
         for name, content in files.items():
-            archive.writestr(ZipInfo(name), content, ZIP_DEFLATED)
+            archive.writestr(ZipInfo(name), content, ZIP_DEFLATED, _ZIP_LEVEL)
     path = f"{_FOLDER}/cunwu-{version}-py3-none-any.whl"
     wheel = packed.getvalue()
     return CarriedWheel(path, requirement_line(version, sha256(wheel)), wheel)
