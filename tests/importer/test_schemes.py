@@ -6,7 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.counties import written
 from tests.support.git.first_records import VILLAGE, NewCounty
+from tests.support.sample import ROOT
 
 PAID = "姓名,组,金额\n张大山,一组,500\n李秀英,二组,350\n"
 TOTALS = "补贴项目,户数,金额\n稻谷补贴,20,1000\n农村低保,3,234\n"
@@ -160,6 +162,7 @@ def test_a_list_of_several_schemes_becomes_one_for_each_numbered_anew(county: Ne
 def test_a_county_that_shortens_the_harmless_words_hides_names(
     county: NewCounty, file: str, old: str, new: str
 ):
+    written(county.root, file, (ROOT / file).read_text("utf-8"))
     display(county, PAID, name="咖啡种植补贴")
     assert "张大山" in site_text(county)
 
