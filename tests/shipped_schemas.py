@@ -2,19 +2,41 @@
 
 from __future__ import annotations
 
+import subprocess
 from collections.abc import Iterator, Mapping
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
+from generator._internal.config.rule_files import RULE_FOLDERS
 from generator._internal.formats.text_piece import Limits
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.shipped_schemas import DIGESTS, digest_line, is_schema_path
 from generator._internal.scaffold.template_files import built_in_rules
+from generator._internal.system.program_files import files_below
 from tests.generated_schemas import write_generated_files
+
+_LAST_RELEASE = Path(__file__).parent / "released/counties/359aa3a77-english/county.bundle"
 
 
 def shipped_schemas() -> dict[str, bytes]:
     """Return the schemas and profiles that come with the program, by path."""
     return {name: content for name, content in built_in_rules().items() if is_schema_path(name)}
+
+
+def released_schemas() -> dict[str, bytes]:
+    """Return the schemas and profiles of the last release, which a county has until it upgrades."""
+    with TemporaryDirectory() as folder:
+        subprocess.run(["git", "clone", "--quiet", "--branch", "main", _LAST_RELEASE, folder], check=True)
+        files = files_below(Path(folder), RULE_FOLDERS)
+        return {name: path.read_bytes() for name, path in files.items() if is_schema_path(name)}
+
+
+def listed_digests() -> list[str]:
+    """Return the lines of the list: the program's clean files, and then the last release's other ones."""
+    shipped = shipped_schemas()
+    released = {name: content for name, content in released_schemas().items() if content != shipped.get(name)}
+    return [*clean_digests(shipped), *clean_digests(released)]
 
 
 def clean_digests(files: Mapping[str, bytes]) -> Iterator[str]:
@@ -28,5 +50,5 @@ def clean_digests(files: Mapping[str, bytes]) -> Iterator[str]:
 
 if __name__ == "__main__":
     write_generated_files()
-    lines = clean_digests(shipped_schemas())
+    lines = listed_digests()
     DIGESTS.write_text("".join(f"{line}\n" for line in lines), "utf-8", newline="\n")

@@ -12,7 +12,7 @@ import pytest
 
 from generator._internal import PACKAGE_FOLDER
 from generator._internal.privacy.scan.shipped_schemas import DIGESTS, is_shipped_schema
-from tests.shipped_schemas import clean_digests, shipped_schemas
+from tests.shipped_schemas import clean_digests, listed_digests, shipped_schemas
 from tests.support.git.repositories import Repo
 from tests.support.privacy.generators import mobile
 
@@ -23,7 +23,7 @@ ADDED = f"# 联系电话{mobile(Random(23))}\n".encode()
 def test_the_listed_schemas_are_those_that_a_scan_finds_clean():
     listed = DIGESTS.read_text("utf-8").splitlines()
 
-    assert listed == list(clean_digests(shipped_schemas())), "run make catalogue"
+    assert listed == listed_digests(), "run make catalogue"
 
 
 def test_a_schema_is_recognised_until_it_is_edited():
