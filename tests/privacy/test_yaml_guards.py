@@ -54,6 +54,13 @@ def kind_of(file: str, text: str) -> str | None:
         ("finance/2026-10", LEDGER.format("其他", "张大山"), "party-column"),
         ("finance/2026-10", LEDGER.format("voucher", "12"), None),
         ("subsidy/2026Q4", TOTALS, None),
+        (
+            "relief_funds/2026Q4",
+            "name,reason,amount\nFrank Heron,Fire,3000\nGrace Plover,Flood,500\n",
+            "person-list",
+        ),
+        ("distribution/2026", "name,group,amount\nCarol Finch,1,380\nDavid Wren,2,570\n", "person-list"),
+        ("relief_funds/2026Q4", "name,reason,amount\nRice,Flood,3000\nWool Blankets,Flood,500\n", None),
     ],
 )
 def test_both_formats_get_the_same_verdict(stem: str, text: str, kind: str | None, key: str):
@@ -115,3 +122,20 @@ def test_masking_changes_only_the_cell_and_the_comment_that_name_a_person():
     masked = masked_file("2026-10.yaml", text.encode(), lambda _column, _kind: False)
 
     assert masked == '# 低保户某某\n- {日期: 2026-10-08, 摘要: "慰问低保户某某", 支出: 300}\n'.encode()
+
+
+@pytest.mark.parametrize(
+    ("last_line", "row"),
+    [
+        ("  recipients: [Carol Finch, David Wren]", 4),
+        ("# - {name: Carol Finch, amount: 380}", 4),
+        ("# Checked by Carol Finch", None),
+        ("# Paid in October 2026", None),
+    ],
+)
+def test_english_names_beside_totals_are_refused_where_no_row_holds_them(last_line: str, row: int | None):
+    text = f"- scheme: Farmland\n  households: 2\n  amount: 950\n{last_line}\n"
+
+    leak = refusal("subsidy_totals/2026Q4.yaml", text)
+
+    assert (leak.line if leak else None) == row

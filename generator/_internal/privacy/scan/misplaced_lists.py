@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property, partial
 from itertools import islice
 from typing import Any
@@ -100,6 +100,18 @@ class _SchemaFile:
         """Return whether the item's records are documents, and not tables."""
         stated = self.disclosure("document")
         return stated == "true" if stated else bool(mapping_at(self.written, "parts"))
+
+    def fits(self, headings: Sequence[str]) -> bool:
+        """Return whether a table has at least half of the columns that the item needs in every file."""
+        needed = [
+            field
+            for field in fields_of(self.merged)
+            if mapping_at(field, "constraints").get("required") == "true"
+            and field.keys().isdisjoint(("default", "derived"))
+        ]
+        spellings = (map(_word, _column_names({"fields": [field]})) for field in needed)
+        present = sum(not set(headings).isdisjoint(words) for words in spellings)
+        return 2 * present >= len(needed)
 
     def may_name_people(self, heading: str) -> bool:
         """Return whether a column is one of the item's own, or is for office use, such as who approved."""
@@ -277,6 +289,8 @@ class PublicFolders:
         if len(first) > 1 and names.issuperset(first):
             return False
         own = {word for one in versions for word in one.column_words}
+        if ANY_NAME in "".join(lines).lower() and self._lists_english_names(versions, content):
+            return True
         if len(first) > 1 and own.issuperset(map(_word, first)):
             return False
         for line in lines:
@@ -288,6 +302,25 @@ class PublicFolders:
                 unknown.remove(ANY_NAME)
             if self._are_headings(unknown, texts):
                 return True
+        return False
+
+    def _lists_english_names(self, versions: Sequence[_SchemaFile], content: bytes) -> bool:
+        """Return whether a table that is not of its folder's item has people under "name", and amounts.
+
+        In the item's own tables, that heading may be a thing's name or an official's.
+        """
+        rows = csv_rows(decode_or_none(content) or "")
+        for index, row in enumerate(rows[:_HEAD_LINES]):
+            headings = list(map(_word, row))
+            if ANY_NAME not in headings or not self._are_headings({ANY_NAME}, set(headings)):
+                continue
+            # cunwu fills in most of a ledger's required columns, so its headings prove nothing.
+            if any(one.is_ledger or one.fits(headings) for one in versions):
+                return False
+            from generator._internal.privacy.scan.english_lists import is_column_of_people
+
+            column = headings.index(ANY_NAME)
+            return is_column_of_people(["".join(later[column : column + 1]) for later in rows[index + 1 :]])
         return False
 
     def _has_more_than_amounts(self, headings: set[str]) -> bool:

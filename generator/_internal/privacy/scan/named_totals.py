@@ -8,7 +8,7 @@ from generator._internal.formats.cells.find_names import find_names
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import names_a_scheme, proposed_role
 from generator._internal.formats.decode_text import decode_or_none
-from generator._internal.formats.yaml_table import yaml_table
+from generator._internal.formats.yaml_table import may_be_yaml_table, yaml_table
 from generator._internal.model.item import TableSchema
 from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.privacy.detectors.person_names import is_person
@@ -27,15 +27,26 @@ def named_row(content: bytes, schema: TableSchema) -> int | None:
     row = _named_csv_row(content, schema)
     text = decode_or_none(content) or ""
     table = yaml_table(text)
-    if table is None:
-        return row
     if row is not None:
-        return table.line_of(row)
-    # A comment stays in the history, as a note below a CSV table does.
+        return row if table is None else table.line_of(row)
+    if not may_be_yaml_table(text):
+        return None
+    # Comments, and all lines of a file with errors, give no rows. They stay in the history all the same.
     for number, line in enumerate(text.split("\n"), 1):
-        if _holds_name(normalise_label(line[comment_start(line) :].lstrip("#"))):
+        unread = line if table is None else line[comment_start(line) :].lstrip("#")
+        if _holds_name(normalise_label(unread)) or _holds_english_name(unread):
             return number
     return None
+
+
+def _holds_english_name(text: str) -> bool:
+    """Return whether a text names someone beside a figure, or names several people."""
+    if not text.strip() or is_footer(text):
+        return False
+    from generator._internal.privacy.detectors.english.facts import latin_name_spans
+
+    count = len(latin_name_spans(text))
+    return count > 1 or (count == 1 and any(map(str.isdigit, text)))
 
 
 def _named_csv_row(content: bytes, schema: TableSchema) -> int | None:
