@@ -7,19 +7,32 @@ from dataclasses import replace
 
 from generator._internal.formats.cells.grid import Cell, Grid, text_cell
 from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.normalise_label import folded
+from generator._internal.model.english_names import english_name
 from generator._internal.tables.heading.split_tables import SheetTable
 from generator._internal.tables.table_reading import TableReading
 
 
 def with_chinese_heading(table: SheetTable, vocabulary: Vocabulary) -> SheetTable:
-    """Return ``table`` with its English headings and units translated into Chinese by the glossary."""
+    """Return ``table`` with its English headings and units translated into Chinese."""
     labels = tuple(
         replace(one, lower=word, original=one.lower)
-        if (word := vocabulary.in_chinese(one.lower)) != one.lower
+        if (word := _chinese_heading(one.lower, vocabulary)) != one.lower
         else one
         for one in table.heading.labels
     )
     return replace(table, heading=replace(table.heading, labels=labels))
+
+
+def _chinese_heading(heading: str, vocabulary: Vocabulary) -> str:
+    """Translate a heading by the glossary, or else to the name of the column whose English name it is."""
+    word = vocabulary.in_chinese(heading)
+    if word != heading or vocabulary.answer(heading) is not None:
+        return word
+    field = vocabulary.field_called(heading)
+    if field is None or folded(english_name(field.name)) != folded(heading):
+        return heading
+    return field.name
 
 
 def chinese_labels(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> dict[tuple[int, int], Cell]:
