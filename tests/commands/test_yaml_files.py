@@ -70,13 +70,13 @@ def test_replacing_writes_the_new_rows_as_yaml(root: Path):
 
 
 def test_replacing_an_earlier_month_carries_its_balance_into_the_yaml_file(root: Path):
+    before = (root / FEBRUARY).read_text("utf-8")
     january = (root / FINANCE / "2026-01.csv").read_text("utf-8")
     written(root.parent, "2026-01.csv", january.replace(",50.00,250.00", ",60.00,240.00"))
 
     text = run(root, "import", root.parent / "2026-01.csv", *WHERE[:-1], "2026-01", "--replace")
 
-    assert '结余: "140.00"' in text
-    assert text.endswith("# 完\n")
+    assert text == before.replace("250.00", "240.00").replace("150.00", "140.00")
 
 
 def test_replacing_a_broken_file_writes_yaml(root: Path):

@@ -14,6 +14,7 @@ from generator._internal.privacy.redact.mask_files import masked_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.misplaced_lists import PublicFolders
 from generator._internal.privacy.scan.refused_files import public_folders
+from generator._internal.privacy.scan.yaml_rows import guarded_csv
 from tests.support.counties import sample_config
 from tests.support.yaml_tables import converted
 
@@ -139,3 +140,19 @@ def test_english_names_beside_totals_are_refused_where_no_row_holds_them(last_li
     leak = refusal("subsidy_totals/2026Q4.yaml", text)
 
     assert (leak.line if leak else None) == row
+
+
+@pytest.mark.parametrize("ending", ["", "- [\n"], ids=["valid", "broken"])
+def test_the_guards_see_two_spellings_of_a_key_as_one_column(ending: str):
+    text = "- {name: John Smith, amount: 500}\n- {Name: Mary Jones, AMOUNT: 300}\n" + ending
+
+    assert guarded_csv(text) == "name,amount\nJohn Smith,500\nMary Jones,300\n"
+
+
+def test_masking_keeps_the_spelling_of_each_key():
+    text = "- {note: Rent, expense: 5}\n- {Note: 慰问癌症患者张大山, Expense: 6}\n"
+
+    masked = (masked_file("2026-10.yaml", text.encode(), lambda *_facts: False) or b"").decode()
+
+    assert "Note: " in masked
+    assert "张大山" not in masked

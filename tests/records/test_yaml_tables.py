@@ -53,6 +53,24 @@ def test_cells_keep_their_text_and_an_unquoted_null_is_empty(root: Path):
     assert [texts[name][1] for name in ("凭证号", "摘要", "备注", "收入")] == ["0012", "10.10", "no", ""]
 
 
+def test_two_spellings_of_a_key_are_one_column(root: Path):
+    written(root, MARCH, ENTRY + "- {Date: 2026-03-06, description: Stall, INCOME: 900}\n")
+
+    assert list(ledgers(root)["2026-03.yaml"].table.column("收入")) == [Decimal(100), Decimal(900)]
+
+
+def test_two_spellings_of_a_key_in_one_entry_are_a_repeated_key(root: Path):
+    written(root, MARCH, BLOCK + "  description: Stall\n  money_in: 5\n  Money In: 6\n")
+
+    assert errors(root) == [("2026-03.yaml", 9, "yaml-duplicate-key")]
+
+
+def test_an_error_cites_the_line_of_a_key_in_its_other_spelling(root: Path):
+    written(root, MARCH, BLOCK + "  description: Stall\n  Income: plenty\n")
+
+    assert {line for _file, line, _code in errors(root) if line} == {8}
+
+
 def test_the_key_above_the_list_is_read_as_a_title(root: Path):
     february = root / FINANCE / "2026-02.csv"
     written(root, f"{FINANCE}/2026-02.yaml", converted(february.read_text("utf-8"), key="单位：万元"))

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlPath, YamlProblem, YamlText
+from generator._internal.formats.cells.normalise_label import folded, plain_heading
 from generator._internal.formats.cells.text_file import COLUMN_LIMIT, ROW_LIMIT
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import _
@@ -27,7 +28,10 @@ _NULLS = ("null", "Null", "NULL")
 
 
 class YamlTable(NamedTuple):
-    """A list of entries. Its keys are the headings, and the key above the list, if any, is the ``title``."""
+    """A list of entries. Its keys are the headings, and the key above the list, if any, is the ``title``.
+
+    A key that the file spells in several ways has its first spelling in ``keys`` and in all ``entries``.
+    """
 
     document: YamlText
     title: str | None
@@ -59,6 +63,18 @@ class YamlTable(NamedTuple):
         """Return the line on which an entry begins."""
         return self.document.line_of(*self.entry_path(index))
 
+    def written_key(self, index: int, key: str) -> str:
+        """Return ``key`` as an entry spells it in the file; unchanged if the entry lacks that key."""
+        entries = self.document.value if self.title is None else self.document.value[self.title]
+        entry: Mapping[str, str] = entries[index]
+        if key in entry:
+            return key
+        return next((own for own in entry if folded_key(own) == folded_key(key)), key)
+
+    def as_written(self, index: int, cells: Mapping[str, str]) -> dict[str, str]:
+        """Return new ``cells`` for an entry, with the keys as that entry spells them."""
+        return {self.written_key(index, key): cell for key, cell in cells.items()}
+
     def line_of(self, row: int, key: str = "") -> int:
         """Return the YAML line for a ``row`` of the CSV text: that of ``key``, or else of the entry.
 
@@ -69,7 +85,12 @@ class YamlTable(NamedTuple):
             index = next(number for number, entry in enumerate(self.entries) if key in entry)
         if not 0 <= index < len(self.entries):
             return self.document.line_of(self.title or 0)
-        return self.document.line_of(*self.entry_path(index), key)
+        return self.document.line_of(*self.entry_path(index), self.written_key(index, key))
+
+
+def folded_key(key: str) -> str:
+    """Return what all spellings of a key have in common, such as expense for Expense and EXPENSE."""
+    return folded(plain_heading(key)) or key
 
 
 def as_csv(text: str, blank_header: Sequence[str] = ()) -> str:
@@ -118,8 +139,18 @@ def read_yaml_table(text: str) -> YamlTable | list[YamlProblem]:
         return problems
     if len({key for entry in entries for key in entry}) > COLUMN_LIMIT:
         return [YamlProblem("columns-too-many", 1, {"limit": str(COLUMN_LIMIT)})]
-    cells = (_without_nulls(entry, table, index, lines) for index, entry in enumerate(entries))
-    return YamlTable(document, title, _ordered_keys(entries), tuple(cells), has_title_row=bool(title))
+    entries = [_without_nulls(entry, table, index, lines) for index, entry in enumerate(entries)]
+    entries = with_one_spelling(entries)
+    return YamlTable(document, title, _ordered_keys(entries), tuple(entries), has_title_row=bool(title))
+
+
+def with_one_spelling(entries: Sequence[Mapping[str, str]]) -> list[dict[str, str]]:
+    """Return ``entries`` with each key spelt as it is where it first appears."""
+    first_spellings: dict[str, str] = {}
+    spellings: dict[str, str] = {}
+    for key in dict.fromkeys(key for entry in entries for key in entry):
+        spellings[key] = first_spellings.setdefault(folded_key(key), key)
+    return [{spellings[key]: cell for key, cell in entry.items()} for entry in entries]
 
 
 def _ordered_keys(entries: Sequence[Mapping[str, str]]) -> tuple[str, ...]:
@@ -140,7 +171,7 @@ def _ordered_keys(entries: Sequence[Mapping[str, str]]) -> tuple[str, ...]:
 def _entry_problems(
     table: YamlTable, entries: Sequence[object], lines: Sequence[str]
 ) -> Iterator[YamlProblem]:
-    """Yield a problem for each entry that is not a row, and for each value that is not a cell."""
+    """Yield a problem for each entry that is not a row, repeated key, and value that is not a cell."""
     previous_line = 0
     for index, entry in enumerate(entries):
         path = table.entry_path(index)
@@ -151,8 +182,12 @@ def _entry_problems(
             return
         previous_line = line
         if isinstance(entry, dict):
+            seen_keys = set()
             for key, value in entry.items():
                 key_line = table.document.line_of(*path, key)
+                if folded_key(key) in seen_keys:
+                    yield YamlProblem("yaml-duplicate-key", key_line, {"key": key})
+                seen_keys.add(folded_key(key))
                 yield from _cell_problems(key, value, key_line, lines[key_line - 1])
         else:
             yield _shape_problem(line, _("this entry has no keys"))

@@ -13,6 +13,7 @@ from generator._internal.importer.account.cell_dispositions import CellSpan
 from generator._internal.importer.account.source_lines import SourceLine
 from generator._internal.importer.links.link_entries import LinkOffer
 from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.staging.final_content import stated_closing_row
 from generator._internal.importer.staging.import_target import ImportState, TargetFile
 from generator._internal.importer.staging.preview_checks import StagedTable
 from generator._internal.importer.staging.register_entry import DraftRegisterLine, register_line_text
@@ -58,6 +59,7 @@ class ImportedTable:
     words: tuple[WordLine, ...] = ()  # what the clerk has just answered about its own words
     retyped: set[int] = field(default_factory=set)  # the lines of a document's source that were typed over
     reading: Reading | None = None  # set by ``add_readings``, for a report that prints it
+    keeps_layout: bool = True  # False for a later table whose file had to be regenerated
 
     @property
     def staged(self) -> StagedTable:
@@ -117,8 +119,9 @@ class ImportedTable:
         if self.draft.item.is_document or not target.content:
             return target.content
         existing = target.path.read_bytes() if target.path.is_file() else b""
-        stored = StoredFile(existing, target.display_path, target.mappings)
-        return in_stored_format(target.content, stored, self.draft.item.schema)
+        stored = StoredFile(existing, target.display_path, target.mappings, target.stays_english)
+        closing = stated_closing_row(self.draft) if target.stays_english else {}
+        return in_stored_format(target.content, stored, self.draft.item.schema, closing)
 
     def rows(self) -> list[dict[str, str]]:
         """Return the records with the target file's columns; hidden cells hold a placeholder."""

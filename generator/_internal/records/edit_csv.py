@@ -18,17 +18,22 @@ from generator._internal.model.receipt import ROLE
 from generator._internal.model.table import WrittenAccount
 from generator._internal.records.csv_file import canonical_csv, saved_table
 from generator._internal.records.stored_files import format_of
+from generator._internal.records.table_reader import TableReader
 
 _BOM = "\ufeff"
 
 
 @frozen
 class StoredFile:
-    """The bytes of a table's file, its path, and the mappings with which it is read."""
+    """The bytes of a table's file, its path, and the mappings with which it is read.
+
+    If it ``stays_english``, a CSV file keeps its English headings instead of getting the canonical ones.
+    """
 
     content: bytes
     path: str
     mappings: Sequence[ColumnMapping] = ()
+    stays_english: bool = False
 
 
 @frozen
@@ -149,11 +154,17 @@ def written_rows(rows: EditableCsv, lines: Iterable[Iterable[str]]) -> bytes:
     return content if rows.yaml_file is None else in_stored_format(content, rows.yaml_file, rows.schema)
 
 
-def in_stored_format(canonical: bytes, stored: StoredFile, schema: TableSchema) -> bytes:
-    """Return a table in the format of the file that it replaces."""
-    if format_of(stored.path) != "yaml":
+def in_stored_format(
+    canonical: bytes, stored: StoredFile, schema: TableSchema, closing: Mapping[str, str] | None = None
+) -> bytes:
+    """Return a table in the format of the file that it replaces, with ``closing`` as its last row."""
+    is_yaml = format_of(stored.path) == "yaml"
+    if not is_yaml and not stored.stays_english:
         return canonical
-    # Imported late, because most tables are CSV.
+    # Imported late, because most tables are canonical CSV.
     from generator._internal.records.edit_yaml import as_yaml
+    from generator._internal.records.own_wording import as_english_csv
 
-    return as_yaml(canonical, stored.content, schema, stored.path, stored.mappings)
+    convert = as_yaml if is_yaml else as_english_csv
+    reader = TableReader(schema, mappings=stored.mappings)
+    return convert(canonical, stored.content, closing or {}, stored.path, reader)

@@ -32,16 +32,16 @@ def at_yaml_lines(
         line = source.line_of(signed.line, signed.heading)
         table = replace(table, signed_amount=replace(signed, line=line))
     keys = {key: key for key in source.keys}
-    keys |= column_keys(source, reader)
+    keys |= column_keys(source.keys, reader)
     doubts = [_finding(doubt, file) for doubt in source.document.doubts]
     return table, [*(_moved(finding, source, keys) for finding in findings), *doubts]
 
 
-def column_keys(source: YamlTable, reader: TableReader) -> dict[str, str]:
-    """Return the key under which a YAML table writes each column of the schema."""
+def column_keys(headings: Sequence[str], reader: TableReader) -> dict[str, str]:
+    """Return which of a table's keys or ``headings`` stands for each column of the schema."""
     vocabulary = reader.vocabulary
     keys: dict[str, str] = {}
-    for key in source.keys:
+    for key in headings:
         field = vocabulary.field_called(key) or vocabulary.field_called(vocabulary.in_chinese(key))
         if field is not None:
             keys.setdefault(field.name, key)

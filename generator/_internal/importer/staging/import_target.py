@@ -23,6 +23,7 @@ from generator._internal.model.entry_mark import REMARKS, has_mark, without_mark
 from generator._internal.model.frozen import frozen
 from generator._internal.records.csv_file import canonical_csv
 from generator._internal.records.find_files import stored_table
+from generator._internal.records.own_wording import are_english, headings_of
 from generator._internal.records.village_mappings import item_mappings
 from generator._internal.tables.schema_roles import ledger_sides
 
@@ -44,6 +45,8 @@ class TargetFile:
     """The file of a draft: absolute ``path``, ``display_path`` as findings name it, its new ``content``.
 
     The content of a table is canonical CSV. It is converted to the format of its file when it is stored.
+    A later table whose balances are recomputed already has the bytes of its file.
+    A public table with English headings ``stays_english`` in an English county, and keeps stated balances.
     """
 
     path: Path
@@ -52,6 +55,7 @@ class TargetFile:
     state: ImportState
     difference: RowsDiff = NO_DIFFERENCE
     mappings: Sequence[ColumnMapping] = ()
+    stays_english: bool = False
 
 
 def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
@@ -86,9 +90,13 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     if existing is None:
         return TargetFile(path, display_path, content, ImportState.NEW)
     changes = difference(draft.item.schema, _unmarked(before or [], draft), draft.rows, draft.item)
+    is_english_county = config.settings.language == "en"
+    stays_english = is_english_county and not draft.item.is_private and are_english(headings_of(existing))
+    state = ImportState.DIFFERENT
     if existing == content or (before is not None and not changes):
-        return TargetFile(path, display_path, content, ImportState.SAME, mappings=mappings)
-    return TargetFile(path, display_path, content, ImportState.DIFFERENT, changes, mappings)
+        state = ImportState.SAME
+        changes = NO_DIFFERENCE
+    return TargetFile(path, display_path, content, state, changes, mappings, stays_english)
 
 
 def _unmarked(rows: list[Row], draft: ParsedTable) -> list[Row]:

@@ -17,8 +17,7 @@ from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.run_git import git_lines
 from generator._internal.importer.staging.preview_checks import with_staged
 from generator._internal.importer.write.carry_forward import Known, caught_up_contents, sources_of
-from generator._internal.importer.write.keep_layout import in_own_layout
-from generator._internal.importer.write.later_tables import CarriedTable, staged_table
+from generator._internal.importer.write.later_tables import CarriedTable, carried_table, staged_table
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package, Resource
@@ -64,11 +63,11 @@ def catch_up(package: Package, config: CountyConfig, as_of: date) -> tuple[list[
             if content is None or content in tried:
                 continue
             tried.add(content)
-            own = in_own_layout(table, content)
-            after = with_staged(package, [staged_table(CarriedTable(table, own or content))], ())
+            carried = carried_table(table, content)
+            after = with_staged(package, [staged_table(carried)], ())
             if not (left := _errors(after, config, as_of))[table.path]:
                 old, new = (_completed(state, table.path) for state in (package, after))
-                done.append(CaughtUp(old, new, own or content, bool(own) or table.table.written is None))
+                done.append(CaughtUp(old, new, carried.content, carried.keeps_layout))
                 package, errors = after, left
                 break
     paths = dict.fromkeys(table.path for table in (*tables, *quoting) if not table.item.is_private)

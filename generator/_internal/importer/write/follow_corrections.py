@@ -79,8 +79,10 @@ def follow_corrections(
 def _all_changes(tables: Sequence[CarriedTable]) -> str:
     """Return how the first table moves, and the titles of the rest: a year of them would bury the figures."""
     rest = _(", ").join(table.resource.title for table in tables[1:])
-    text = _("{change}; also recalculated: {rest}") if rest else "{change}"
-    return text.format(change=change_text(tables[0]), rest=rest)
+    change = change_text(tables[0])
+    if not rest:
+        return change
+    return _("{change}; also recalculated: {rest}").format(change=change, rest=rest)
 
 
 def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[ImportedTable]:
@@ -185,6 +187,7 @@ def _follow_up_table(
     table = ImportedTable(
         cause.file, draft, target, ImportState.REPLACED if is_written else ImportState.DIFFERENT
     )
+    table.keeps_layout = carried.keeps_layout
     entry = entry_for(
         draft, package.publications, is_correction=True, config=config, hides=lambda _text: False
     )

@@ -105,7 +105,7 @@ def _yaml_numbers(text: str, table: YamlTable) -> Iterator[tuple[int, int, str]]
     """Yield each number in the values of a YAML table, after the line of its entry and its offset."""
     spans, _comments = read_spans(text)
     for index, entry in enumerate(table.entries):
-        for key in entry:
+        for key in table.as_written(index, entry):
             if span := spans.get((*table.entry_path(index), key)):
                 numbers = _NUMBER.finditer(text, span.start + len(key), span.end)
                 yield from ((table.entry_line(index), number.start(), number[0]) for number in numbers)

@@ -15,6 +15,7 @@ from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.staging.preview_checks import StagedTable, with_staged
 from generator._internal.importer.write.carry_forward import carried_contents
+from generator._internal.importer.write.keep_layout import in_own_layout
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -23,10 +24,21 @@ from generator._internal.model.resource import Package, Publication, Resource
 
 @frozen
 class CarriedTable:
-    """An existing table, and its bytes once its balances and sums have followed."""
+    """An existing table, and its bytes once its balances and sums have followed.
+
+    Unless it ``keeps_layout``, the file was regenerated, and has lost its titles, totals and comments.
+    """
 
     resource: Resource
     content: bytes
+    keeps_layout: bool = True
+
+
+def carried_table(table: Resource, recomputed: bytes) -> CarriedTable:
+    """Return a table with the figures of ``recomputed``. Only numbers change in its file, where possible."""
+    if edited := in_own_layout(table, recomputed):
+        return CarriedTable(table, edited)
+    return CarriedTable(table, recomputed, keeps_layout=table.table.written is None)
 
 
 @frozen
@@ -61,8 +73,8 @@ def consequences_of(
     items = {change.item.name for change in changes}
     after = _with_changes(before, changes)
     contents = carried_contents(before, after, valid, items)
+    carried = [carried_table(valid[path], content) for path, content in contents.items()]
     while True:
-        carried = [CarriedTable(valid[path], content) for path, content in contents.items()]
         errors = _errors(_with_changes(after, map(staged_table, carried)), config, as_of)
         broken = [
             BrokenTable(resource, finding, resource.item.name in items)
@@ -70,16 +82,17 @@ def consequences_of(
             if path in valid or (path in paths and finding.code in ("continuity", "cross-total"))
         ]
         # A summary that is wrong even so stays as its author wrote it, and so do those after it.
-        not_updated = [
-            table.resource for table in broken if not table.is_same_item and table.resource.path in contents
-        ]
+        carried_paths = {table.resource.path for table in carried}
+        summaries = [table.resource for table in broken if not table.is_same_item]
+        not_updated = [summary for summary in summaries if summary.path in carried_paths]
         if not not_updated:
             return Consequences(tuple(carried), tuple(broken))
-        contents = {
-            path: content
-            for path, content in contents.items()
-            if valid[path].item.name != not_updated[0].item.name or valid[path].period < not_updated[0].period
-        }
+        first = not_updated[0]
+        carried = [
+            table
+            for table in carried
+            if table.resource.item.name != first.item.name or table.resource.period < first.period
+        ]
 
 
 def broken_by(

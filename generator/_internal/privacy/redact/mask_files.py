@@ -88,7 +88,7 @@ def _masked_yaml_table(
             return None
         cells = dict(zip(table.keys, row, strict=True))
         if any(cells[key] != cell for key, cell in entry.items()):
-            edits[index] = [{key: cells[key] for key in entry}]
+            edits[index] = [table.as_written(index, {key: cells[key] for key in entry})]
     masked = masked_document(name, with_entries(text, table.title, edits), is_allowed, offices)
     result = yaml_table(masked or "")
     return masked if result is not None and result.csv_text() == masked_csv else None

@@ -1,0 +1,121 @@
+"""Replacing a table keeps the wording of hand-written files, and the balances that they state."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.support.cli import chinese_in, cunwu
+from tests.support.counties import county_at, written
+
+VILLAGE = "content/dong/xi"
+JANUARY_CSV = """\
+Date,Description,Income,Expense
+2026-01-01,Opening balance,1000,
+2026-01-15,Gravel,,300
+2026-01-31,Closing balance,700,
+"""
+JANUARY_YAML = """\
+- {date: 2026-01-01, description: Opening balance, amount: 1000}
+# two loads
+- {date: 2026-01-15, description: Gravel, type: expense, Amount: 300}
+- {date: 2026-01-31, description: Closing balance, amount: 700}
+"""
+FEBRUARY_CSV = """\
+Date,Description,Income,Expense,Balance
+2026-02-01,Opening balance,,,700
+2026-02-10,Stall fees,50,,750
+2026-02-28,Closing balance,,,750
+"""
+FEBRUARY_YAML = """\
+transactions:
+  - {date: 2026-02-01, description: Opening balance, amount: 700}
+  # paid in cash
+  - {date: 2026-02-10, description: Stall fees, type: income, amount: 50}
+  - {date: 2026-02-28, description: Closing balance, Amount: 750}
+"""
+
+
+def county(tmp_path: Path, language: str, ledgers: dict[str, str]) -> Path:
+    """Return a county whose only ledgers are ``ledgers``, which are given by file name."""
+    root = county_at(tmp_path / "county")
+    settings = root / "site_config/county.yaml"
+    settings.write_text(settings.read_text("utf-8") + f"language: {language}\n", "utf-8")
+    for path in (root / VILLAGE / "finance").iterdir():
+        path.unlink()
+    for name, text in ledgers.items():
+        written(root, f"{VILLAGE}/finance/{name}", text)
+    return root
+
+
+def replace_january(root: Path) -> str:
+    """Import a January in which gravel cost 20 more, and return what the command printed."""
+    written(root.parent, "new.csv", JANUARY_CSV.replace("300", "320").replace("700", "680"))
+    where = ("--village", "xi", "--item", "finance", "--period", "2026-01")
+    done = cunwu("import", root.parent / "new.csv", *where, "--replace", "--root", root)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def ledger(root: Path, name: str) -> str:
+    return (root / VILLAGE / "finance" / name).read_text("utf-8")
+
+
+@pytest.mark.parametrize("language", ["en", "zh-Hans"])
+@pytest.mark.parametrize(
+    ("name", "text"), [("2026-02.csv", FEBRUARY_CSV), ("2026-02.yaml", FEBRUARY_YAML)], ids=["csv", "yaml"]
+)
+def test_only_the_balances_of_a_later_month_change(tmp_path: Path, language: str, name: str, text: str):
+    root = county(tmp_path, language, {"2026-01.csv": JANUARY_CSV, name: text})
+
+    replace_january(root)
+
+    assert ledger(root, name) == text.replace("700", "680").replace("750", "730")
+
+
+def test_the_change_of_one_later_month_is_reported_in_english(tmp_path: Path):
+    root = county(tmp_path, "en", {"2026-01.csv": JANUARY_CSV, "2026-02.csv": FEBRUARY_CSV})
+
+    printed = replace_january(root)
+
+    assert "opening 700.00 → 680.00, closing 750.00 → 730.00" in printed
+
+
+def test_a_replaced_csv_file_stays_english_and_states_its_closing_balance(tmp_path: Path):
+    root = county(tmp_path, "en", {"2026-01.csv": JANUARY_CSV})
+
+    replace_january(root)
+
+    text = ledger(root, "2026-01.csv")
+    assert text.startswith("Date,Description,Income,Expense")
+    assert text.endswith("2026-01-31,Closing balance,,,680.00\n")
+    assert chinese_in(text) == []
+
+
+def test_a_replaced_yaml_file_changes_only_in_its_amounts(tmp_path: Path):
+    root = county(tmp_path, "en", {"2026-01.yaml": JANUARY_YAML})
+
+    replace_january(root)
+
+    assert ledger(root, "2026-01.yaml") == JANUARY_YAML.replace("300", '"320.00"').replace("700", '"680.00"')
+
+
+def test_a_chinese_county_stores_a_replaced_csv_file_in_the_canonical_form(tmp_path: Path):
+    root = county(tmp_path, "zh-Hans", {"2026-01.csv": JANUARY_CSV})
+
+    replace_january(root)
+
+    assert ledger(root, "2026-01.csv").startswith("序号,日期,")
+
+
+def test_the_standard_column_of_a_yearly_rent_needs_no_answer(tmp_path: Path):
+    root = county(tmp_path, "en", {})
+    header = "contract_number,entity,what_is_leased,contractor,yearly_rent,start_date,expiry_date\n"
+    row = "12,Village collective,Fish pond,Bluewater Fishery Co.,8000,2026-01-01,2028-12-31\n"
+    written(tmp_path, "leases.csv", header + row)
+    where = ("--village", "xi", "--item", "contracts", "--period", "2026")
+
+    done = cunwu("import", tmp_path / "leases.csv", *where, "--root", root)
+
+    assert done.returncode == 0, done.stdout + done.stderr
