@@ -71,6 +71,69 @@ def test_every_unit_of_money_that_a_table_may_state_is_counted(county: ShownCoun
     assert county.told() == [(MONTH, "规则改了", "99000.00"), (MONTH, "改动", "200.00")]
 
 
+def add_column(county: ShownCounty, heading: str, cell: str = "") -> None:
+    """Add a column to August, with ``cell`` in its last row."""
+    first, opening, payment = (county.root / AUGUST).read_text("utf-8").splitlines()
+    county.write(AUGUST, f"{first},{heading}\n{opening},\n{payment},{cell}\n")
+
+
+def changes_of_rules(county: ShownCounty) -> list[str]:
+    return [title for title, kind, _money in county.told() if kind == "规则改了"]
+
+
+def test_a_receipt_that_is_published_with_a_new_setting_is_not_a_change_of_the_rules(county: ShownCounty):
+    picture = county.root.parent / "invoice.png"
+    Image.new("RGB", (600, 400), "white").save(picture)
+    target = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", "002")
+    county.run("attach", picture, *target, "--looked-at")
+    county.append("mkdocs.yml", "copyright: 示范县\n")
+    county.commit()
+    assert changes_of_rules(county) == []
+
+    county.publish()
+
+    assert changes_of_rules(county) == []
+    assert "规则改了" not in county.served("corrections/index.html")
+
+
+def test_a_warning_that_moves_in_a_converted_file_is_not_a_change_of_the_rules(county: ShownCounty):
+    september = f"{VILLAGE}/finance/2026-09"
+    county.write(f"{september}.csv", "日期,摘要,类别,支出\n2026-09-02,修路,租赁收入,60\n")
+    county.publish()
+    (county.root / f"{september}.csv").unlink()
+    county.write(
+        f"{september}.yaml", "# 九月\n\n\n- {日期: 2026-09-02, 摘要: 修路, 类别: 租赁收入, 支出: 60}\n"
+    )
+    county.append("mkdocs.yml", "copyright: 示范县\n")
+    county.publish()
+
+    assert changes_of_rules(county) == []
+
+
+def test_a_filled_column_is_not_blamed_on_a_schema_s_change_that_the_page_does_not_show(county: ShownCounty):
+    add_column(county, "所属期", "2026Q3")
+    county.edit(SCHEMA, "role: meeting", "role: meeting\n    unit: 次")
+    county.publish()
+
+    assert changes_of_rules(county) == []
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [("title: 财务收支", "title: 收支明细"), ("    role: link\n", "")],
+    ids=["title", "optional column"],
+)
+def test_a_schema_that_changes_together_with_the_file_is_reported(county: ShownCounty, old: str, new: str):
+    add_column(county, "关联")
+    county.publish()
+    add_column(county, "所属期", "2026Q3")
+    county.edit(SCHEMA, old, new)
+    county.edit(REGISTER, "财务收支", "finance")
+    county.publish()
+
+    assert len(changes_of_rules(county)) == 1
+
+
 def test_a_version_that_an_error_stops_is_no_correction(
     county: ShownCounty,
 ):

@@ -13,6 +13,7 @@ from operator import sub
 
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.register_aspects import is_declaration_lost, is_register_changed
+from generator._internal.model.page_rules import OPTIONAL, logged_rules
 from generator._internal.model.shown_records import (
     APART,
     BUILT_IN,
@@ -43,6 +44,22 @@ def has_upgraded_schema(item: str, before: Aspects, after: Aspects) -> bool:
     if BUILT_IN not in before or BUILT_IN not in after or before[BUILT_IN] == after[BUILT_IN]:
         return False
     return not any(item in aspects.get(OWN_ITEMS, "").split("/") for aspects in (before, after))
+
+
+def can_file_explain_rules(record: tuple[Aspects, Aspects], village: tuple[Aspects, Aspects]) -> bool:
+    """Return whether filling other optional columns can explain a change of a record's "rules" aspect.
+
+    ``record`` and ``village`` are pairs of aspects: before and after.
+    """
+    is_broken_down = [OPTIONAL in aspects for aspects in village]
+    if not any(is_broken_down):
+        # The corrections that earlier versions have published stay as they are.
+        return False
+    if not all(is_broken_down):
+        # Across an upgrade from such a version, the log cannot prove that the schema changed.
+        return True
+    before, after = map(logged_rules, record, village)
+    return before.has_same_schema(after)
 
 
 def is_away(aspects: Aspects) -> bool:

@@ -58,6 +58,8 @@ class PageTransition:
     had_neutral_sums: bool = False
     # Whether the record's schema is built in, and the entry follows an upgrade that may have changed it.
     has_upgraded_schema: bool = False
+    # Whether the digest of the rules changed only because the file fills other optional columns.
+    has_refilled_columns: bool = False
 
     @property
     def last(self) -> Aspects:
@@ -102,6 +104,11 @@ class PageTransition:
 
     def changed_names(self) -> Iterator[str]:
         """Yield the names of the changed aspects, including those that changed while the page was hidden."""
+        for name in self._different_names():
+            if name != "rules" or not self.has_refilled_columns:
+                yield name
+
+    def _different_names(self) -> Iterator[str]:
         names = list(changed_aspects(self.before, self.after, has_new_rules=self.has_new_rules))
         if "rules" not in names and self._has_upgraded_rules():
             names.append("rules")

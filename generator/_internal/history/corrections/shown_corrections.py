@@ -21,6 +21,7 @@ from generator._internal.git.proved_authors import UNKNOWN, joint_authors
 from generator._internal.history.corrections.aspect_changes import (
     OF_REGISTER,
     Aspects,
+    can_file_explain_rules,
     carried_amount,
     content_of,
     has_other_rules,
@@ -47,17 +48,20 @@ from generator._internal.history.logged_lines import LoggedLine, is_held_back, l
 from generator._internal.history.public_versions import VILLAGE_FILE, PublicVersion, record_name, record_of
 from generator._internal.history.unreached_lists import without_outages
 from generator._internal.model.item import TableSchema
+from generator._internal.model.page_rules import OPTIONAL
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.model.resource import Package
 from generator._internal.model.shown_records import (
     BUILT_IN,
     CARRIES,
     MAPPED,
+    MAPPING,
     NEWLY,
     NIL,
     READER,
     UNSEALED,
     VILLAGE,
+    WAITS,
     ShownState,
     ShownVillage,
     read_aspects,
@@ -302,6 +306,8 @@ class _VillageCorrections:
             names = page.beyond_file_correction(names)
         elif page.is_remapped and self._has_same_file(record, line):
             names = [MAPPED, *(name for name in names if name != "order")]
+        if "cells" in names and self._has_edited_cells(page, village[1]):
+            names.remove("cells")
         money = moved_totals(page.last, page.after, names)
         if index is None and names == ["money"] and (sources := self._corrected_sources(record, state, line)):
             money = min(money, unexplained_difference((page.last, page.after), sources))
@@ -316,6 +322,15 @@ class _VillageCorrections:
             kind = CorrectionKind.CHANGED
         change = ShownChange(tuple(names), page.last, page.after, money, is_same_file=is_same_file)
         self._add(path, subject, kind, change, line, author)
+
+    def _has_edited_cells(self, page: PageTransition, village: Aspects) -> bool:
+        """Return whether a public file had an edit that is not a correction, such as an added receipt.
+
+        Such an edit can change the digest of the cells. What earlier versions have published stays as it is.
+        """
+        if OPTIONAL not in village or UNSEALED in page.after:
+            return False
+        return not self._has_same_file(page.record, page.line)
 
     def _has_same_file(self, record: str, line: LoggedLine) -> bool:
         """Return whether a log entry leaves a record's file unchanged; a changed file has its own diff."""
@@ -344,16 +359,34 @@ class _VillageCorrections:
             had_neutral_sums=READER in old_village,
             has_upgraded_schema=item is not None and has_upgraded_schema(item.name, old_village, new_village),
         )
-        if is_away(after) and not is_away(before):
-            self._last_shown[record] = before, old_village
-        elif not is_away(after) and record in self._last_shown:
+        if is_away(after):
+            if not is_away(before):
+                self._last_shown[record] = before, old_village
+            return page
+        village_then = old_village
+        if record in self._last_shown:
             last_aspects, village_then = self._last_shown.pop(record)
-            return replace(
+            page = replace(
                 page,
                 content_before_hiding=content_of(last_aspects),
                 rules_changed_while_hidden=has_other_rules(village_then, new_village),
             )
-        return page
+        return replace(
+            page, has_refilled_columns=self._has_refilled_columns(page, (village_then, new_village))
+        )
+
+    def _has_refilled_columns(self, page: PageTransition, village: tuple[Aspects, Aspects]) -> bool:
+        """Return whether the digest of a page's rules changed because of the file, and not of the schema."""
+        if page.last.get("rules") == page.after.get("rules"):
+            return False
+        if not can_file_explain_rules((page.last, page.after), village):
+            return False
+        # A page can also get other columns from a new mapping, or from a version that an error had stopped.
+        if page.content_before_hiding is not None or WAITS in page.before:
+            return True
+        if page.before.get(MAPPING) != page.after.get(MAPPING):
+            return True
+        return not self._has_same_file(page.record, page.line)
 
     def _with_register_history(
         self, changed: Iterable[str], page: PageTransition, *, is_file_corrected: bool
