@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from html.parser import HTMLParser
+from pathlib import Path
 
 import pytest
 
 from generator._internal.config.own_site.page_extensions import OPTIONAL
+from generator._internal.config.translations import load_language
+from generator._internal.messages import use_language
 from generator._internal.site.mkdocs.markdown_html import page_html
 
 EXAMPLES = {
@@ -46,6 +49,29 @@ def test_an_optional_extension_applies_only_if_it_is_listed(name: str):
     assert expected in html_of(text, name)
     assert expected in html_of(text, *OPTIONAL)
     assert expected not in html_of(text)
+
+
+@pytest.mark.parametrize("mark", ["!!!", "???"])
+@pytest.mark.parametrize(
+    ("opening", "english", "chinese"),
+    [
+        ("note", "Note", "提示"),
+        ("warning", "Warning", "警告"),
+        ("danger", "Danger", "危险"),
+        ("tip", "Tip", "小窍门"),
+        ("example", "Example", "例子"),
+        ("important", "Important", "提示"),
+        ('warning "Closed"', "Closed", "Closed"),
+    ],
+)
+def test_a_note_without_a_title_is_headed_by_its_kind_in_the_page_s_language(
+    tmp_path: Path, mark: str, opening: str, english: str, chinese: str
+):
+    text = f"{mark} {opening}\n    Monday"
+
+    with use_language(load_language(tmp_path, "en")):
+        assert f">{english}</" in html_of(text, "pymdownx.details")
+    assert f">{chinese}</" in html_of(text, "pymdownx.details")
 
 
 def test_an_attribute_list_keeps_only_attributes_that_run_and_load_nothing():

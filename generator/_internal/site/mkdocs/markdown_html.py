@@ -10,8 +10,26 @@ from markdown.extensions.toc import slugify_unicode
 from markdown.treeprocessors import Treeprocessor
 
 from generator._internal.config.own_site.page_extensions import ALWAYS_ON
-from generator._internal.messages import _, pgettext
+from generator._internal.messages import N_, NP_, _, translate_message
+from generator._internal.messages.languages import ENGLISH
+from generator._internal.messages.translate import current_language
 from generator._internal.site.mkdocs.markdown_extensions import add_extensions
+
+# The titles of Material's kinds of admonition.
+_KIND_TITLES = {
+    "note": NP_("tip", "Note"),
+    "abstract": NP_("admonition", "Abstract"),
+    "info": NP_("admonition", "Info"),
+    "tip": NP_("admonition", "Tip"),
+    "success": NP_("admonition", "Success"),
+    "question": N_("Question"),
+    "warning": NP_("admonition", "Warning"),
+    "failure": NP_("admonition", "Failure"),
+    "danger": NP_("admonition", "Danger"),
+    "bug": NP_("admonition", "Bug"),
+    "example": N_("Example"),
+    "quote": NP_("admonition", "Quote"),
+}
 
 
 def chapter_html(text: str, url: str, chapter_urls: Mapping[str, str]) -> str:
@@ -70,7 +88,7 @@ class _Links(Treeprocessor):
 
 
 class _Admonitions(Treeprocessor):
-    """Replaces the title that Markdown makes of the English kind of an admonition or folding note."""
+    """Translates the title that Markdown makes of the kind of an admonition or folding note."""
 
     def run(self, root: Element) -> None:
         for box in root.iterfind(".//p[@class='admonition-title']/.."):
@@ -84,8 +102,12 @@ def _translate_title(box: Element) -> None:
     title = box[0]
     if not kinds or not kinds[0].isascii() or title.text != kinds[0].capitalize():
         return
-    is_caution = kinds[0] in ("warning", "danger")
-    title.text = pgettext("caution", "Note") if is_caution else pgettext("tip", "Note")
+    language = current_language()
+    if kinds[0] in _KIND_TITLES:
+        title.text = translate_message(_KIND_TITLES[kinds[0]])
+    elif language is None or language.code != ENGLISH:
+        # The name of any other kind has no translation, so it can head only an English page.
+        title.text = translate_message(_KIND_TITLES["note"])
 
 
 class _Tables(Treeprocessor):
