@@ -6,6 +6,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from PIL import Image
 
 from tests.support.cli import chinese_in, cunwu
 from tests.support.counties import written
@@ -16,6 +17,8 @@ title: Wells
 fields: [{name: Well}, {name: Passed, type: boolean}, {name: Votes, type: integer, unit: votes}]
 """
 TABLE = "content/qingxi/qingshi/wells/2026.csv"
+FINANCE = "content/qingxi/qingshi/finance"
+LEDGER = "date,description,income,expense\n2026-08-01,Opening balance,500,\n2026-08-03,Sand,,100\n"
 
 
 def in_english(root: Path, *words: str) -> str:
@@ -90,6 +93,47 @@ def test_a_reading_names_its_table_once(root: Path):
     written(root, TABLE, "Well,Passed,Votes\nNorth,yes,3\n")
 
     assert "Wells, 2026: 1 entry." in in_english(root, "check", TABLE)
+
+
+def test_a_reading_names_its_period_once(root: Path):
+    totals = "content/qingxi/qingshi/subsidy_totals/2026Q3.csv"
+    written(root, totals, "program,households,amount\nFarmland,120,45600\n")
+
+    assert "Subsidy totals, 2026 Q3: The subsidies in the table" in in_english(root, "check", totals)
+
+
+def attach_to_row(root: Path, row: str, language: str = "en") -> str:
+    written(root, f"{FINANCE}/2026-08.csv", LEDGER)
+    picture = root.parent / "invoice.png"
+    Image.new("RGB", (600, 400), "white").save(picture)
+    target = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", row)
+    done = cunwu("--lang", language, "attach", picture, *target, "--looked-at", cwd=root)
+    return done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("language", ["en", "zh-Hans"])
+def test_a_receipt_without_a_caption_gets_an_english_one_whoever_attaches_it(root: Path, language: str):
+    attach_to_row(root, "002", language)
+
+    assert "Receipt sha256:" in (root / FINANCE / "2026-08.csv").read_text("utf-8")
+
+
+def test_a_missing_row_is_reported_in_english(root: Path):
+    printed = attach_to_row(root, "9")
+
+    assert "[attach-row]" in printed
+    assert not chinese_in(printed)
+
+
+def test_ledgers_without_an_owner_or_account_are_named_in_english(root: Path):
+    written(root, f"{FINANCE}/2026-08.csv", LEDGER)
+    written(root, f"{FINANCE}/2026-08 bank.csv", LEDGER.replace("100", "70"))
+    written(root, f"{FINANCE}/2026-09.csv", "date,description,income,expense\n2026-09-03,Cement,,20\n")
+
+    printed = in_english(root, "check")
+
+    assert "Collective Account not stated" in printed
+    assert not chinese_in(printed)
 
 
 def test_english_pages_have_english_titles_and_repeat_no_unit(root: Path):

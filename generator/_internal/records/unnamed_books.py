@@ -10,7 +10,7 @@ from dataclasses import replace
 from itertools import groupby
 from typing import Any
 
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.book_kinds import OwnerKind, owner_identity, owner_kind
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
@@ -155,6 +155,10 @@ def _columns(names: Sequence[str], rows: Sequence[_Series]) -> dict[str, list[st
     return dict(zip(names, map(list, zip(*rows, strict=True)), strict=True))
 
 
+def _book_name(book: _Series) -> str:
+    return join_texts(" ", (translate_term(str(cell)) for cell in book))
+
+
 def _continued(ledger: Resource, before: Collection[_Series]) -> Resource:
     """Return ``ledger`` with its omitted names taken from the books ``before``."""
     # Drop the finding of an earlier run. This runs again when the previous ledger is replaced by another
@@ -173,7 +177,7 @@ def _continued(ledger: Resource, before: Collection[_Series]) -> Resource:
     any_known = set().union(*known.values())
     books = {key: known.get(key, any_known) for key in set(table.keys(stated))}
     if any(len(fitting) != 1 for fitting in books.values()):
-        names = _(", ").join(" ".join(map(str, book)) for book in before)
+        names = _(", ").join(map(_book_name, before))
         finding = Finding.of("book-unnamed", Place(ledger.path), columns=_(", ").join(unnamed), books=names)
         return replace(ledger, findings=(*ledger.findings, finding))
     rows = [next(iter(books[key])) for key in table.keys(stated)]

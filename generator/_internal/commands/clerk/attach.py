@@ -27,7 +27,8 @@ from generator._internal.importer.receipts.list_receipts import (
     unused_receipts,
 )
 from generator._internal.importer.receipts.propose_rows import described
-from generator._internal.messages import N_, _, ngettext, translate_message
+from generator._internal.messages import N_, _, ngettext, stored_word, translate_message
+from generator._internal.messages.languages import ENGLISH
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.receipt import SHA256
 from generator._internal.model.village import Village
@@ -43,9 +44,13 @@ from generator._internal.records.receipt_store import (
     store_of,
 )
 from generator._internal.reports.finding_text import line_with_file
+from generator._internal.reports.source_lines import SourceLines
 from generator._internal.system.atomic_write import write_atomic
 
 _READ_LIMIT = 64_000_000
+# The default captions in a Chinese and in an English county.
+_RECEIPT = (stored_word("票据", "Receipts"), "Receipt")
+_INVOICE = (stored_word("发票", "Invoice"), "Invoice")
 _DIGEST_PREFIX = 8
 
 
@@ -187,7 +192,7 @@ def attach(
             )
         if is_confirmed and not has_looked:
             raise click.UsageError(_("--yes requires --looked-at: somebody must have checked every image"))
-        uploads = _uploads(files, captions or (_("Invoice"),))
+        uploads = _uploads(files, captions or _default_caption(config, *_INVOICE))
         is_done = attach_proposed(
             config, county, chosen_village, period, uploads, day, is_confirmed=is_confirmed, covers=covers
         )
@@ -202,7 +207,7 @@ def attach(
     outcome = attach_files(
         config,
         target,
-        _uploads(files, captions),
+        _uploads(files, captions or _default_caption(config, *_RECEIPT)),
         has_looked=has_looked,
         as_of=day,
         covers=covers,
@@ -308,14 +313,19 @@ def _files_in(folder: Path) -> list[Path]:
     return sorted(path for path in paths if not path.name.startswith("."))
 
 
+def _default_caption(config: CountyConfig, chinese: str, english: str) -> tuple[str]:
+    """Return a caption in the county's language, whatever the user reads, because the record stores it."""
+    return (english if config.settings.language == ENGLISH else chinese,)
+
+
 def _uploads(files: Sequence[Path], captions: Sequence[str]) -> list[UploadedFile]:
     pairs = zip(files, _captions(files, captions), strict=True)
     return [UploadedFile(path.name, _content(path), caption) for path, caption in pairs]
 
 
 def _captions(files: Sequence[Path], captions: Sequence[str]) -> list[str]:
-    if len(captions) <= 1:
-        return [captions[0] if captions else _("Receipts")] * len(files)
+    if len(captions) == 1:
+        return [captions[0]] * len(files)
     if len(captions) != len(files):
         raise click.UsageError(
             _("There are {files} files but {captions} captions; give one for each file, or only one").format(
@@ -334,7 +344,7 @@ def _content(path: Path) -> bytes:
 
 
 def _write(config: CountyConfig, target: ReceiptTarget, outcome: AttachResult, *, is_detached: bool) -> None:
-    for finding in outcome.findings:
+    for finding in SourceLines(config).in_own_words(outcome.display_path, outcome.findings):
         warn(line_with_file(finding))
     if outcome.has_errors:
         warn(
