@@ -14,6 +14,7 @@ from generator._internal.site.mkdocs.manual import SECTIONS
 from tests.support.build.light import build
 from tests.support.chinese_sample import remove_english
 from tests.support.counties import changed, sample_config, written
+from tests.support.english_county import VILLAGE, EnglishCounty
 from tests.support.git.recording import Records
 from tests.support.manual.blocks import PAGES, Block, Reader, blocks_of, every_block
 from tests.support.new_counties import QINGXI, init_county
@@ -103,6 +104,15 @@ def test_the_page_on_schemas_copies_a_built_in_file(tmp_path: Path):
 
     assert (county / "schemas/meeting.yaml").read_bytes() == (ROOT / "schemas/meeting.yaml").read_bytes()
     assert runnable("schemas")[0].text == copying.text
+
+
+@pytest.mark.parametrize("page", ["files", "files.en"])
+def test_the_example_of_a_yaml_ledger_is_read(tmp_path: Path, page: str):
+    (example,) = runnable(page)
+    county = EnglishCounty(tmp_path)
+    county.git("add", county.write(f"{VILLAGE}/finance/2026-10.yaml", example.text))
+
+    assert "= 48,800" in county.run("check", "--staged")
 
 
 @pytest.mark.parametrize("page", ["importing", "importing.en"])
@@ -198,6 +208,8 @@ def test_every_block_is_run_or_has_a_reason_why_not():
         "clerks",
         "auditors",
         "auditors.en",
+        "files",
+        "files.en",
         "flags",
         "python",
         "schemas",
