@@ -27,6 +27,7 @@ from generator._internal.commands.common_options import (
 )
 from generator._internal.commands.terminal import detail, draw_progress, warn
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.engine_version import LOCK
 from generator._internal.config.staff_language import county_around
 from generator._internal.git.repository_health import require_readable_head
 from generator._internal.messages import N_, _, for_user, join_texts, ngettext, translate_term
@@ -377,6 +378,8 @@ def _check_staged(
     found = next(filter(None, map(county_around, paths)), None)
     if found is None or not found.is_relative_to(top):
         return [], [], None
+    if _is_first_commit_of_empty_county(top, found, paths):
+        return [], [], None
     from generator._internal.builder.config_cache import load_county
 
     config, county = load_county(found)
@@ -403,6 +406,20 @@ def _check_staged(
     is_clean = bool(villages) and (is_scanned or passes_privacy_scan(top, config, day))
     readings = _staged_readings(paths, staged.villages, config) if is_clean else []
     return list(map(masked, staged.errors)), readings, SourceLines(config, read_staged)
+
+
+def _is_first_commit_of_empty_county(top: Path, root: Path, paths: list[Path]) -> bool:
+    """Return whether the commit is the one that ``init`` makes of a county without villages.
+
+    That commit has no records to check, and ``init`` loads the settings and townships itself.
+    """
+    from generator._internal.git.run_git import try_git
+
+    if root / LOCK not in paths or any(
+        path.name == "village.yaml" or path.suffix == ".csv" for path in paths
+    ):
+        return False
+    return try_git(top, "rev-parse", "--verify", "--quiet", "HEAD", in_hook=True).returncode != 0
 
 
 def _staged_readings(paths: list[Path], checked: list[CheckedVillage], config: CountyConfig) -> list[str]:
