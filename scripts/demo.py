@@ -31,12 +31,13 @@ from generator._internal.messages.translate import _, for_user, user_language
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import File
 from generator._internal.scaffold.checkout_history import replay_checkout
-from generator._internal.scaffold.checkout_versions import CONTENT, is_below
+from generator._internal.scaffold.checkout_versions import CONTENT
 from generator._internal.scaffold.template_files import sample_files
 from generator._internal.system.console import Console
 from generator._internal.system.disk_errors import problem_text
 from generator._internal.system.loopback_server import serving_audit_site, serving_folder, with_address
 from generator._internal.system.program_files import files_below
+from generator._internal.system.relative_paths import is_below
 from generator.cli import VERBS
 
 SET_UP = ("schemas", "site_config", "mkdocs.yml", ".gitignore")

@@ -44,23 +44,17 @@ def chinese_text(message: str, context: str = "") -> str:
 @cache
 def _chinese_entries() -> dict[tuple[bytes, bytes], bytes]:
     """Return the Chinese catalogue undecoded: a command uses few messages, and decoding all is slow."""
-    _header, entries = _chinese_undecoded()
+    _header, entries = _read_undecoded(CHINESE_CATALOGUE)
     return {(context, message): text for context, message, _plural, text, _other_forms in entries}
 
 
 def read_shipped(path: Path) -> tuple[str, list[Entry]]:
     """Return the header of a catalogue as it is written, and its translated entries."""
-    header, entries = _chinese_undecoded() if path == CHINESE_CATALOGUE else _read_undecoded(path)
+    header, entries = _read_undecoded(path)
     # JSON escapes strings as gettext does, and decodes all of them in one call.
     rows = [b'["%b","%b","%b","%b"%b]' % entry for entry in entries]
     listed = _NEXT_FORM.sub(b",", b",".join(rows))
     return header.decode(), json.loads(b"[%b]" % listed)
-
-
-@cache
-def _chinese_undecoded() -> tuple[bytes, list[tuple[bytes, ...]]]:
-    """Read the Chinese catalogue once, although English messages are made from it too."""
-    return _read_undecoded(CHINESE_CATALOGUE)
 
 
 # An English command reads the Chinese catalogue in both directions.

@@ -8,9 +8,10 @@ from pathlib import Path
 
 from generator._internal.git.dated_commits import DatedCommit, import_commits
 from generator._internal.git.trailers import trailer_lines
-from generator._internal.scaffold.checkout_versions import CONTENT, Version, checkout_versions, is_below
+from generator._internal.scaffold.checkout_versions import CONTENT, Version, checkout_versions
 from generator._internal.scaffold.sample_history import replay_sample, sample_story
 from generator._internal.scaffold.sample_years import with_earlier_years
+from generator._internal.system.relative_paths import is_below
 
 
 def replay_checkout(checkout: Path, county: Path, files: Mapping[str, bytes], today: date) -> None:

@@ -15,6 +15,7 @@ from generator._internal.git.trailers import NO_TRAILERS, Trailers
 from generator._internal.history.timeline import main_line
 from generator._internal.model.frozen import frozen
 from generator._internal.system.program_files import files_below
+from generator._internal.system.relative_paths import is_below
 
 CONTENT = "content"
 MAINTENANCE_LIST = "scripts/sample_maintenance.txt"
@@ -47,11 +48,6 @@ def checkout_versions(checkout: Path) -> list[Version]:
         if paths:
             versions = [_maintained(one, version.files, paths) for one in versions]
     return versions
-
-
-def is_below(name: str, paths: Iterable[str]) -> bool:
-    """Return whether the file ``name`` is one of ``paths``, or is in one of these folders."""
-    return any(name == path or name.startswith(f"{path}/") for path in paths)
 
 
 def _committed_versions(checkout: Path) -> Iterator[Version]:

@@ -18,6 +18,7 @@ from generator._internal.importer.staging.table_csv import (
     header_of,
     parse_table_rows,
 )
+from generator._internal.messages.languages import ENGLISH
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.entry_mark import REMARKS, has_mark, without_mark
 from generator._internal.model.frozen import frozen
@@ -90,7 +91,7 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     if existing is None:
         return TargetFile(path, display_path, content, ImportState.NEW)
     changes = difference(draft.item.schema, _unmarked(before or [], draft), draft.rows, draft.item)
-    is_english_county = config.settings.language == "en"
+    is_english_county = config.settings.language == ENGLISH
     stays_english = is_english_county and not draft.item.is_private and are_english(headings_of(existing))
     state = ImportState.DIFFERENT
     if existing == content or (before is not None and not changes):
