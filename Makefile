@@ -23,21 +23,21 @@ check: ## check the content without building
 	.venv/bin/cunwu check
 
 # mypy uses one core, so it runs beside pytest; it ends first, and pytest's closing line is the last printed.
-types_and_tests = .venv/bin/mypy & types=$$!; $(python) -m pytest --dist worksteal $(1); tests=$$?; wait $$types && exit $$tests
+types_and_tests = ($(1)) & types=$$!; $(python) -m pytest --dist worksteal $(2); tests=$$?; wait $$types && exit $$tests
 
 test: ## lint, types, and the first tier of tests, which needs Python, git and sh
 	@sh scripts/setup.sh test
 	.venv/bin/ruff check .
 	.venv/bin/ruff format --check .
-	$(call types_and_tests,-n logical)
+	$(call types_and_tests,.venv/bin/mypy,-n logical)
 
 quick: test
 
-# mypy runs again, for Windows and with the types of the extras. The servers and browsers of two workers fill a small machine.
+# mypy runs again, for Windows and with the types of the extras. The tests often wait for servers and browsers,
+# so three workers keep two cores busy.
 test-system: ## the second tier; installs Chromium, nginx, Caddy, sshd and more with apt, as root or by sudo
 	@sh scripts/setup.sh system
-	.venv/bin/mypy --config-file tests/windows/mypy.ini
-	$(call types_and_tests,-n 2 --tier system --durations 15)
+	$(call types_and_tests,.venv/bin/mypy --config-file tests/windows/mypy.ini && .venv/bin/mypy,-n 3 --tier system --durations 15)
 
 soak: ## the pipelines on real tools, walks in WebKit and under Wine, the long tests, fuzzing, and every property with all its examples
 	@sh scripts/setup.sh soak

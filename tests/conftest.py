@@ -120,7 +120,7 @@ def cluster(scheduler: Cluster) -> Iterator[Cluster]:
 
 
 @pytest.fixture(scope="session")
-def sample(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def sample(system_tools: None, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the root of the sample county, built."""
     from tests.support.build.sample_site import build_sample
 

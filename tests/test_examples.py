@@ -77,7 +77,6 @@ def test_a_bad_example_shows_what_it_promises_and_nothing_else_in_whole_words(co
 
 
 @pytest.mark.parametrize("code", sorted(MAKERS))
-@pytest.mark.usefixtures("sweep")
 def test_a_made_example_shows_what_it_promises_and_nothing_else(code: str, tmp_path: Path):
     root = county_at(tmp_path / "county")
 

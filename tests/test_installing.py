@@ -23,9 +23,10 @@ import pytest
 import yaml
 
 from tests.support.git.repositories import Repo
-from tests.support.soak import with_soak
 from tests.support.web_answers import answering
 from tests.support.wheel import BUILT_FROM
+
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[1]
 PIP = Path(sys.executable).with_name("pip")
@@ -192,6 +193,7 @@ def test_uv_installs_from_a_folder_of_wheels(county: Path):
     assert (done.returncode, installers(county)) == (0, ["uv"] * 4)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("bucket", ["", "s3://site"])
 def test_the_client_of_buckets_is_installed_only_for_a_bucket(county: Path, bucket: str):
     (county / "ci/bucket.txt").write_text(package(county / "offer", "client", "1.0"), encoding="utf-8")
@@ -201,6 +203,7 @@ def test_the_client_of_buckets_is_installed_only_for_a_bucket(county: Path, buck
     assert (done.returncode, any(county.glob("venv/lib/*/*/client-*"))) == (0, bool(bucket))
 
 
+@pytest.mark.soak
 def test_uv_uses_the_index_that_pip_is_configured_with(county: Path, mirror: str):
     (county / "pip.conf").write_text(f"[global]\nindex-url = {mirror}\n", encoding="utf-8")
 
@@ -209,6 +212,7 @@ def test_uv_uses_the_index_that_pip_is_configured_with(county: Path, mirror: str
     assert (done.returncode, installers(county)) == (0, ["uv"] * 4)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("is_pinned", [True, False])
 def test_pip_replaces_a_uv_that_fails_and_one_with_another_hash_never_runs(county: Path, is_pinned: bool):
     line = package(county / "offer", "uv", "1.0", script="touch started; exit 1")
@@ -221,6 +225,7 @@ def test_pip_replaces_a_uv_that_fails_and_one_with_another_hash_never_runs(count
     assert (county / "started").exists() == is_pinned
 
 
+@pytest.mark.soak
 def test_a_uv_that_fails_gives_its_reason_without_addresses(county: Path):
     script = "echo cannot reach https://me:sesame@mirror.invalid/simple >&2; exit 1"
     line = package(county / "offer", "uv", "1.0", script=script)
@@ -229,6 +234,7 @@ def test_a_uv_that_fails_gives_its_reason_without_addresses(county: Path):
     assert "cannot reach …" in install(county).stdout.splitlines()
 
 
+@pytest.mark.soak
 def test_a_package_that_the_mirror_lacks_is_named_and_the_next_run_finishes(county: Path, mirror: str):
     wheel = county / "offer/ink-1.0-py3-none-any.whl"
     aside = wheel.rename(county / wheel.name)
@@ -253,6 +259,7 @@ def test_a_package_that_the_mirror_altered_is_refused_without_its_address(county
     assert "sesame" not in done.stdout + done.stderr
 
 
+@pytest.mark.soak
 def test_a_county_s_script_says_which_package_its_list_lacks(county: Path, lines: dict[str, str]):
     (county / "ci/requirements.txt").write_text(lines["poster"] + lines["shine"], encoding="utf-8")
 
@@ -262,6 +269,7 @@ def test_a_county_s_script_says_which_package_its_list_lacks(county: Path, lines
     assert "poster 1.0 requires ink, which is not installed" in done.stderr
 
 
+@pytest.mark.soak
 def test_an_unrelated_broken_package_stops_no_county(county: Path, lines: dict[str, str]):
     (library,) = county.glob("venv/lib/python*/site-packages")
     package(county, "other", "1.0", "Requires-Dist: absent")
@@ -298,7 +306,8 @@ def committed_sources(folder: Path, which: str) -> Repo:
     return repo
 
 
-@pytest.mark.parametrize("which", with_soak(SOURCES, "all"))
+@pytest.mark.soak
+@pytest.mark.parametrize("which", SOURCES)
 def test_two_wheels_of_one_commit_are_the_same_bytes(tmp_path: Path, which: str):
     sources = committed_sources(tmp_path, which)
     for path in sources.root.rglob("*.py"):
@@ -313,6 +322,7 @@ def test_two_wheels_of_one_commit_are_the_same_bytes(tmp_path: Path, which: str)
     assert re.fullmatch(rf"0\.6\.0\+[0-9]{{8}}t[0-9]{{6}}\.g{commit}", from_folder[0])
 
 
+@pytest.mark.soak
 def test_other_commits_and_other_contents_have_other_versions(tmp_path: Path):
     sources = committed_sources(tmp_path, "few")
 

@@ -28,15 +28,17 @@ def test_the_rows_are_those_of_the_list():
     assert len(rows) >= _ALMOST_ALL
 
 
-@pytest.mark.parametrize("institution", INSTITUTIONS, ids=lambda institution: f"{institution.row}")
-def test_an_institution_has_a_sample_with_a_page_and_checks_that_exist(institution, site: Path):
-    for item in institution.items:
-        if item == PROMISES.catalogue.register.name:
-            continue
+def test_every_institution_has_a_sample_with_a_page(site: Path):
+    items = {item for institution in INSTITUTIONS for item in institution.items}
+    for item in sorted(items - {PROMISES.catalogue.register.name}):
         assert list(site.glob(f"*/{item}/*/index.html")), f"{item} has no page with a sample"
-        assert (site / "dictionary" / item / "index.html").is_file()
-    assert set(institution.checks) <= set(WORDING)
-    assert institution.question.endswith("？")
+        assert (site / "dictionary" / item / "index.html").is_file(), item
+
+
+def test_every_institution_has_a_question_and_checks_that_exist():
+    for institution in INSTITUTIONS:
+        assert set(institution.checks) <= set(WORDING), institution.row
+        assert institution.question.endswith("？"), institution.row
 
 
 def test_no_item_is_a_catch_all():

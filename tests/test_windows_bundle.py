@@ -192,6 +192,7 @@ def keep_lists_inside(county: Path) -> None:
     (county / "lists/list.csv").write_text(LIST)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("options", [(), ("--amend",)], ids=["in-a-later-commit", "in-the-first-commit"])
 def test_lists_stay_out_of_the_zip_and_arrive_with_the_first_sync(
     script: ModuleType, county: Path, tmp_path: Path, options: tuple[str, ...]
@@ -208,6 +209,7 @@ def test_lists_stay_out_of_the_zip_and_arrive_with_the_first_sync(
     assert (office / "county-private/content/list.csv").read_text() == LIST
 
 
+@pytest.mark.soak
 def test_lists_inside_the_county_become_an_empty_folder_even_if_staged(script: ModuleType, county: Path):
     keep_lists_inside(county)
     run_git(county, "add", "lists")
@@ -218,6 +220,7 @@ def test_lists_inside_the_county_become_an_empty_folder_even_if_staged(script: M
     assert not holds_list(office / "county")
 
 
+@pytest.mark.soak
 def test_a_county_with_lists_in_its_history_is_refused(script: ModuleType, county: Path):
     keep_lists_inside(county)
     commit_all(county)

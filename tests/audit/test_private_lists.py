@@ -15,6 +15,8 @@ from tests.support.cli import chinese_in, cunwu
 from tests.support.once import as_first_made
 from tests.support.subsidy_year.county import SubsidyCounty, make_county
 
+pytestmark = pytest.mark.slow
+
 LISTS = "../county-private/content/qingxi/qingshi"
 PERIODS = ("diff", "--periods", "2026Q1", "2026Q2", LISTS)
 

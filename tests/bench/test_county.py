@@ -16,6 +16,8 @@ from tests.bench.ledgers import ACCOUNTS, MONTHS, Books
 from tests.bench.names import plan_villages
 from tests.bench.tables import village_files
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def county(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from generator._internal.builder.village_output import manifest_at
 from tests.bench.county import write_county
 from tests.bench.roads import CACHED, Pipeline, run
@@ -18,6 +20,7 @@ runpy.run_module("generator.cli", run_name="__main__")
 """
 
 
+@pytest.mark.soak
 def test_an_unchanged_village_costs_at_most_320_files_cached_or_opened(tmp_path: Path) -> None:
     county = write_county(tmp_path / "county", 2)
     slug = village_files(county)[0].parent.name

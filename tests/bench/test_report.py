@@ -12,6 +12,8 @@ from tests.bench.measure import RunFailed, run_measured
 from tests.bench.report import table, with_ratios
 from tests.bench.turns import Side, take_turns
 
+pytestmark = pytest.mark.slow
+
 MEASURED = {
     "villages": 10,
     "pages": 400,

@@ -15,6 +15,8 @@ from tests.bench.report import table, with_ratios
 from tests.bench.validate_side import SIDES, validate
 from tests.bench.validating import DAMAGES, copy_tables, require_one_verdict
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def county(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:

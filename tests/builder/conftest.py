@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
 
 import pytest
 
 from tests.support.build import furnished
 from tests.support.build.light import build, light_county
+from tests.support.copies import copy_whole
 from tests.support.counties import changed
 from tests.support.once import made_once
 
@@ -28,7 +28,7 @@ def sample_once(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def built_county(sample_once: Path, tmp_path: Path) -> Path:
     """Return a copy of one's own of the light part of the sample county that was built."""
-    return shutil.copytree(sample_once, tmp_path / "county")
+    return copy_whole(sample_once, tmp_path / "county")
 
 
 @pytest.fixture(scope="session")
@@ -49,4 +49,4 @@ def noted(tmp_path_factory: pytest.TempPathFactory) -> dict[str, bytes]:
 @pytest.fixture
 def copied(built: Path, tmp_path: Path) -> Path:
     """Return a small county of one's own that was built."""
-    return shutil.copytree(built, tmp_path / "county")
+    return copy_whole(built, tmp_path / "county")

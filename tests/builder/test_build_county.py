@@ -19,6 +19,8 @@ from tests.support.build.light import build, light_county
 from tests.support.sample import tree
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 LEDGER = "content/baiyun/shiqiao/finance/2026-03.csv"
 
 

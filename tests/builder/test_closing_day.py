@@ -5,9 +5,13 @@ from __future__ import annotations
 from datetime import date
 from pathlib import Path
 
+import pytest
+
 from generator.api import open_county
 from tests.support.counties import changed
 from tests.support.sample import lean_sample
+
+pytestmark = pytest.mark.slow
 
 
 def test_pages_call_a_village_dissolved_once_its_last_day_is_over(tmp_path: Path):

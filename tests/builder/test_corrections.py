@@ -13,6 +13,8 @@ from tests.support.build.furnished import furnished
 from tests.support.counties import AS_OF, changed
 from tests.support.git.recording import Records
 
+pytestmark = pytest.mark.slow
+
 LEDGER = "content/dong/xi/finance/2026-01.csv"
 NOTE = ("买办公用纸", "买办公用纸和笔")
 

@@ -19,6 +19,8 @@ from generator._internal.publish.verify.verify_site import verify_site
 from tests.support.build.furnished import furnished
 from tests.support.counties import AS_OF, changed
 
+pytestmark = pytest.mark.slow
+
 FILES = ("downloads/county.sqlite", "downloads/county.zip")
 PERSONS = ("田某甲", "冉某乙", "向某丙")
 

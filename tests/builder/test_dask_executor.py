@@ -26,6 +26,8 @@ from tests.support.build.light import light_county
 from tests.support.clusters import Cluster, started
 from tests.support.sample import AS_OF
 
+pytestmark = pytest.mark.slow
+
 
 def built(county: Path, cluster: Cluster, **options: Any) -> BuildReport:
     progress = options.pop("progress", lambda done, total, name: None)
@@ -90,6 +92,7 @@ def test_a_cluster_that_loses_a_worker_builds_what_one_machine_does(
     assert built(county, cluster).unchanged == 5
 
 
+@pytest.mark.soak
 def test_workers_that_fetch_the_records_from_git_build_the_same(tmp_path: Path, cluster: Cluster):
     here = light_county(tmp_path / "here")
     git(here, "init", "--quiet", "--initial-branch", "main")
@@ -119,6 +122,7 @@ def test_uncommitted_work_is_not_built_from_git(tmp_path: Path, cluster: Cluster
         built(county, cluster, remote=str(county))
 
 
+@pytest.mark.soak
 def test_a_village_that_ends_every_process_is_named_and_the_others_are_built(
     tmp_path: Path, cluster: Cluster
 ):
@@ -133,6 +137,7 @@ def test_a_village_that_ends_every_process_is_named_and_the_others_are_built(
     assert report.built == 4
 
 
+@pytest.mark.soak
 def test_a_stuck_worker_is_started_anew(tmp_path: Path, cluster: Cluster, expected: dict[str, bytes]):
     county = light_county(tmp_path / "county")
     mark = tmp_path / "hung"
@@ -160,6 +165,7 @@ def test_a_scheduler_that_is_not_there_is_one_clear_error(tmp_path: Path):
             run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, executor=executor)
 
 
+@pytest.mark.soak
 def test_a_scheduler_without_workers_is_one_clear_error(tmp_path: Path, cluster: Cluster):
     county = light_county(tmp_path / "county")
 

@@ -20,6 +20,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed
 from tests.support.sample import tree
 
+pytestmark = pytest.mark.slow
+
 
 def kept_files(root: Path) -> list[Path]:
     return sorted(
@@ -182,6 +184,7 @@ def test_a_second_build_is_refused_when_its_patience_is_over(copied):
     assert f"进程 {holder.pid}" in done.stderr and "请等它做完再运行" in done.stderr
 
 
+@pytest.mark.soak
 def test_a_second_build_says_that_it_waits_and_goes_on_when_the_first_is_killed(copied, noted):
     changed(with_compiled_templates(copied), LEDGER, NOTE)
     with lock_held(copied) as holder:
@@ -206,6 +209,7 @@ def test_two_builds_at_once_leave_what_one_would(copied, noted):
     assert pages(copied) == noted
 
 
+@pytest.mark.soak
 def test_the_workers_of_a_build_that_was_killed_end_and_hold_no_lock(tmp_path):
     root = furnished(tmp_path / "county")
     for number in range(4):

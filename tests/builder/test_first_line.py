@@ -17,6 +17,8 @@ from tests.support.once import made_once
 from tests.support.publish.shown_county import AUGUST, LINE, LIST, PERSONS, REGISTER, ShownCounty
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 
 def begin(folder: Path) -> None:
     county = ShownCounty(folder)
@@ -59,6 +61,7 @@ def the_register_has_a_correction(county: ShownCounty) -> None:
     county.append(REGISTER, LINE.replace(",1,公开,", ",2,更正,").replace(",\n", ",抄错了\n"))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("change", [a_record_has_two_versions, the_register_has_a_correction])
 def test_a_village_with_a_past_is_rendered_again_once_it_is_in_the_log(
     county: ShownCounty, change: Callable[[ShownCounty], None]

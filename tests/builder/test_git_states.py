@@ -20,6 +20,8 @@ from tests.support.counties import AS_OF, ROOT, changed
 from tests.support.git.recording import Records
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def records(copied: Path, monkeypatch: pytest.MonkeyPatch) -> Records:

@@ -17,6 +17,8 @@ from generator._internal.system import file_stats
 from tests.support.build.light import build
 from tests.support.sample import AS_OF, tree
 
+pytestmark = pytest.mark.slow
+
 LEDGER = "content/baiyun/shiqiao/finance/2026-03.csv"
 
 

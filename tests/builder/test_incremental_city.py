@@ -13,8 +13,11 @@ import pytest
 from generator._internal.builder.portal import page_groups
 from generator._internal.site.parts import pagination
 from tests.support.build import furnished
+from tests.support.copies import copy_whole
 from tests.support.languages import speak
 from tests.support.soak import with_soak
+
+pytestmark = pytest.mark.slow
 
 OWN = Path("content/dong/xi")
 VILLAGES = {
@@ -66,7 +69,7 @@ def city_once(paged: None, tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def city(city_once: Path, tmp_path: Path) -> Path:
-    return shutil.copytree(city_once, tmp_path / "county")
+    return copy_whole(city_once, tmp_path / "county")
 
 
 def clean(city: Path, folder: Path) -> dict[str, bytes]:
@@ -173,6 +176,7 @@ EVENTS: tuple[Callable[[Path, random.Random], None], ...] = (
 TRIED = with_soak(EVENTS, *EVENTS[3:])
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("event", TRIED, ids=lambda event: event.__name__)
 def test_after_it_the_portal_and_the_boards_are_those_of_a_clean_build(event, city, tmp_path):
     event(city, random.Random(1))

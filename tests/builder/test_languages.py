@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-import shutil
 from pathlib import Path
 
 import pytest
@@ -13,8 +12,11 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import read_manifest
 from generator._internal.publish.verify.verify_site import verify_site
 from tests.support.build.light import build
+from tests.support.copies import copy_whole
 from tests.support.languages import make_up, speak
 from tests.support.sample import lean_sample, since_august, tree
+
+pytestmark = pytest.mark.slow
 
 
 def one_village(folder: Path) -> Path:
@@ -48,8 +50,9 @@ def pages(files: dict[str, bytes], prefix: str = "") -> set[str]:
     return {path.removeprefix(prefix) for path in files if path.startswith(prefix) and path.endswith(".html")}
 
 
+@pytest.mark.soak
 def test_a_county_of_one_language_is_the_same_with_and_without_saying_so(chinese: Path, tmp_path: Path):
-    small = shutil.copytree(chinese, tmp_path / "county")
+    small = copy_whole(chinese, tmp_path / "county")
     before = tree(small / "site")
     speak(small, "zh-Hans")
     build(small)
@@ -118,6 +121,7 @@ def test_a_page_that_shows_persons_for_some_days_is_kept_from_search_engines_in_
     assert {f"en/{path}" for path in passing if path[:3] != "en/"} == {p for p in passing if p[:3] == "en/"}
 
 
+@pytest.mark.soak
 def test_a_changed_word_is_on_the_pages_and_an_unchanged_catalogue_costs_nothing(small: Path):
     path = make_up(small, "ii", "ꋠ")
     speak(small, "zh-Hans", "ii")
@@ -133,7 +137,7 @@ def test_a_changed_word_is_on_the_pages_and_an_unchanged_catalogue_costs_nothing
 
 
 def test_a_language_that_is_taken_away_takes_its_pages_with_it(chinese: Path, tmp_path: Path):
-    small = shutil.copytree(chinese, tmp_path / "county")
+    small = copy_whole(chinese, tmp_path / "county")
     before = tree(small / "site")
     speak(small, "zh-Hans", "en")
     build(small)
@@ -143,6 +147,7 @@ def test_a_language_that_is_taken_away_takes_its_pages_with_it(chinese: Path, tm
     assert tree(small / "site") == before
 
 
+@pytest.mark.soak
 def test_another_main_language_stands_at_the_top(small: Path):
     speak(small, "en", "zh-Hans")
     build(small)
@@ -161,6 +166,7 @@ def test_a_village_cannot_take_the_folder_of_a_language(small: Path):
     assert "slug-invalid" in {error.code for error in report.errors} or report.built < 2
 
 
+@pytest.mark.soak
 def test_a_finding_is_worded_in_the_language_of_the_page(small: Path):
     ledger = min((small / "content/qingxi/qingshi/finance").glob("2026-09.csv"))
     lines = ledger.read_text(encoding="utf-8").splitlines()

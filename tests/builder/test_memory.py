@@ -30,6 +30,8 @@ from tests.support.build.compiled import with_compiled_templates
 from tests.support.pages.summaries import made_up_fields
 from tests.support.sample import AS_OF
 
+pytestmark = pytest.mark.slow
+
 # A village of forty pages may cost a process so many bytes: a city has 4,338 of them.
 MOST_KEPT, MOST_SUMMED = 4_500, 500
 
@@ -85,6 +87,7 @@ def kept_by_build(root: Path) -> int:
     return weighing.kept
 
 
+@pytest.mark.soak
 def test_a_village_that_is_built_costs_the_first_process_a_few_kilobytes(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
@@ -156,6 +159,7 @@ def test_no_more_tasks_wait_in_the_pool_than_keep_its_processes_busy():
     assert pool.most == MOST_WAITING
 
 
+@pytest.mark.soak
 def test_processes_that_are_begun_afresh_do_what_one_process_does(
     copied: Path, monkeypatch: pytest.MonkeyPatch
 ):

@@ -17,6 +17,8 @@ from tests.support.build.sample_site import commit
 from tests.support.receipts import paper, photograph
 from tests.support.sample import AS_OF, tree
 
+pytestmark = pytest.mark.slow
+
 STEM, ROW = "2026-03", "004"
 PAGE = f"site/shiqiao/finance/{STEM}/index.html"
 LEDGER = f"content/baiyun/shiqiao/finance/{STEM}.csv"

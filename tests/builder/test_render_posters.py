@@ -6,11 +6,15 @@ from dataclasses import replace
 from datetime import UTC, date, datetime
 from pathlib import Path
 
+import pytest
+
 from generator._internal.builder.posters.render_posters import open_posters
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.site.village.poster_page import resources_for
 from tests.support.pages.drawing import SmallCounty, ledger
 from tests.support.publish.log_entries import next_entry
+
+pytestmark = pytest.mark.slow
 
 DAY, NOON = date(2026, 10, 20), datetime(2026, 10, 20, 12, tzinfo=UTC)
 

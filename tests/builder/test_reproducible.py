@@ -14,6 +14,8 @@ from tests.support.git.recording import Records
 from tests.support.sample import ROOT, copy_sample, lean_sample, since_august, tree
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 DAY = "2026-10-20"
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"
 VILLAGES = ("_county", "qingxi/_township", "qingxi/qingshi", "baiyun/_township", "baiyun/hexin")

@@ -61,6 +61,7 @@ def test_a_village_is_examined_once_and_rendered_twice_only_where_the_log_shows(
     push(county)
 
 
+@pytest.mark.soak
 def test_a_whole_build_repairs_a_page_although_only_the_log_has_grown(tmp_path: Path):
     county = ShownCounty(tmp_path)
     county.begin()

@@ -25,6 +25,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import AS_OF, ROOT, changed
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 _DAY_NS = 86_400_000_000_000
 
 
@@ -113,6 +115,7 @@ def test_a_full_disk_is_named_and_the_build_goes_on_when_there_is_room(tmp_path,
         assert pages(root) == noted
 
 
+@pytest.mark.soak
 def test_a_disk_too_full_for_what_is_remembered_is_named_too(tmp_path, noted):
     root = furnished(tmp_path / "county")
     changed(root, LEDGER, NOTE)
@@ -213,6 +216,7 @@ def loaded(*words: str) -> set[str]:
     return set(done.stdout.splitlines()[-1].split())
 
 
+@pytest.mark.soak
 def test_a_build_loads_no_more_than_it_needs(copied):
     words = command(copied)[3:]
     # What was printed for a folder that was copied is not taken over: it is made once more.

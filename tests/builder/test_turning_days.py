@@ -5,10 +5,14 @@ from __future__ import annotations
 from datetime import date
 from pathlib import Path
 
+import pytest
+
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.pages.answers import PROJECTS
 from tests.support.pages.drawing import LEDGER, SmallCounty
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_citing_row_s_day_and_a_coming_deadline_each_turn_the_page(tmp_path: Path):

@@ -10,6 +10,8 @@ from contextlib import closing, suppress
 from datetime import timedelta
 from pathlib import Path
 
+import pytest
+
 from generator._internal.builder.config_cache import load_county
 from generator._internal.builder.flag_cache import FlagCache
 from generator._internal.system.cache_database import open_database
@@ -17,6 +19,8 @@ from tests.support.build.light import build
 from tests.support.counties import written
 from tests.support.flags.paid_twice import LEDGER, LOG, RECEIPT, planted_flag, small_county
 from tests.support.sample import AS_OF, tree
+
+pytestmark = pytest.mark.slow
 
 ANSWER, PAYEE = "两台挖机各干了一天", "合成机械租赁部"
 
@@ -85,6 +89,7 @@ def test_a_villages_page_shows_the_notes_that_its_cached_summary_only_counts(tmp
     assert all((note.lacks or note.reason) in page for note in notes)
 
 
+@pytest.mark.soak
 def test_the_english_edition_comes_and_goes_with_the_setting_and_has_no_broken_link(tmp_path: Path):
     root = small_county(tmp_path / "county")
     settings = root / "site_config/county.yaml"

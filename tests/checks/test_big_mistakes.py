@@ -214,7 +214,7 @@ def honest_year(chance: Random) -> dict[str, str]:
     return files
 
 
-@pytest.mark.usefixtures("sweep")
+@pytest.mark.soak
 def test_at_most_one_honest_ledger_in_200_meets_one_of_these_errors(tmp_path: Path):
     ledgers = [record_of(one) for words in (USUAL, UNHEARD) for _seed, one in sheets("ledger", words, 8, 100)]
     for seed in range(20):

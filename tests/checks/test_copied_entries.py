@@ -9,6 +9,8 @@ import pytest
 from tests.support.pages.answers import text_of
 from tests.support.pages.drawing import SmallCounty
 
+pytestmark = pytest.mark.slow
+
 LEDGER = "日期,摘要,账户,收入,支出\n2026-03-10,存款利息,银行,30,\n2026-03-12,报刊,银行,,530\n"
 
 

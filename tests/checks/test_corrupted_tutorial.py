@@ -32,6 +32,8 @@ from tests.support.checks.promised_rules import (
 )
 from tests.support.counties import ROOT, changed, county_at, lean, written
 
+pytestmark = pytest.mark.slow
+
 TODAY = date(2026, 11, 5)
 VILLAGE = "content/dong/xi"
 DATE_OR_FIGURE = re.compile(r"(?P<date>\d{4}-\d\d-\d\d)|\d[\d.]*")

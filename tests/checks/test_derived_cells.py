@@ -17,6 +17,8 @@ from generator._internal.site.public_table import csv_bytes
 from tests.support.counties import changed, county_at, sample_packages, verdict_on, written
 from tests.support.sample import copy_sample
 
+pytestmark = pytest.mark.slow
+
 FEBRUARY = "content/dong/xi/finance/2026-02.csv"
 MARCH = "content/dong/xi/finance/2026-03.csv"
 

@@ -19,6 +19,8 @@ from generator._internal.server.erasure.purge_lists import with_former_names
 from tests.support.counties import county_at
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 LIST = "dong/xi/subsidy/2025Q4--elderly.csv"
 SALT = LIST.replace(".csv", ".salt")
 SEAL = "content/dong/xi/subsidy/2025Q4--elderly.sealed.yaml"

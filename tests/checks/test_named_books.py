@@ -242,6 +242,7 @@ def groups(count: int, entries: int, *, as_files: bool) -> dict[str, str]:
     return files
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("books", "entries", "as_files"), [(40, 3, False), (40, 3, True), (4, 30, False)])
 def test_ten_times_the_books_or_entries_cost_at_most_eleven_times_the_calls(
     tmp_path, books, entries, as_files

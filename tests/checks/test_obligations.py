@@ -277,6 +277,7 @@ def without_rows(package: Package) -> Package:
     return replace(package, resources=tuple(map(bare, package.resources)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "valid_to"),
     [
@@ -290,7 +291,6 @@ def without_rows(package: Package) -> Package:
         ),
     ],
 )
-@pytest.mark.usefixtures("sweep")
 def test_until_the_next_change_every_day_is_judged_alike(slug: str, valid_to: date | None):
     config, packages = sample_packages()
     days = [date(2025, 12, 20) + ONE_DAY * number for number in range(330)]

@@ -28,6 +28,8 @@ from generator._internal.subjects.finance.totals import SIDES
 from tests.support.pages.answers import text_of
 from tests.support.pages.drawing import SmallCounty, draw, file_at
 
+pytestmark = pytest.mark.slow
+
 TODAY = date(2027, 1, 15)
 HEAD = "日期,摘要,收入,支出,余额\n"
 NAMED = "日期,摘要,主体,账户,收入,支出,余额\n"

@@ -6,8 +6,12 @@ import ast
 import re
 from functools import cache
 
+import pytest
+
 from generator._internal.checks import registry
 from tests.support.counties import ROOT
+
+pytestmark = pytest.mark.slow
 
 PACKAGE = ROOT / "generator" / "_internal"
 # These functions return findings, but are not checks of their own.

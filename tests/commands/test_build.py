@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.checks.planted import plant_error
 from tests.support.cli import cunwu, started
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_clean_county_is_built_into_site_and_site_audit(small):

@@ -14,6 +14,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import county_at
 from tests.support.git.recording import Records
 
+pytestmark = pytest.mark.slow
+
 HEAD = "日期,摘要,收入,支出\n"
 JANUARY = HEAD + "2026-01-01,上月结转,52000,\n2026-01-20,修水渠,,{}\n"
 ROWS = "2026-02-08,收鱼塘承包费,8000,\n2026-02-09,垃圾清运,,850\n"

@@ -15,6 +15,8 @@ from generator._internal.site.village.related_villages import relatives_of
 from tests.support.cli import cunwu
 from tests.support.sample import tree
 
+pytestmark = pytest.mark.slow
+
 DAY = "2026-11-01"
 NEW = "qingzhu=青竹村=999901203000"
 
@@ -54,6 +56,7 @@ def test_two_villages_merge_and_no_record_is_touched(county: Path):
     assert "上期结余" in told
 
 
+@pytest.mark.soak
 def test_after_a_merger_the_county_is_as_sound_as_before(county: Path):
     before = cunwu("check", "--root", county, "--as-of", "2026-10-20", "--format", "json").stdout
 

@@ -5,8 +5,12 @@ from __future__ import annotations
 import json
 import shutil
 
+import pytest
+
 from tests.support.checks.planted import LEDGER, plant_error
 from tests.support.cli import cunwu, started
+
+pytestmark = pytest.mark.slow
 
 
 def test_warnings_alone_end_with_zero(county):

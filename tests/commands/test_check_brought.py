@@ -12,6 +12,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import AS_OF, EXAMPLES, changed, county_at, lean
 from tests.support.git.repositories import Repo, copy_of
 
+pytestmark = pytest.mark.slow
+
 VILLAGE, SETTINGS = "content/dong/he", "site_config/county.yaml"
 JANUARY, FEBRUARY = f"{VILLAGE}/finance/2026-01.csv", f"{VILLAGE}/finance/2026-02.csv"
 NEXT_MONTH = "日期,摘要,收入,支出\n2026-02-01,上月结转,700,\n2026-02-05,修水渠,,100\n"

@@ -11,6 +11,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import AS_OF, changed, county_at
 from tests.support.publish.office import commit, git
 
+pytestmark = pytest.mark.slow
+
 LEDGER, SCHEMA = "content/dong/xi/finance/2026-02.csv", "schemas/finance.yaml"
 PROPOSED = ("--as", "clerk", "--range", "HEAD~..HEAD", "--proposed")
 # The balance of line 4 is left to be computed, and then exceeds the maximum: no parser ever sees it.
@@ -42,6 +44,7 @@ def checked(root: Path, *options: str) -> tuple[int, list[tuple[object, ...]]]:
     return done.returncode, [(one["file"], one["line"], one["column"], one["code"]) for one in found]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("edits", [(CEILING, COMPUTED), (COMPUTED, CEILING)], ids=["table", "schema"])
 def test_a_table_is_validated_when_it_or_its_schema_changes(tmp_path: Path, edits):
     assert checked(county_after(tmp_path, *edits), *PROPOSED) == (1, TOO_HIGH)

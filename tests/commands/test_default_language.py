@@ -137,6 +137,7 @@ def checkout(tmp_path):
     return make_checkout(root)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("form", ["json", "github", "gitlab", "junit", "markdown", "html"])
 def test_a_report_for_programs_is_the_same_in_every_locale(checkout, monkeypatch, form):
     plain = cunwu("check", "--format", form, cwd=checkout).stdout

@@ -54,6 +54,7 @@ def test_a_port_that_is_free_is_kept():
     assert access_control.free_port(port, ["127.0.0.1"]) == port
 
 
+@pytest.mark.soak
 def test_a_huge_upload_is_refused_in_chinese_and_a_restart_keeps_the_port(county: Path, tmp_path: Path):
     port, said = free_port(), tmp_path / "said"
     words = ["desk", "--root", str(county), "--home", str(tmp_path / "home"), "--port", str(port)]

@@ -20,6 +20,8 @@ from tests.support.counties import changed, county_at
 from tests.support.git.recording import Records
 from tests.support.publish.log_entries import next_entry
 
+pytestmark = pytest.mark.slow
+
 VILLAGE = "content/dong/xi"
 LEDGER, NEXT = f"{VILLAGE}/finance/2026-01.csv", f"{VILLAGE}/finance/2026-02.csv"
 
@@ -198,6 +200,7 @@ def test_the_driver_makes_git_diff_speak_of_rows_and_goes_without_a_trace(record
     assert (records.root / ".git/config").read_text(encoding="utf-8") == before
 
 
+@pytest.mark.soak
 def test_the_driver_tells_files_that_came_went_or_cannot_be_compared(records: Records):
     run(records, "--install")
     (records.root / NEXT).unlink()

@@ -21,6 +21,7 @@ VERBS = {
 }
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("words", VERBS.values(), ids=VERBS)
 def test_a_full_disk_is_one_message_and_leaves_what_was_there(tmp_path: Path, words: tuple[str, ...]):
     root = county_at(tmp_path)

@@ -11,6 +11,8 @@ from generator._internal.commands.common_options import china_now
 from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 LIST = (
     "序号,姓名,组,补贴项目,面积,标准,金额\n"
     "1,张大山,一组,耕地地力保护补贴,5,100,500\n"

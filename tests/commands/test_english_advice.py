@@ -6,6 +6,8 @@ import pytest
 
 from tests.support.english_county import ELECTION, PAYEES, VILLAGE, EnglishCounty
 
+pytestmark = pytest.mark.slow
+
 LEDGER = """date,description,category,income,expense,voucher_number
 2026-09-01,Opening balance,,41000,,
 2026-09-06,Bank loan,Borrowed,1000,,V-001

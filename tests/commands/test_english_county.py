@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
 
 import pytest
 from PIL import Image
 
 from tests.support.cli import chinese_in, cunwu
+from tests.support.copies import copy_whole
 from tests.support.counties import written
+
+pytestmark = pytest.mark.slow
 
 INIT = "init county --english --code 999900 --name Demo --township Qingxi=999901000000"
 WELLS = """
@@ -37,8 +39,8 @@ def repositories(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def root(repositories: Path, tmp_path: Path, sweep: None) -> Path:
-    return shutil.copytree(repositories, tmp_path / "copy") / "county"
+def root(repositories: Path, tmp_path: Path) -> Path:
+    return copy_whole(repositories, tmp_path / "copy") / "county"
 
 
 def test_a_displayed_list_gets_an_english_register_comment_and_steps(root: Path):
@@ -56,10 +58,11 @@ def test_a_displayed_list_gets_an_english_register_comment_and_steps(root: Path)
     assert chinese_in(register + sealed.read_text("utf-8").splitlines()[0] + done.stderr) == []
 
 
-def test_init_without_answers_says_that_it_made_the_fictitious_county(tmp_path: Path, sweep: None):
+def test_init_without_answers_says_that_it_made_the_fictitious_county(tmp_path: Path):
     assert "the fictitious sample county was created" in in_english(tmp_path, "init", "county")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("verb", ["check", "build"])
 def test_a_broken_main_template_is_reported_in_english(root: Path, verb: str):
     written(root, "site_config/theme/main.html", '{% extends "base.html" %}\n{% block announce %}Closed')

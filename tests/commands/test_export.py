@@ -6,9 +6,13 @@ import shutil
 import sqlite3
 from pathlib import Path
 
+import pytest
+
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, county_at, lean
 from tests.support.sample import lean_sample
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_database_is_written_and_what_is_not_in_it_is_reported(tmp_path: Path):

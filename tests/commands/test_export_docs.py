@@ -6,9 +6,12 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from tests.support.cli import cunwu
 
 
+@pytest.mark.soak
 def test_the_exported_tree_is_printed_by_stock_mkdocs(small, tmp_path):
     target = tmp_path / "docs-of-qingshi"
 

@@ -12,6 +12,8 @@ from tests.support.importer.statements import BALANCE
 from tests.support.importer.word_files import PICTURE, table, word_file
 from tests.support.sample import lean_sample
 
+pytestmark = pytest.mark.slow
+
 SIGNED = ("青石村村民委员会", "2026年10月15日")
 NOTICE = "content/qingxi/qingshi/notice/2026-10-15.yaml"
 

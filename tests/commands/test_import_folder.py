@@ -11,7 +11,10 @@ from typing import Any
 import pytest
 
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.counties import verdict_on
+
+pytestmark = pytest.mark.slow
 
 VILLAGES = (
     "乡镇,村名,代码\n清溪镇,青石村,999921100201\n白云乡,青石村,999921200201\n白云乡,王村,999921200202\n"
@@ -129,7 +132,7 @@ def test_missing_months_are_named(place: Path):
 
 
 def test_a_second_run_takes_what_was_fixed_and_nothing_twice(place: Path, tmp_path: Path):
-    again = Path(shutil.copytree(place, tmp_path / "again"))
+    again = copy_whole(place, tmp_path / "again")
     (again / "旧账/王村/2023/11月.csv").write_text(wang(2023, 11), encoding="utf-8")
 
     done = imported(again)
@@ -140,8 +143,9 @@ def test_a_second_run_takes_what_was_fixed_and_nothing_twice(place: Path, tmp_pa
     assert len((again / "county" / WANG / "publications.csv").read_text(encoding="utf-8").splitlines()) == 7
 
 
+@pytest.mark.soak
 def test_the_pages_claim_no_review_and_a_silent_village_shows_what_is_missing(place: Path, tmp_path: Path):
-    county = Path(shutil.copytree(place, tmp_path / "built")) / "county"
+    county = copy_whole(place, tmp_path / "built") / "county"
     shutil.rmtree(county / "content/qingxi/qingxi-qingshi")
     cunwu("new-village", "qingxi", "zhuyuan", "竹园村", "999921100202", "--root", county)
 

@@ -6,7 +6,6 @@ import hashlib
 import json
 import os
 import pty
-import shutil
 import subprocess
 import time
 from pathlib import Path
@@ -14,7 +13,10 @@ from pathlib import Path
 import pytest
 
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.wheel import without_source
+
+pytestmark = pytest.mark.slow
 
 
 def run(program: Path, *arguments: str | Path, cwd: Path) -> subprocess.CompletedProcess[str]:
@@ -49,6 +51,7 @@ def test_the_wheel_is_what_runs(installed: Path, tmp_path: Path):
     assert Path(done.stdout.strip()).is_relative_to(installed.parents[1])
 
 
+@pytest.mark.soak
 def test_without_a_terminal_the_made_up_county_is_made_and_holds(installed: Path, demo: Path):
     done = run(installed, "check", cwd=demo)
 
@@ -89,6 +92,7 @@ def test_the_lock_names_the_engine_and_every_file_that_it_brought(demo: Path):
     )
 
 
+@pytest.mark.soak
 def test_a_fresh_county_needs_no_upgrade(installed: Path, demo: Path):
     done = run(installed, "upgrade", cwd=demo)
 
@@ -99,7 +103,7 @@ def test_a_fresh_county_needs_no_upgrade(installed: Path, demo: Path):
 def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
     installed: Path, demo: Path, tmp_path: Path
 ):
-    county = shutil.copytree(demo, tmp_path / "county")
+    county = copy_whole(demo, tmp_path / "county")
     own, stale = county / "schemas/finance.yaml", county / "ci/check.sh"
     own.write_bytes(own.read_bytes() + b"# ours\n")
     content = stale.read_bytes()
@@ -121,8 +125,9 @@ def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
     assert "仍是 " in done.stdout and "升级到" not in done.stdout
 
 
+@pytest.mark.soak
 def test_a_kept_file_is_not_called_up_to_date_after_the_upgrade(installed: Path, demo: Path, tmp_path: Path):
-    county = shutil.copytree(demo, tmp_path / "county")
+    county = copy_whole(demo, tmp_path / "county")
     (county / "ci/check.sh").write_bytes(b"# old\n# ours\n")
     lock = county / "site_config/engine.lock"
     facts = json.loads(lock.read_bytes())
@@ -182,6 +187,7 @@ def test_a_folder_that_holds_something_is_left_alone(tmp_path: Path):
     assert [path.name for path in (tmp_path / "county").iterdir()] == ["notes.txt"]
 
 
+@pytest.mark.soak
 def test_at_a_terminal_three_things_are_asked_and_again_when_wrong(installed: Path, tmp_path: Path):
     leader, follower = pty.openpty()
     process = subprocess.Popen(
@@ -228,6 +234,7 @@ def test_an_old_git_is_named_before_anything_is_made(tmp_path: Path, monkeypatch
     assert list(tmp_path.iterdir()) == [git]
 
 
+@pytest.mark.soak
 def test_the_address_and_the_host_that_are_given_stay_with_the_county(tmp_path: Path):
     root = tmp_path / "county"
     cunwu("init", root, "--code=999900", "--name=安和县", "--host=gitea", "--site-url=https://a.invalid/")

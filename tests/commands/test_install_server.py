@@ -16,6 +16,8 @@ from tests.support.counties import changed, county_at, lean, written
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.privacy.generators import mobile
 
+pytestmark = pytest.mark.slow
+
 NOTICE = "content/dong/xi/notice/2026-02-20.yaml"
 PEOPLE = """editors:
   - {name: dongxi, role: 西村报账员, places: [dong/xi]}
@@ -150,6 +152,7 @@ def test_a_proposal_is_judged_and_not_published(hub: Hub):
     assert hub.release() == before
 
 
+@pytest.mark.soak
 def test_a_broken_set_up_is_refused_and_says_where(hub: Hub):
     before = hub.release()
     written(hub.clone.root, "site_config/county.yaml", "county: {name: 示范县}\n")
@@ -166,6 +169,7 @@ def test_a_broken_set_up_is_refused_and_says_where(hub: Hub):
     assert mended.returncode == 0, mended.stderr
 
 
+@pytest.mark.soak
 def test_a_push_of_records_is_not_held_up_by_settings_that_were_broken_before(hub: Hub):
     hub.store_git("config", "cunwu.rules", "false")
     written(hub.clone.root, "site_config/county.yaml", "county: {name: 示范县}\n")

@@ -12,6 +12,8 @@ from generator._internal.commands.common_options import effective_date
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed, county_at, lean
 
+pytestmark = pytest.mark.slow
+
 NAME = "田某"
 PAGE, DATA = "site/xi/subsidy/2025Q4--elderly/index.html", "site/xi/data/subsidy-2025q4-elderly.csv"
 SETTINGS, REGISTER = "site_config/county.yaml", "content/dong/xi/publications.csv"

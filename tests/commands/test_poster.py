@@ -16,6 +16,8 @@ from tests.support.cli import cunwu
 from tests.support.receipts import photograph
 from tests.support.sample import copy_sample
 
+pytestmark = pytest.mark.slow
+
 
 def with_address(root: Path, *lines: str) -> Path:
     """Return the county at ``root`` with ``lines`` in its settings in the place of its address."""
@@ -79,6 +81,7 @@ def test_every_page_has_its_number_and_the_head_of_the_table(ledger: list[str]):
         assert "摘要 序号 日期 凭证号" in page
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("paper", "short_side"), [pytest.param("a4", 595, marks=pytest.mark.soak), ("a3", 842)]
 )
@@ -113,6 +116,7 @@ def test_a_list_whose_display_is_over_is_printed_without_names_and_the_clerk_is_
     assert "公示已结束" in text
 
 
+@pytest.mark.soak
 def test_without_an_address_the_clerk_is_informed_once_that_there_is_no_code(small: Path, tmp_path: Path):
     out = tmp_path / "out"
     done = cunwu("poster", "qingshi", "2026Q3--elderly", "--out", out, "--root", with_address(small))

@@ -14,6 +14,8 @@ from tests.support.git.plain_repository import Repository
 from tests.support.privacy import files
 from tests.support.privacy.generators import citizen, mobile
 
+pytestmark = pytest.mark.slow
+
 PERSON, PHONE = str(citizen(Random(8))), str(mobile(Random(8)))
 LEAK = f"户主,说明\n甲,{PHONE}\n"
 KEYS = {"file", "line", "column", "cell", "sheet", "where", "kind", "severity"}

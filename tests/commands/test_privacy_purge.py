@@ -13,6 +13,8 @@ from generator._internal.git.purge.purge_record import read_purge_record, verify
 from tests.support.git.repositories import Repo, allow, make_key
 from tests.support.privacy.purging import ANSWERS, DONE, PERSON, PHONE, leaked, run
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def repository(tmp_path: Path) -> Repo:

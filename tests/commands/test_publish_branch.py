@@ -12,6 +12,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import county_at, lean, written
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
 
 

@@ -13,6 +13,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed, county_at, lean, written
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 NAME = "周大勇"
 LEDGER, PLAIN = "content/dong/xi/finance/2026-02.csv", "修三组路灯"
 

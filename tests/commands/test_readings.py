@@ -13,6 +13,8 @@ import pytest
 from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.privacy.generators import mobile
 
+pytestmark = pytest.mark.slow
+
 AUGUST = f"{VILLAGE}/finance/2026-08.csv"
 LEDGER = (
     "日期,摘要,收入,支出\n2026-08-01,上月结转,52000,\n2026-08-08,收鱼塘承包费,8000,\n"
@@ -42,6 +44,7 @@ def published(county: NewCounty) -> str:
     return county.run("publish", "../www")
 
 
+@pytest.mark.soak
 def test_a_commit_prints_the_staged_figures_and_not_those_on_disk(county: NewCounty):
     county.git("config", "--unset", "core.hooksPath")
     county.write(AUGUST, LEDGER)

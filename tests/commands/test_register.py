@@ -8,6 +8,8 @@ import pytest
 
 from tests.support.git.first_records import LEDGER, NewCounty
 
+pytestmark = pytest.mark.slow
+
 AUGUST = ("register", "柳树村", "finance", "2026-08")
 
 

@@ -9,6 +9,8 @@ import pytest
 from tests.support.cli import chinese_in, cunwu
 from tests.support.counties import county_at, written
 
+pytestmark = pytest.mark.slow
+
 VILLAGE = "content/dong/xi"
 JANUARY_CSV = """\
 Date,Description,Income,Expense

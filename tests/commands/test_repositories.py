@@ -24,6 +24,8 @@ from tests.support.git.recording import Records
 from tests.support.publish.log_entries import next_entry
 from tests.support.sample import tree
 
+pytestmark = pytest.mark.slow
+
 LEDGER = "content/dong/xi/finance/2026-01.csv"
 
 

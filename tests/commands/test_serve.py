@@ -20,6 +20,7 @@ from tests.support.previews import wait_for
 LEDGER = "content/qingxi/qingshi/finance/2026-03.csv"
 
 
+@pytest.mark.soak
 def test_a_saved_row_is_on_the_page_without_a_restart(small):
     port = free_port()
     url = f"http://127.0.0.1:{port}/qingshi/finance/2026-03/"
@@ -46,6 +47,7 @@ def test_a_saved_row_is_on_the_page_without_a_restart(small):
         server.wait(timeout=20)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("demo", "count"), [("true", 1), ("false", 0)])
 def test_only_a_demonstration_s_audit_site_is_served(small: Path, tmp_path: Path, demo: str, count: int):
     changed(small, "site_config/county.yaml", ('demo: "true"', f'demo: "{demo}"'))

@@ -99,6 +99,7 @@ def test_every_file_of_a_server_belongs_to_the_user_who_takes_pushes(server: Pla
     assert log.stdout == "发布 role@desk.invalid\n"
 
 
+@pytest.mark.soak
 @needs_root
 def test_the_night_publishes_with_what_cron_gives_it_and_nothing_when_nothing_changed(server: Place):
     store = server.folder / "git/county.git"
@@ -182,6 +183,7 @@ def test_a_program_that_is_missing_is_called_missing(tmp_path: Path):
     assert not (tmp_path / "www").exists()
 
 
+@pytest.mark.usefixtures("system_tools")
 @pytest.mark.skipif(shutil.which("systemd-analyze") is None, reason="this machine has no systemd")
 def test_systemd_understands_the_timer_of_the_night(tmp_path: Path):
     script = tmp_path / "night"
@@ -217,6 +219,7 @@ def test_root_writes_no_record_into_the_server_s_folder(server: Place):
     assert server.foreign() == []
 
 
+@pytest.mark.soak
 @needs_root
 def test_rewritten_history_is_refused_before_anybody_is_listed(server: Place):
     store, clone = server.folder / "git/county.git", server.folder / "home/clone"
@@ -260,6 +263,7 @@ def test_the_doctor_finds_a_server_well_and_says_what_to_do_where_it_is_not(serv
     assert "要改  最近一次夜里发布成功：1970-01-01" in late.stdout
 
 
+@pytest.mark.soak
 @needs_root
 def test_a_folder_that_holds_something_else_is_not_given_away(place: Place):
     other = place.folder / "other"

@@ -7,7 +7,10 @@ import sys
 
 import pytest
 
+pytestmark = pytest.mark.slow
 
+
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "verb",
     [

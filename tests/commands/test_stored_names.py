@@ -5,9 +5,13 @@ from __future__ import annotations
 import zipfile
 from pathlib import Path
 
+import pytest
+
 from tests.support.cli import cunwu
 from tests.support.desk.clerks import git
 from tests.support.sample import lean_sample, since_august, tree
+
+pytestmark = pytest.mark.slow
 
 VILLAGE = "content/qingxi/qingshi"
 LEDGER, MINUTES = f"{VILLAGE}/finance/2026-09.csv", f"{VILLAGE}/meeting/2026-06-26.yaml"

@@ -46,6 +46,7 @@ def screen(output: str) -> list[str]:
     return list(filter(None, (click.unstyle(line.rpartition("\r")[2]) for line in output.split("\r\n"))))
 
 
+@pytest.mark.soak
 def test_publishing_a_sound_file_prints_at_most_six_lines_and_ends_with_its_page(root: Path):
     assert len(screen(on_terminal(root, f"git add --all; {COMMIT}"))) == 1  # the record's reading
     output = on_terminal(root, "sh ci/publish.sh ../www")
@@ -57,6 +58,7 @@ def test_publishing_a_sound_file_prints_at_most_six_lines_and_ends_with_its_page
     assert "校验值" in cunwu("verify", "--verbose", cwd=root).stdout
 
 
+@pytest.mark.soak
 def test_a_hook_quotes_the_staged_line_once(root: Path):
     (root / LEDGER).write_text(ROWS.format("三千"), "utf-8")
 
@@ -65,6 +67,7 @@ def test_a_hook_quotes_the_staged_line_once(root: Path):
     assert len(lines) == 5 and lines[2] == "     3 | 2026-10-20,修水渠,,三千"
 
 
+@pytest.mark.soak
 def test_an_error_is_red_unless_no_color_is_set(root: Path):
     (root / LEDGER).write_text(ROWS.format("三千"), "utf-8")
 

@@ -180,6 +180,7 @@ def test_a_bad_list_leaves_no_county_behind(tmp_path: Path):
     assert list(tmp_path.iterdir()) == [path]
 
 
+@pytest.mark.slow
 def test_villages_are_committed_as_they_are_made_and_a_list_adds_only_what_is_new(tmp_path: Path):
     root = tmp_path / "county"
     assert cunwu("init", root, "--name", "安和县", "--villages", listed(tmp_path, PLAIN)).returncode == 0
@@ -216,6 +217,7 @@ def test_a_sheet_of_abolished_villages_is_refused(tmp_path: Path):
         planned(tmp_path / "名单.xlsx")
 
 
+@pytest.mark.soak
 def test_init_keeps_the_numbers_of_households_and_names_the_one_that_it_cannot_read(tmp_path: Path):
     rows = zip(PLAIN.splitlines(), ("户数", "412", "三百多", ""), strict=True)
     path = listed(tmp_path, "".join(f"{row},{count}\n" for row, count in rows))

@@ -7,11 +7,15 @@ import re
 import subprocess
 from pathlib import Path
 
+import pytest
+
 from generator._internal.commands.county.docs import commands_of
 from generator.cli import verbs
 from tests.catalogue import POT, TERMS_POT, read_translation
 from tests.support.cli import chinese_in, cunwu
 from tests.support.sample import lean_sample, since_august
+
+pytestmark = pytest.mark.slow
 
 
 def asked(language: str, *arguments: str, cwd: Path) -> subprocess.CompletedProcess[str]:
@@ -19,6 +23,7 @@ def asked(language: str, *arguments: str, cwd: Path) -> subprocess.CompletedProc
     return cunwu(*arguments, "--lang", language, cwd=cwd)
 
 
+@pytest.mark.soak
 def test_a_new_language_begins_with_every_message(county: Path):
     result = cunwu("words", "bo", cwd=county)
     sheet = county / "site_config/locale/bo.po"
@@ -87,6 +92,7 @@ def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path:
         assert "逾期" not in told.stdout
 
 
+@pytest.mark.soak
 def test_a_build_in_another_language_writes_nothing_and_words_the_cached_findings(small: Path):
     ledger = small / "content/qingxi/qingshi/finance/2026-10.csv"
     ledger.parent.mkdir(exist_ok=True)

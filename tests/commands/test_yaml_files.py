@@ -11,6 +11,8 @@ from tests.support.counties import changed, written
 from tests.support.receipts import county_with_store, photograph
 from tests.support.yaml_tables import converted
 
+pytestmark = pytest.mark.slow
+
 FINANCE = "content/dong/xi/finance"
 FEBRUARY = f"{FINANCE}/2026-02.yaml"
 WHERE = ("--village", "xi", "--item", "finance", "--period", "2026-02")

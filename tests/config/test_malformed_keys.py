@@ -25,6 +25,8 @@ from generator._internal.site.mkdocs.mkdocs_config import load_configuration
 from tests.support.chinese_sample import chinese_sample
 from tests.support.counties import written
 
+pytestmark = pytest.mark.slow
+
 KeyPath = tuple[str | int, ...]
 SEED = 1
 WRONG_VALUES = ("", "x", "-1", "true", ["x"], [["x"]], [{"x": "y"}], {"x": "y"}, {"x": ["y"]})
@@ -130,7 +132,7 @@ def faults(files: list[Path], load: Callable[[Path], object], depth: int) -> lis
     return found
 
 
-@pytest.mark.usefixtures("sweep")
+@pytest.mark.soak
 @pytest.mark.parametrize("depth", DEPTHS)
 def test_a_malformed_schema_is_one_error_with_file_and_key(county: Path, depth: int):
     config = load_config(county)
@@ -153,7 +155,6 @@ def test_a_malformed_schema_is_one_error_with_file_and_key(county: Path, depth: 
     assert faults(smallest_first, load, depth) == []
 
 
-@pytest.mark.usefixtures("sweep")
 @pytest.mark.parametrize("depth", DEPTHS)
 def test_a_malformed_vocabulary_is_one_error_with_file_and_key(county: Path, depth: int):
     categories = load_config(county).settings.categories
@@ -169,7 +170,6 @@ def test_a_malformed_vocabulary_is_one_error_with_file_and_key(county: Path, dep
     assert faults(files, load, depth) == []
 
 
-@pytest.mark.usefixtures("sweep")
 @pytest.mark.parametrize("depth", DEPTHS)
 @pytest.mark.parametrize(
     "pattern", [*WRITTEN, "site_config/profiles/chongqing.yaml", "schemas/law/*.yaml", "schemas/codes/*.yaml"]

@@ -122,7 +122,7 @@ def test_a_standard_key_that_cannot_be_honoured_is_an_error(tmp_path: Path, text
     assert caught.value.key == key
 
 
-@pytest.mark.usefixtures("sweep")
+@pytest.mark.soak
 def test_stock_frictionless_accepts_every_sample_table_with_chinese_headings(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.chdir(ROOT)  # Frictionless refuses absolute paths.
     schemas = {path.stem: Schema.from_descriptor(str(path)) for path in Path("schemas").glob("*.yaml")}

@@ -160,7 +160,7 @@ def numbered(rows: Sequence[tuple[str, str, int]]) -> str:
     return "序号,日期,凭证号,摘要,支出\n" + "".join(lines)
 
 
-@pytest.mark.usefixtures("sweep")
+@pytest.mark.slow
 def test_only_what_was_inserted_deleted_or_edited_counts_however_the_rows_are_moved(config: CountyConfig):
     chance = random.Random(35)
     for _round in range(300):
@@ -188,7 +188,7 @@ def test_only_what_was_inserted_deleted_or_edited_counts_however_the_rows_are_mo
         assert manual.moves[0].moved == raised + sum(row[2] for row in (*came, *gone))
 
 
-@pytest.mark.usefixtures("sweep")
+@pytest.mark.soak
 def test_the_listed_changes_turn_the_old_rows_into_the_new_however_alike_they_are(config: CountyConfig):
     chance = random.Random(36)
     for _round in range(500):

@@ -21,6 +21,14 @@ VIEWS = {
     "phone in the dark": (PHONE, "dark", False),
     "desk": (DESK, "light", False),
 }
+# Every run checks the home pages and a page of each subject; the soak checks the rest.
+FURTHER = [
+    url
+    for url in KINDS
+    if any(
+        part in url for part in ("dictionary/", "404", "county/", "/year/", "/topics/", "2026-05", "farmland")
+    )
+]
 
 
 @pytest.fixture(scope="module")
@@ -37,7 +45,7 @@ def line_of(violation: dict[str, Any]) -> str:
     )
 
 
-@pytest.mark.parametrize(("url", "view"), in_turn(KINDS, VIEWS, *REPEATS))
+@pytest.mark.parametrize(("url", "view"), in_turn(KINDS, VIEWS, *REPEATS, *FURTHER))
 def test_axe_finds_nothing_on_a_page_of_any_kind_by_day_or_in_the_dark(
     page: Page, address: str, url: str, view: str
 ):
@@ -56,6 +64,7 @@ def test_axe_finds_nothing_on_a_page_of_any_kind_by_day_or_in_the_dark(
     assert [line_of(violation) for violation in violations(page)] == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("grey", "rule"), [("#777", "color-contrast-enhanced"), ("#ccc", "color-contrast")])
 def test_axe_would_tell_of_a_grey_too_pale(browser: Browser, address: str, grey: str, rule: str):
     with browser.new_context(viewport=PHONE, service_workers="block") as context:

@@ -83,6 +83,7 @@ def clone(published: Case, tmp_path: Path) -> Path:
     return target
 
 
+@pytest.mark.soak
 def test_two_quarters_are_compared_by_the_money_that_moved(published: Case, clone: Path):
     done = cunwu("diff", "2026-06-30", "2026-09-30", "--root", clone)
 

@@ -103,6 +103,7 @@ def total(page: Page, side: str) -> Decimal:
     return sum((Decimal(cell.replace(",", "")) for cell in cells), Decimal(0))
 
 
+@pytest.mark.soak
 def test_the_first_payment_of_a_corrected_month_is_whole_above_the_bottom_bar(page: Page):
     visit(page, SEPTEMBER)
 
@@ -129,6 +130,7 @@ def test_the_rows_of_each_side_and_of_each_bar_add_up_to_its_figure(page: Page):
         assert f"{total(page, 'out'):,}" == bar.locator("b").inner_text()
 
 
+@pytest.mark.soak
 def test_openings_are_listed_only_with_the_other_entries(page: Page):
     visit(page, SEPTEMBER)
     assert len(seen(page)) == 42 - 4
@@ -164,6 +166,7 @@ def test_an_owners_bars_add_up_to_that_owners_entries(page: Page):
     expect(page.locator("[data-role=expense]:visible")).to_contain_text(f"{total(page, 'out'):,}")
 
 
+@pytest.mark.soak
 def test_the_table_is_whole_for_a_screen_reader_on_paper_and_without_script(page: Page, browser: Browser):
     visit(page, SEPTEMBER)
     filed = [f"n{number:03}" for number in range(1, 43)]
@@ -177,6 +180,7 @@ def test_the_table_is_whole_for_a_screen_reader_on_paper_and_without_script(page
         assert seen(plain) == filed
 
 
+@pytest.mark.soak
 def test_a_row_far_from_the_screen_is_laid_out_when_it_comes_near(page: Page):
     visit(page, LONG)
     is_laid_out = "cell => cell.checkVisibility({ contentVisibilityAuto: true })"
@@ -188,6 +192,7 @@ def test_a_row_far_from_the_screen_is_laid_out_when_it_comes_near(page: Page):
     page.wait_for_function(is_laid_out, arg=far_cell.element_handle())
 
 
+@pytest.mark.soak
 def test_a_screen_reader_has_the_rows_that_are_far_from_the_screen(browser: Browser, address: str):
     flags = [*FLAGS, "--force-renderer-accessibility"]
     with browser.browser_type.launch(executable_path=CHROMIUM, args=flags) as reading_aloud:
@@ -208,6 +213,7 @@ def test_the_months_script_is_requested_while_the_styles_are_on_the_way(page: Pa
     assert requested.value.resource_type == "script"
 
 
+@pytest.mark.soak
 def test_a_ledger_of_one_entity_is_filtered_by_account(page: Page):
     visit(page, MIXED)
     press(page, "筛选")
@@ -233,6 +239,7 @@ def test_moved_rows_are_printed_in_the_order_of_their_file(page: Page):
     assert page.evaluate(rows) == ["nJ-0002", "nJ-0001"]
 
 
+@pytest.mark.soak
 def test_a_file_in_order_of_accounts_is_read_by_day_by_size_or_as_it_is(page: Page):
     visit(page, MIXED)
     assert seen(page) == ["n005", "n002", "n006", "n003"]
@@ -244,6 +251,7 @@ def test_a_file_in_order_of_accounts_is_read_by_day_by_size_or_as_it_is(page: Pa
     assert seen(page) == [f"n00{number}" for number in range(1, 7)]
 
 
+@pytest.mark.soak
 def test_three_thousand_rows_are_filtered_whole_and_drawn_in_parts(page: Page):
     visit(page, LONG)
     press(page, "收入")
@@ -253,6 +261,7 @@ def test_three_thousand_rows_are_filtered_whole_and_drawn_in_parts(page: Page):
     assert page.locator("button.more").inner_text() == "已显示 100 条，共 300 条，再看 100 条"
 
 
+@pytest.mark.soak
 def test_any_month_is_offered_in_place(page: Page):
     visit(page, "qingshi/finance/2026-01/")
     page.get_by_role("link", name="换月份").click()
@@ -261,6 +270,7 @@ def test_any_month_is_offered_in_place(page: Page):
     page.wait_for_url(f"**/{SEPTEMBER}")
 
 
+@pytest.mark.soak
 def test_an_open_row_is_shared_with_its_own_address(page: Page):
     visit(page, SEPTEMBER)
     page.locator("#n026 summary").first.click()
@@ -273,6 +283,7 @@ def test_an_open_row_is_shared_with_its_own_address(page: Page):
     assert picture.words.startswith("青石村单笔账目三组道路硬化第二次付款")
 
 
+@pytest.mark.soak
 def test_an_open_row_shows_its_receipt_before_its_numbers(page: Page):
     visit(page, f"{SEPTEMBER}#n026")
     cells = (page.locator(f"#n026 [data-label={label}]") for label in ("票据", "备注", "凭证号"))
@@ -281,6 +292,7 @@ def test_an_open_row_shows_its_receipt_before_its_numbers(page: Page):
     assert receipt < remark < voucher
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("row", "told", "untold"),
     [("n002", "支出 800.00 元", "王"), ("n003", "不计收支", "支出"), ("n005", "退回或冲销 30 元", "800")],

@@ -137,6 +137,7 @@ def test_a_subsidy_s_condition_stands_before_its_figure(calculator: Page):
     assert first.startswith("耕地地力保护补贴 · 承包耕地并实际耕种的农户220 元")
 
 
+@pytest.mark.soak
 def test_typing_sends_nothing_and_the_result_is_accessible(calculator: Page):
     sent: list[str] = []
     calculator.on("request", lambda request: sent.append(request.url))
@@ -154,6 +155,7 @@ def test_the_county_s_table_calculates_too(browser: Browser, address: str):
         assert results(page, AGE, "95") == ["每月 100 元"]
 
 
+@pytest.mark.soak
 def test_without_scripts_the_standards_and_those_above_are_one_tap_away(browser: Browser, address: str):
     with browser.new_context(java_script_enabled=False) as context:
         page = context.new_page()
@@ -169,6 +171,7 @@ def test_without_scripts_the_standards_and_those_above_are_one_tap_away(browser:
         assert "000-12345678" in above
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("taps", "words"),
     [

@@ -311,6 +311,7 @@ def doctor_follows_backup_and_stop(installed: Installed) -> None:
     assert health(server.store) == {"desk": "bad", "accounts": "bad"}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "further",
     [(list_of_persons,), pytest.param((correction, list_of_persons, telephone), marks=pytest.mark.soak)],

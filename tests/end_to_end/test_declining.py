@@ -27,6 +27,7 @@ def village(browser: Browser, address: str) -> Iterator[Page]:
         yield page
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("question", UNANSWERED)
 def test_the_refusal_and_the_telephone_come_before_what_is_related(village: Page, question: str):
     ask(village, question)
@@ -44,6 +45,7 @@ def test_a_related_page_is_listed_without_its_total(village: Page):
     assert "工程项目" in related and "297,800" not in related
 
 
+@pytest.mark.soak
 def test_a_question_about_hospitality_gets_the_ledger_s_rows(village: Page, address: str):
     with village.context.new_page() as page:
         page.goto(address + "tongzi/search/")
@@ -54,6 +56,7 @@ def test_a_question_about_hospitality_gets_the_ledger_s_rows(village: Page, addr
         assert line.evaluate("link => link.href") == address + "tongzi/finance/2026-08/#n012"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("question", "label"),
     [("What did the road cost?", "Road repair"), ("How much was spent on banquets?", "Banquet")],

@@ -103,7 +103,11 @@ def printed_address(county: Path, tmp_path: Path) -> Iterator[str]:
 
 @pytest.mark.parametrize(
     ("size", "scripts"),
-    [(PHONE, True), pytest.param(DESK, True, marks=pytest.mark.soak), (PHONE, False)],
+    [
+        (PHONE, True),
+        pytest.param(DESK, True, marks=pytest.mark.soak),
+        pytest.param(PHONE, False, marks=pytest.mark.soak),
+    ],
     ids=["phone", "desk", "no-scripts"],
 )
 def test_from_an_untouched_sheet_to_the_public_page(
@@ -220,6 +224,7 @@ def test_a_photographed_printout_and_a_covered_receipt_are_seen_as_the_village_w
     assert watched.complaints == []
 
 
+@pytest.mark.soak
 def test_with_scripts_any_cell_opens_at_a_press_and_a_dropped_file_is_taken(
     browser: Browser, address: str, tmp_path: Path
 ):
@@ -286,6 +291,7 @@ def test_invoices_are_uploaded_proposed_and_confirmed(browser: Browser, address:
     assert watched.complaints == []
 
 
+@pytest.mark.soak
 def test_a_corrected_figure_is_on_a_phone_s_first_screen(
     browser: Browser, address: str, county: Path, tmp_path: Path
 ):
@@ -308,6 +314,7 @@ def test_a_corrected_figure_is_on_a_phone_s_first_screen(
     assert page.locator(".rv-totals:visible").count() == 1
 
 
+@pytest.mark.soak
 def test_a_typed_cell_survives_an_answer_and_a_link(browser: Browser, printed_address: str, tmp_path: Path):
     sheet = tmp_path / "十月账.csv"
     sheet.write_bytes(SHEET)

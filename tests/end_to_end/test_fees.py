@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Browser
 
 from tests.support.browser.browsing import hosted
 from tests.support.browser.searching import ask
 from tests.support.build.sample_site import build
 from tests.support.sample import lean_sample
+
+pytestmark = pytest.mark.soak
 
 LEDGER = (
     "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"

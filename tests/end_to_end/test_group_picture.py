@@ -106,6 +106,7 @@ def test_every_kind_of_page_passes_on_its_own_answer(page: Page, address: str):
         assert figure.replace(" ", "") in picture.words, url
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("url", ["households/qingxi/", "qingxi/"])
 def test_a_township_passes_on_each_village_s_balance_with_its_day(page: Page, address: str, url: str):
     page.goto(address + url)
@@ -116,6 +117,7 @@ def test_a_township_passes_on_each_village_s_balance_with_its_day(page: Page, ad
     assert "青石村（截至2026年9月30日" in text and "账上还有 66.9 万元" in text and "不排名次" in text
 
 
+@pytest.mark.soak
 def test_the_newest_bill_passes_on_the_address_that_its_year_keeps(page: Page, address: str):
     page.goto(address + "qingshi/year/")
     picture, text = shared(page)
@@ -154,6 +156,7 @@ def test_a_day_that_has_passed_is_in_no_picture(page: Page, address: str):
     assert ("10月26日" in words, "10月25日起" in words, "10月31日制图" in words) == (False, True, True)
 
 
+@pytest.mark.soak
 def test_a_phone_without_clipboard_copies_and_one_that_can_pass_on_gets_the_picture(page: Page, address: str):
     page.add_init_script("""Object.defineProperty(navigator, 'clipboard', {value: undefined});
         navigator.canShare = () => true;
@@ -172,6 +175,7 @@ def add_picture_scripts(page: Page) -> None:
         page.add_script_tag(content=file_with_chinese_messages(source, ".js").decode())
 
 
+@pytest.mark.soak
 def test_long_texts_and_huge_or_negative_figures_fit(page: Page):
     add_picture_scripts(page)
     huge = "-999,990,000,000.07 元"
@@ -225,6 +229,7 @@ def test_without_scripts_neither_button_is_shown(browser: Browser, address: str)
         assert [button.is_visible() for button in buttons] == [False, False]
 
 
+@pytest.mark.soak
 def test_the_desk_sends_the_same_text_and_picture_as_the_page(page: Page, address: str, sample: Path):
     config = load_config(sample)
     (village,) = (one for one in walk_county(config).villages if one.slug == "qingshi")
@@ -242,6 +247,7 @@ def test_the_desk_sends_the_same_text_and_picture_as_the_page(page: Page, addres
         assert 200 <= len(message.loudspeaker) <= 240 if item == "finance" else not message.loudspeaker
 
 
+@pytest.mark.soak
 def test_a_note_reaches_every_outlet_whole(page: Page, address: str, sample: Path):
     config = load_config(sample)
     (village,) = (one for one in walk_county(config).villages if one.slug == "qingshi")
@@ -273,6 +279,7 @@ def test_a_note_reaches_every_outlet_whole(page: Page, address: str, sample: Pat
     assert [pair for pair in pairs if bare(pair[0]) not in bare(pair[1])] == []
 
 
+@pytest.mark.soak
 def test_an_answer_that_search_has_drawn_is_passed_on_with_its_table_s_address(page: Page, address: str):
     page.goto(address + "qingshi/search/#q=村里欠了多少钱")
     sentence = page.locator("[data-sentence]").first.inner_text()
@@ -282,6 +289,7 @@ def test_an_answer_that_search_has_drawn_is_passed_on_with_its_table_s_address(p
     assert picture.address.endswith("/qingshi/debts/2026Q3/")
 
 
+@pytest.mark.soak
 def test_the_panel_is_accessible_in_light_and_dark(page: Page, address: str):
     page.goto(address + "qingshi/notice/2026-08-03--water/")
     shared(page)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 import yaml
 from playwright.sync_api import Browser
 
@@ -13,6 +14,7 @@ from tests.support.build.sample_site import build
 from tests.support.sample import lean_sample
 
 
+@pytest.mark.soak
 def test_a_question_on_one_group_is_offered_only_that_group_s_plan(browser: Browser, tmp_path: Path):
     root = lean_sample(tmp_path / "county", "distribution", "collective_registration")
     whole = root / "content/qingxi/qingshi/distribution/2025.yaml"

@@ -13,6 +13,7 @@ from generator._internal.builder.build_report import BuildReport
 from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.reports.county_check import check_county
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.counties import AS_OF, county_at, lean
 from tests.support.git.repositories import Repo
 from tests.support.privacy.planted import CARRIERS, number
@@ -40,7 +41,7 @@ def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def repo(built: Path, tmp_path: Path) -> Repo:
     """Return a built county in a repository whose hooks are installed."""
-    root = Path(shutil.copytree(built, tmp_path / "county", symlinks=True))
+    root = copy_whole(built, tmp_path / "county")
     install_hooks(root, is_server=False, force=False)
     return Repo(root)
 

@@ -6,6 +6,7 @@ import threading
 from functools import partial
 from zipfile import ZipFile
 
+import pytest
 from PIL import Image
 from werkzeug.serving import make_server
 
@@ -14,6 +15,7 @@ from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import one_village
 
 
+@pytest.mark.soak
 def test_one_press_downloads_the_previewed_text_with_its_picture(browser, tmp_path, request):
     server = make_server("127.0.0.1", 0, None, threaded=True)
     address = f"http://127.0.0.1:{server.server_port}"

@@ -11,6 +11,8 @@ from playwright.sync_api import Browser
 from tests.support.browser.browsing import hosted
 from tests.support.browser.fitting import misfits
 
+pytestmark = pytest.mark.soak
+
 WECHAT = "Mozilla/5.0 (Linux; Android 13; wv) Chrome/116.0 Mobile Safari/537.36 MicroMessenger/8.0"
 IN_IPHONE_APP = "Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X) AppleWebKit/605.1.15 Mobile/15E148"
 NO_VOICE, NO_WORKER = "delete window.speechSynthesis", "delete Navigator.prototype.serviceWorker"

@@ -49,6 +49,7 @@ def test_figures_are_said_as_people_say_them(page: Page, address: str):
     ]
 
 
+@pytest.mark.soak
 def test_the_home_page_the_portal_and_a_notice_are_read(page: Page, address: str):
     for url, words in (
         ("qingshi/", "发分红"),
@@ -59,6 +60,7 @@ def test_the_home_page_the_portal_and_a_notice_are_read(page: Page, address: str
         assert words in "".join(heard(page)[url != "" :]), url
 
 
+@pytest.mark.soak
 def test_rules_are_read_in_short_pieces_and_can_be_stopped(page: Page, address: str):
     page.goto(address + "qingshi/village_rules/2026/")
     pieces = heard(page)
@@ -70,12 +72,14 @@ def test_rules_are_read_in_short_pieces_and_can_be_stopped(page: Page, address: 
     assert (page.evaluate("spoken.length"), page.get_by_role("button", name="听这页").count()) == (1, 1)
 
 
+@pytest.mark.soak
 def test_an_answer_that_search_has_drawn_is_read_by_its_own_button(page: Page, address: str):
     page.goto(address + "qingshi/search/#q=村里欠了多少钱")
 
     assert "十三万七千八百元" in heard(page, "听答案")[0]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("agent", "lack", "advice"),
     [
@@ -100,6 +104,7 @@ def test_a_browser_that_cannot_speak_says_how_to_open_the_page_elsewhere(
         assert page.locator("[data-speaking]").count() == 0
 
 
+@pytest.mark.soak
 def test_a_dividend_is_heard_with_its_day_and_remark(page: Page, address: str):
     page.goto(address + "qingshi/entitlement/")
     assert "不发现金" in "".join(heard(page))

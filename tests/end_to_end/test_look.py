@@ -35,6 +35,7 @@ def top_of(part: Locator) -> float:
     return float(part.evaluate("part => part.getBoundingClientRect().top"))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("day", "left"),
     [
@@ -59,6 +60,7 @@ def test_the_calendar_moves_folded_days_up_as_others_pass(page: Page, address: s
     assert len(days) == 8 and days == sorted(days) and days[0] == "2026-10-29"
 
 
+@pytest.mark.soak
 def test_an_opened_row_keeps_its_line_and_adds_the_rest_below(page: Page, address: str):
     page.goto(address + LIST)
     row = page.locator("table.rows tbody tr").nth(2)
@@ -73,6 +75,7 @@ def test_an_opened_row_keeps_its_line_and_adds_the_rest_below(page: Page, addres
     assert rate.evaluate("cell => cell.offsetWidth") > 200 and top_of(rate) > top_of(line.last)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("url", "screen"), [(LIST, PHONE), (CONTRACTS, PHONE), (CONTRACTS, DESK)])
 def test_a_screen_reader_gets_a_cell_for_each_head_of_a_folded_row(page: Page, address: str, url, screen):
     page.set_viewport_size(screen)
@@ -83,6 +86,7 @@ def test_a_screen_reader_gets_a_cell_for_each_head_of_a_folded_row(page: Page, a
     assert roles.count("cell") == roles.count("columnheader") * (roles.count("row") - 1) > 0
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("url", "screen"), [(LIST, DESK), ("qingshi/finance_summary/2026Q3/", PHONE)])
 def test_the_heads_of_a_long_table_stay_in_sight(page: Page, address: str, url, screen):
     page.set_viewport_size(screen)
@@ -100,6 +104,7 @@ def test_a_search_hit_leads_to_its_row_although_unfinished_ones_come_first(page:
     assert "正在落实" in page.locator("table.rows tbody tr").first.inner_text()
 
 
+@pytest.mark.soak
 def test_contracts_on_a_desk_are_a_table_that_says_who_and_how_much(page: Page, address: str):
     page.set_viewport_size(DESK)
     page.goto(address + CONTRACTS)
@@ -110,6 +115,7 @@ def test_contracts_on_a_desk_are_a_table_that_says_who_and_how_much(page: Page, 
     assert all(cell.evaluate("cell => cell.offsetWidth") > 60 for cell in cells)
 
 
+@pytest.mark.soak
 def test_a_township_s_page_shows_its_villages_money_and_leads_to_them(page: Page, address: str):
     page.goto(f"{address}qingxi/")
     card = page.locator(".accounts a", has_text="青石村")
@@ -119,6 +125,7 @@ def test_a_township_s_page_shows_its_villages_money_and_leads_to_them(page: Page
     page.wait_for_url(f"{address}qingshi/")
 
 
+@pytest.mark.soak
 def test_without_scripts_a_township_s_figures_are_one_tap_away(browser: Browser, address: str):
     with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:
         page = context.new_page()

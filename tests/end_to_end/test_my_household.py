@@ -67,6 +67,7 @@ def test_nothing_is_stored_or_loaded_unless_the_reader_asks(page: Page):
     assert page.locator("script[src*=my_household]").count() == 0
 
 
+@pytest.mark.soak
 def test_the_home_page_opens_with_the_next_payment_as_an_estimate(page: Page):
     remember(page)
     page.goto(HOME)
@@ -93,6 +94,7 @@ def test_the_household_is_never_sent_spoken_or_shared(page: Page):
     assert [url for method, url in requests if method != "GET" or "?" in url] == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("url", [HOME, CALCULATOR])
 def test_a_button_forgets_the_household(page: Page, url: str):
     remember(page)

@@ -70,6 +70,7 @@ def faults(page: Page, widths: tuple[int, ...]) -> list[tuple[bool, int, str]]:
     return found
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("widths", WIDTHS, ids=str)
 @pytest.mark.parametrize("url", PAGES)
 def test_nothing_is_cut_and_no_figure_is_broken(phone: Page, address: str, url: str, widths: tuple[int, ...]):
@@ -78,6 +79,7 @@ def test_nothing_is_cut_and_no_figure_is_broken(phone: Page, address: str, url: 
     assert faults(phone, widths) == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("widths", WIDTHS, ids=str)
 def test_a_long_ledger_is_not_cut_either(long_ledger: Page, widths: tuple[int, ...]):
     assert faults(long_ledger, widths) == []
@@ -126,6 +128,7 @@ def test_months_that_are_missing_are_named_in_one_sentence(phone: Page, address:
     ]
 
 
+@pytest.mark.soak
 def test_two_thousand_rows_come_a_hundred_at_a_time(long_ledger: Page, address: str):
     rows = long_ledger.locator("table.rows tbody tr:visible")
     more = long_ledger.get_by_role("button", name="再看 100 条")
@@ -155,6 +158,7 @@ def test_a_village_with_rare_characters_is_found_by_any_part_of_its_name(
     assert phone.locator("[data-filter-list] tbody th:visible b").all_inner_texts() == [NAME]
 
 
+@pytest.mark.soak
 def test_rare_characters_are_searched_for(phone: Page, address: str):
     phone.goto(address + "odd/search/")
     phone.locator("[data-search] input").fill("䶮山第 1999 笔")

@@ -77,6 +77,7 @@ def test_a_page_seen_once_opens_without_network_and_looks_the_same(phone: Browse
     )
 
 
+@pytest.mark.soak
 def test_the_very_first_page_is_kept_too(browser: Browser, address: str):
     with browser.new_context() as context:
         page = context.new_page()
@@ -89,6 +90,7 @@ def test_the_very_first_page_is_kept_too(browser: Browser, address: str):
         assert page.locator("h1").inner_text() == "2026年9月 财务收支"
 
 
+@pytest.mark.soak
 def test_a_list_of_persons_is_not_kept_when_it_is_the_very_first_page(browser: Browser, address: str):
     with browser.new_context() as context:
         page = context.new_page()
@@ -123,6 +125,7 @@ def test_a_page_that_turns_into_a_list_of_persons_is_forgotten(
     assert CLOSED not in kept(page, address)
 
 
+@pytest.mark.soak
 def test_a_page_that_is_gone_is_forgotten(phone: BrowserContext, address: str, site: Path):
     page = seen(phone, address, LEDGER)
     (site / "site" / LEDGER / "index.html").unlink()
@@ -131,6 +134,7 @@ def test_a_page_that_is_gone_is_forgotten(phone: BrowserContext, address: str, s
     assert LEDGER not in kept(page, address)
 
 
+@pytest.mark.soak
 def test_downloads_and_feeds_are_never_kept(phone: BrowserContext, address: str):
     page = seen(phone, address, LEDGER)
     for url in (DOWNLOAD, "qingshi/feed.xml", "qingshi/calendar.ics", "qingshi/data/datapackage.json"):
@@ -142,6 +146,7 @@ def test_downloads_and_feeds_are_never_kept(phone: BrowserContext, address: str)
     assert LEDGER in found
 
 
+@pytest.mark.soak
 def test_a_page_never_seen_says_so_and_lists_those_that_are_there(phone: BrowserContext, address: str):
     page = seen(phone, address, LEDGER)
     phone.set_offline(True)
@@ -153,6 +158,7 @@ def test_a_page_never_seen_says_so_and_lists_those_that_are_there(phone: Browser
     assert page.locator("h1").inner_text() == "2026年9月 财务收支"
 
 
+@pytest.mark.soak
 def test_search_goes_on_without_network_where_it_was_used_before(phone: BrowserContext, address: str):
     page = seen(phone, address, "qingshi/search/")
     page.get_by_role("searchbox").fill("路灯")
@@ -177,6 +183,7 @@ def test_the_cache_of_an_earlier_service_worker_is_removed(browser: Browser, add
         assert "cunwu-pages-0" not in page.evaluate("caches.keys()")
 
 
+@pytest.mark.soak
 def test_a_page_not_opened_for_thirty_days_is_removed(phone: BrowserContext, address: str):
     page = seen(phone, address, LEDGER)
     page.evaluate(
@@ -204,6 +211,7 @@ def test_the_board_for_supervisors_keeps_nothing(browser: Browser, sample: Path)
         assert page.evaluate("navigator.serviceWorker.getRegistrations().then(found => found.length)") == 0
 
 
+@pytest.mark.soak
 def test_a_host_that_does_not_answer_is_not_waited_for_longer_than_four_seconds(
     phone: BrowserContext, address: str
 ):
@@ -219,6 +227,7 @@ def test_a_host_that_does_not_answer_is_not_waited_for_longer_than_four_seconds(
     assert page.locator("h1").inner_text() == "2026年9月 财务收支"
 
 
+@pytest.mark.soak
 def test_listening_is_kept_from_the_second_visit_and_the_picture_from_its_first_tap(
     phone: BrowserContext, address: str
 ):

@@ -11,7 +11,6 @@ from tests.support.browser.addresses import KINDS
 from tests.support.browser.browsing import DESK, LARGE_TYPE
 from tests.support.browser.fitting import lay_out_all_rows, misfits
 from tests.support.pages.oldest_browser import aged
-from tests.support.soak import with_soak
 
 PHONE = {"width": 360, "height": 700}
 LEDGER, LIST = "qingshi/finance/2026-09/", "qingshi/subsidy/2026Q3--elderly/"
@@ -36,7 +35,8 @@ def old(browser: Browser) -> Iterator[Page]:
         yield context.new_page()
 
 
-@pytest.mark.parametrize("url", with_soak((*MAIN, *FURTHER), *FURTHER))
+@pytest.mark.soak
+@pytest.mark.parametrize("url", (*MAIN, *FURTHER))
 def test_a_page_fits_and_no_flex_box_counts_on_a_gap(old: Page, address: str, url: str):
     old.goto(address + url, wait_until="networkidle" if "#" in url else "load")
     faults = set()
@@ -49,6 +49,7 @@ def test_a_page_fits_and_no_flex_box_counts_on_a_gap(old: Page, address: str, ur
     assert not faults
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("url", FOLDED)
 def test_a_table_is_no_longer_than_on_a_new_phone(old: Page, browser: Browser, address: str, url: str):
     def height(page: Page) -> int:
@@ -79,6 +80,7 @@ def test_buttons_stand_apart_and_grow_with_their_words(old: Page, address: str):
     assert second["height"] == 48
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("url", FOLDED)
 def test_without_a_script_every_cell_is_shown(browser: Browser, address: str, url: str):
     with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:

@@ -187,6 +187,7 @@ def test_large_type_stays_on_from_page_to_page(phone: Watch):
     assert page.evaluate(TEXT_SIZE) == 24
 
 
+@pytest.mark.soak
 def test_large_type_is_off_again_at_a_second_tap(phone: Watch):
     page = phone.open("qingshi/")
     for expected in ("true", "false"):
@@ -197,6 +198,7 @@ def test_large_type_is_off_again_at_a_second_tap(phone: Watch):
     assert "elder" not in (page.locator("html").get_attribute("class") or "")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("url", ["", "qingshi/finance/2026-09/"])
 def test_without_javascript_all_is_read_and_the_menu_opens(browser: Browser, address: str, url: str):
     with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:

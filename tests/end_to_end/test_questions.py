@@ -86,6 +86,7 @@ def test_nineteen_of_twenty_questions_have_their_page_among_the_first_three(vill
     assert len(missed) <= len(wanted) / 20, missed
 
 
+@pytest.mark.soak
 def test_no_question_that_the_records_cannot_answer_gets_a_computed_answer(village: Page):
     found = replies(village, [question for question, folders in QUESTIONS if not folders])
 
@@ -282,6 +283,7 @@ def test_the_year_s_homesteads_are_counted_and_their_list_is_one_tap_away(villag
     assert link.evaluate("link => link.href") == address + "qingshi/homesteads/2026-10-12/"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("site", ["qingshi/", ""])
 def test_a_search_leads_to_the_villages_that_were_late_or_corrected(village: Page, address: str, site: str):
     with village.context.new_page() as page:
@@ -540,6 +542,7 @@ def test_odd_questions_get_a_reply_and_put_no_markup_on_the_page(village: Page):
     assert errors == []
 
 
+@pytest.mark.soak
 def test_a_phone_four_times_slower_answers_within_a_tenth_of_a_second(village: Page):
     questions = [question for question, _folders in QUESTIONS[7::10]]
     session = village.context.new_cdp_session(village)
@@ -563,6 +566,7 @@ def test_the_index_that_a_first_answer_needs_is_below_100_kb_packed(sample: Path
     assert sum(len(gzip.compress((sample / "site" / file).read_bytes(), 6)) for file in files) < 100_000
 
 
+@pytest.mark.soak
 def test_the_first_answer_does_not_wait_for_the_records_of_township_and_county(village: Page, address: str):
     with village.context.new_page() as page:
         page.route(re.compile(r"(qingxi|county)/search/0\.json"), lambda _route: None)
@@ -571,6 +575,7 @@ def test_the_first_answer_does_not_wait_for_the_records_of_township_and_county(v
         assert "50 元" in page.locator("[data-line]", has_text="80 至 89 周岁").inner_text()
 
 
+@pytest.mark.soak
 def test_a_question_from_the_home_page_reaches_no_server_and_is_answered_again_offline(
     browser: Browser, address: str
 ):

@@ -95,7 +95,10 @@ def test_no_read_only_command_with_formats_is_missing_from_the_list():
 
 @pytest.mark.parametrize(
     ("make", "month", "entry"),
-    [(make_sample, "2026-09", "公厕疏通"), (follow_tutorial, "2026-10", "修水渠")],
+    [
+        pytest.param(make_sample, "2026-09", "公厕疏通", marks=pytest.mark.soak),
+        (follow_tutorial, "2026-10", "修水渠"),
+    ],
     ids=["sample", "tutorial"],
 )
 def test_every_read_only_command_works_in_each_format(

@@ -38,6 +38,7 @@ def with_rows(page: Page, count: int) -> None:
     page.route("**/finance/2026-09/", fill)
 
 
+@pytest.mark.soak
 def test_the_bar_under_the_thumb_leads_to_what_is_most_asked_for(browser: Browser, address: str):
     with browser.new_context(viewport=PHONE, service_workers="block") as context:
         page = context.new_page()
@@ -52,6 +53,7 @@ def test_the_bar_under_the_thumb_leads_to_what_is_most_asked_for(browser: Browse
         assert all(link.bounding_box()["height"] >= 48 for link in bar.get_by_role("link").all())  # type: ignore[index]
 
 
+@pytest.mark.soak
 def test_a_desk_has_the_bar_in_its_header(browser: Browser, address: str):
     with browser.new_context(viewport=DESK, service_workers="block") as context:
         page = context.new_page()
@@ -83,6 +85,7 @@ def test_without_scripts_all_rows_are_there(browser: Browser, address: str):
         assert page.locator("#r201").is_visible()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("url", ["qingshi/", LEDGER, "qingshi/election/2026-04-18/", "404.html"])
 def test_the_bar_covers_nothing_at_the_end_of_a_page(browser: Browser, address: str, url: str):
     with browser.new_context(viewport={"width": 320, "height": 568}, service_workers="block") as context:

@@ -42,6 +42,7 @@ def base(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         yield address
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("view", [PHONE, DESK], ids=["phone", "desk"])
 def test_no_picture_is_loaded_until_somebody_opens_it(browser: Browser, base: str, view: ViewportSize):
     with browser.new_context(viewport=view, service_workers="block") as context:

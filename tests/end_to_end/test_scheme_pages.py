@@ -62,6 +62,7 @@ def test_a_search_for_a_name_says_that_the_display_has_ended(phone: Page, addres
     expect(farmland.get_by_text("公示已结束")).to_be_visible()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("url", [LIST, "qingshi/entitlement/elderly/"])
 def test_age_bands_are_shown_once_until_the_conditions_are_opened(phone: Page, address: str, url: str):
     phone.goto(address + url)
@@ -73,6 +74,7 @@ def test_age_bands_are_shown_once_until_the_conditions_are_opened(phone: Page, a
     expect(condition).to_be_visible()
 
 
+@pytest.mark.soak
 def test_the_targets_on_a_list_are_large_enough(phone: Page, address: str):
     phone.goto(address + LIST)
 

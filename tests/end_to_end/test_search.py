@@ -127,6 +127,7 @@ def test_the_county_finds_titles_in_every_township(county: Page):
     county.get_by_label("找哪里").select_option(label="全县各乡镇")
 
 
+@pytest.mark.soak
 def test_nobody_is_found_by_name(village: Page, sample: Path):
     names = set()
     for path in (sample / "content_private").rglob("*.csv"):
@@ -158,6 +159,7 @@ def test_a_payment_is_found_as_a_sentence(village: Page):
     assert any("9月18日，三组道路硬化第二次付款（项目 2026-02），支出 12,000 元" in text for text in found)
 
 
+@pytest.mark.soak
 def test_nothing_is_loaded_before_the_field_is_used(fresh: Page, address: str, sample: Path):
     asked: list[str] = []
     fresh.on("request", lambda request: asked.append(request.url))
@@ -175,6 +177,7 @@ def test_nothing_is_loaded_before_the_field_is_used(fresh: Page, address: str, s
     }
 
 
+@pytest.mark.soak
 def test_rows_in_later_files_are_found_with_the_titles_of_their_pages(
     fresh: Page, sample: Path, tmp_path: Path
 ):
@@ -196,6 +199,7 @@ def test_rows_in_later_files_are_found_with_the_titles_of_their_pages(
         assert titles(ask(fresh, "2026年9月 山坪塘"))[:1] == ["2026年9月 财务收支"]
 
 
+@pytest.mark.soak
 def test_a_big_county_loads_titles_township_by_township_or_when_asked(
     fresh: Page, sample: Path, tmp_path: Path
 ):
@@ -218,6 +222,7 @@ def test_a_big_county_loads_titles_township_by_township_or_when_asked(
         assert titles(ask(fresh, "停水通知")) == ["青石村：三组蓄水池清淤停水通知"]
 
 
+@pytest.mark.soak
 def test_a_result_leads_to_its_row_and_back_leads_to_the_results(fresh: Page, address: str):
     fresh.goto(address + "qingshi/search/")
     ask(fresh, "山坪塘排水涵管").locator("a[href*='#r']").first.click()
@@ -233,6 +238,7 @@ def test_a_result_leads_to_its_row_and_back_leads_to_the_results(fresh: Page, ad
     assert fresh.get_by_role("searchbox").input_value() == "山坪塘排水涵管"
 
 
+@pytest.mark.soak
 def test_a_query_goes_to_no_server(fresh: Page, address: str):
     asked: list[str] = []
     fresh.on("request", lambda request: asked.append(request.url))
@@ -245,6 +251,7 @@ def test_a_query_goes_to_no_server(fresh: Page, address: str):
     assert [url for url in asked if "wodemingzi" in url] == []
 
 
+@pytest.mark.soak
 def test_a_keyboard_is_all_it_takes(fresh: Page, address: str):
     fresh.goto(address + "qingshi/search/")
     fresh.get_by_role("searchbox").focus()
@@ -258,6 +265,7 @@ def test_a_keyboard_is_all_it_takes(fresh: Page, address: str):
     fresh.wait_for_url(lambda url: "/search/" not in url)
 
 
+@pytest.mark.soak
 def test_many_answers_are_counted_at_once_and_shown_in_parts(fresh: Page, address: str):
     fresh.goto(address + "qingshi/search/")
     hits = ask(fresh, "村委会")
@@ -268,6 +276,7 @@ def test_many_answers_are_counted_at_once_and_shown_in_parts(fresh: Page, addres
     assert int(fresh.get_by_role("status").inner_text().split()[1]) > 100
 
 
+@pytest.mark.soak
 def test_the_page_fits_a_small_phone_with_results_in_large_type(fresh: Page, address: str):
     fresh.goto(address + "qingshi/search/")
     ask(fresh, "村委会").first.wait_for()
@@ -276,6 +285,7 @@ def test_the_page_fits_a_small_phone_with_results_in_large_type(fresh: Page, add
         fresh.get_by_role("button", name="大字").click()
 
 
+@pytest.mark.soak
 def test_a_lost_network_is_reported_and_tried_again(fresh: Page, address: str):
     fresh.goto(address + "qingshi/search/")
     fresh.context.set_offline(True)

@@ -311,6 +311,7 @@ def test_the_public_host_knows_nothing_of_the_audit_site(server: Server, work: P
         assert audit not in server.get("/", host=host, password=PASSWORD).body
 
 
+@pytest.mark.soak
 def test_nothing_of_the_policy_stands_in_a_reader_s_way(work: Path, browser: Browser):
     port = free_port()
     config = configured(work, "nginx", "--name", NAME, "--listen", f"127.0.0.1:{port}")

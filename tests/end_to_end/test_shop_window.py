@@ -30,6 +30,7 @@ def test_the_largest_payment_of_september_has_a_receipt_that_loads(page: Page, a
     assert page.request.get(source).body().startswith(b"\xff\xd8")
 
 
+@pytest.mark.soak
 def test_a_village_that_comes_to_the_comparison_is_marked_at_its_own_figures(page: Page, address: str):
     page.goto(address + "qingshi/year/")
     page.get_by_role("link", name="和户数相近的村比").click()

@@ -131,6 +131,7 @@ def villager(browser: Browser, address: str) -> Iterator[Villager]:
         assert villager.seconds <= 30 or not villager.is_timed, cost
 
 
+@pytest.mark.soak
 def test_a_reader_finds_how_much_money_there_is_and_whose_it_is(villager: Villager):
     text = villager.read(villager.page.locator("#money .big"), villager.page.locator("#money"))
 
@@ -141,6 +142,7 @@ def test_a_reader_finds_how_much_money_there_is_and_whose_it_is(villager: Villag
         assert told in villager.page.locator("article").inner_text()
 
 
+@pytest.mark.soak
 def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_own(villager: Villager):
     villager.open_topic("补贴救助")
     villager.tap(villager.page.get_by_role("link", name="耕地地力保护补贴"))
@@ -151,6 +153,7 @@ def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_ow
         assert told in text
 
 
+@pytest.mark.soak
 def test_a_reader_finds_how_many_votes_the_head_had_and_whether_that_was_enough(villager: Villager):
     villager.open_topic("选举")
     page = villager.page
@@ -159,6 +162,7 @@ def test_a_reader_finds_how_many_votes_the_head_had_and_whether_that_was_enough(
     assert "甲氏青松" in text and "421票" in text and "至少要352票" in text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("word", "rule"), [("新事新办", "少办酒席"), ("牲畜管护", "圈养"), ("清洁庭院", "垃圾分成可烂")]
 )
@@ -170,6 +174,7 @@ def test_a_reader_finds_what_the_village_s_rules_say_of_weddings_pigs_and_rubbis
     assert rule in villager.read(villager.open_article(word))
 
 
+@pytest.mark.soak
 def test_a_reader_finds_how_the_road_stands(villager: Villager):
     villager.open_topic("工程与建设")
     page = villager.page
@@ -180,6 +185,7 @@ def test_a_reader_finds_how_the_road_stands(villager: Villager):
         assert told in text
 
 
+@pytest.mark.soak
 def test_a_reader_finds_that_breaking_a_rule_is_not_fined(villager: Villager):
     villager.is_timed = False
     villager.open_topic("村规民约")
@@ -187,6 +193,7 @@ def test_a_reader_finds_that_breaking_a_rule_is_not_fined(villager: Villager):
     assert "不罚款" in villager.read(villager.open_article("怎样遵守"))
 
 
+@pytest.mark.soak
 def test_a_reader_finds_when_the_term_ends_and_whether_one_may_vote_by_proxy(villager: Villager):
     villager.open_topic("选举")
     term = villager.page.locator("[data-answer]").inner_text()
@@ -196,6 +203,7 @@ def test_a_reader_finds_when_the_term_ends_and_whether_one_may_vote_by_proxy(vil
     assert "不得超过三人" in villager.read(villager.page.locator(".guide [open] p").first)
 
 
+@pytest.mark.soak
 def test_a_reader_finds_the_large_payments_and_what_may_be_hospitality(villager: Villager):
     villager.is_timed = False
     villager.open_topic("村里这一年")
@@ -217,6 +225,7 @@ def test_no_button_promises_a_comparison_that_the_books_do_not_allow(villager: V
     assert "还没有上一年同期的账可比" in text and "145,460.59" in text
 
 
+@pytest.mark.soak
 def test_whom_one_asks(villager: Villager):
     villager.tap(villager.page.get_by_role("link", name="有疑问，找谁"))
     call = villager.page.locator("#ask")

@@ -58,6 +58,7 @@ def villager(request: pytest.FixtureRequest, browser: Browser, address: str) -> 
         yield Villager(context.new_page(), address)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("villager", ["no scripts"], indirect=True)
 def test_a_project_s_cost_and_payees_are_two_taps_away(villager: Villager):
     villager.open_topic("工程与建设")
@@ -70,6 +71,7 @@ def test_a_project_s_cost_and_payees_are_two_taps_away(villager: Villager):
         assert told in card
 
 
+@pytest.mark.soak
 def test_a_project_s_state_and_payments_are_two_taps_and_no_swipe_away(villager: Villager):
     villager.open_topic("工程与建设")
     villager.tap(villager.page.get_by_role("link", name=re.compile("^三组道路硬化$")))
@@ -81,6 +83,7 @@ def test_a_project_s_state_and_payments_are_two_taps_and_no_swipe_away(villager:
     assert villager.page.get_by_role("link", name="第二次付款", exact=True).count() == 1
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("villager", ["no scripts"], indirect=True)
 def test_each_payment_for_the_road_is_two_taps_away(villager: Villager):
     villager.tap(villager.page.get_by_role("link", name=re.compile("^财务.*账上还有")))
@@ -90,6 +93,7 @@ def test_each_payment_for_the_road_is_two_taps_away(villager: Villager):
     assert "12,000.00" in paid and "2026年9月18日" in paid
 
 
+@pytest.mark.soak
 def test_one_s_own_subsidy_by_scheme_period_and_group_is_three_taps_away(villager: Villager):
     villager.open_topic("补贴救助")
     villager.tap(villager.page.get_by_role("link", name=re.compile("^高龄津贴")))
@@ -108,6 +112,7 @@ def test_one_s_own_subsidy_by_scheme_period_and_group_is_three_taps_away(village
         assert rows.count() == 41 and first.evaluate("row => row.matches(':target')")
 
 
+@pytest.mark.soak
 def test_the_whole_list_is_back_at_a_second_tap(browser: Browser, address: str):
     with browser.new_context(viewport=PHONE, has_touch=True, service_workers="block") as context:
         on_the_sample_s_day(context)

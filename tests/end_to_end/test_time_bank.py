@@ -95,6 +95,7 @@ def test_the_time_bank_is_in_the_data_package_as_committed(county: Path):
     ).read_bytes()
 
 
+@pytest.mark.soak
 def test_its_laws_hold(tmp_path: Path):
     root = with_time_bank(tmp_path / "county")
     path = root / "content/qingxi/qingshi/time_bank/2026Q3.csv"
@@ -117,6 +118,7 @@ def test_a_clerk_gets_its_form(tmp_path: Path):
     ) == "编号,日期,志愿者,服务,存入,支取,结余\n"
 
 
+@pytest.mark.soak
 def test_a_template_of_the_county_s_own_takes_the_layout_s_place(tmp_path: Path):
     root = with_time_bank(tmp_path / "county")
     own = root / "site_config/theme/items/time_bank.html.j2"

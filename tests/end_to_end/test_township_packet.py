@@ -7,6 +7,7 @@ import threading
 from decimal import Decimal
 from functools import partial
 
+import pytest
 from playwright.sync_api import expect
 from werkzeug.serving import make_server
 
@@ -21,6 +22,7 @@ _LOG_THE_DROP_ZONE = """label => new MutationObserver(() => {
 }).observe(label, { childList: true })"""
 
 
+@pytest.mark.soak
 def test_twelve_villages_are_submitted_in_two_actions_and_published_as_in_the_files(
     browser, tmp_path, request
 ):

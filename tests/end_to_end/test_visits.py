@@ -78,6 +78,7 @@ def disclose(site: Path) -> None:
     home.write_text(text.replace(f'data-mark="{mark}"', 'data-mark="feedbeef"'), encoding="utf-8")
 
 
+@pytest.mark.soak
 def test_new_and_changed_pages_are_marked_until_the_reader_has_seen_them(
     phone: BrowserContext, address: str, site: Path
 ):
@@ -97,6 +98,7 @@ def test_new_and_changed_pages_are_marked_until_the_reader_has_seen_them(
     assert came_home(phone, address).get_by_text("上次来看").count() == 0
 
 
+@pytest.mark.soak
 def test_a_village_where_nothing_changed_asks_for_nothing(phone: BrowserContext, address: str):
     came_home(phone, address)
     asked: list[str] = []
@@ -106,6 +108,7 @@ def test_a_village_where_nothing_changed_asks_for_nothing(phone: BrowserContext,
     assert address + HOME in asked and address + TITLES not in asked
 
 
+@pytest.mark.soak
 def test_a_first_visit_asks_for_the_titles_only_after_the_page_is_painted(browser: Browser, address: str):
     start = "name => performance.getEntriesByName(name)[0].startTime"
     with browser.new_context(service_workers="block") as context:

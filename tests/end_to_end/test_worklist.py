@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Browser, expect
 from werkzeug.serving import make_server
 
@@ -60,6 +61,7 @@ def send(user: Watched, text: str, button: str) -> None:
     user.press(user.page.get_by_role("button", name=button, exact=True))
 
 
+@pytest.mark.soak
 def test_an_auditor_finds_the_receipt_asks_is_answered_and_closes(browser: Browser, tmp_path: Path):
     root, port = small_county(tmp_path / "county"), free_port()
     (root / ".gitignore").write_text("/site/\n/site-audit/\n/build/\n/content_private/\n", "utf-8")

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import csv
 
+import pytest
 from playwright.sync_api import Browser
 
 from tests.support.browser.browsing import PHONE
 from tests.support.sample import ROOT
+
+pytestmark = pytest.mark.soak
 
 
 def test_a_kind_s_page_leads_to_its_payments_and_they_to_their_rows(browser: Browser, address: str):

@@ -23,6 +23,8 @@ from tests.support.git.repositories import Repo
 from tests.support.publish.log_entries import next_entry
 from tests.support.sample import AS_OF, ROOT, copy_sample, lean_sample, tree
 
+pytestmark = pytest.mark.slow
+
 NOON = datetime(2026, 10, 20, 12, tzinfo=UTC)
 
 
@@ -129,6 +131,7 @@ def test_no_name_of_a_list_of_persons_is_in_any_export(formats: Path):
     assert not {"subsidy", "welfare_list"} & {path.stem for path in written}
 
 
+@pytest.mark.soak
 def test_a_correction_is_reported_cell_by_cell_with_day_role_and_reason(tmp_path: Path):
     root = copy_sample(tmp_path / "county")
     (root / "site_config/county.yaml").write_text(

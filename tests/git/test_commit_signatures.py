@@ -21,6 +21,8 @@ from generator._internal.programs.locked_keys import (
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import git
 
+pytestmark = pytest.mark.slow
+
 AUTHOR = CommitAuthor("村务监督委员会", datetime(2026, 10, 20, 1, 0, tzinfo=UTC))
 PASSPHRASE = "密码 很长 \"$'" * 20
 

@@ -16,6 +16,8 @@ from tests.support.counties import county_at
 from tests.support.git.repositories import Repo, without_hooks
 from tests.support.privacy.generators import citizen, mobile
 
+pytestmark = pytest.mark.slow
+
 RNG = Random(23)
 PERSON, PHONE = str(citizen(RNG)), str(mobile(RNG))
 LEAK = f"事项,说明\n甲,{PHONE}\n"

@@ -13,6 +13,8 @@ from generator._internal.privacy.scan.scan_message import names_listed_person
 from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 STEM = f"{VILLAGE}/subsidy/2026-05--elderly"
 LIST = f"../county-private/{STEM}.csv"
 NAMED = "更正\n\nCorrection-Reason: 沈月娥的金额录错"

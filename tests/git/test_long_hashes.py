@@ -22,6 +22,8 @@ from generator._internal.publish.storage.release_folders import files_below
 from tests.support.git.repositories import Repo
 from tests.support.privacy.generators import mobile
 
+pytestmark = pytest.mark.slow
+
 PHONE = str(mobile(Random(7)))
 
 

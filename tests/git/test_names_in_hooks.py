@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from generator._internal.git.hooks.install_hooks import install_hooks
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
+
+pytestmark = pytest.mark.slow
 
 CLEAN = "摘要,支出\n修路,100\n"
 NAMED = CLEAN + "慰问李四癌症,500\n"

@@ -31,6 +31,8 @@ from tests.support.git.repositories import Repo
 from tests.support.privacy import files
 from tests.support.privacy.generators import citizen_x, mobile
 
+pytestmark = pytest.mark.slow
+
 RNG = Random(11)
 PHONE, PERSON = str(mobile(RNG)), str(citizen_x(RNG))
 WIDE = str.maketrans("0123456789X", "０１２３４５６７８９Ｘ")
@@ -119,6 +121,7 @@ def test_purge_replaces_the_whole_of_each_value_with_a_common_prefix():
     )
 
 
+@pytest.mark.soak
 def test_a_value_may_be_as_long_as_a_page():
     value = "甲乙丙丁戊己庚辛壬癸" * 100
 

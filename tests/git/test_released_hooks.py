@@ -22,7 +22,10 @@ PHONE = str(mobile(Random(23)))
 LEAK = f"事项,说明\n甲,{PHONE}\n"
 CLEAN = "事项,金额\n修路,100\n"
 
-pytestmark = pytest.mark.parametrize("release", sorted(folder.name for folder in HOOKS.iterdir()))
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.parametrize("release", sorted(folder.name for folder in HOOKS.iterdir())),
+]
 
 
 def install(release: str, name: str, repo: Repo) -> None:

@@ -27,6 +27,8 @@ from generator._internal.git.run_git import git_output
 from generator._internal.model.finding import SetupError
 from tests.support.git.recording import Records
 
+pytestmark = pytest.mark.slow
+
 ROWS = "".join(f"{number},第{number * 37 % 101}户\n" for number in range(40))
 # What people set to read git their own way; {own} is a file of patterns that fit every record.
 PERSONAL = """

@@ -20,6 +20,8 @@ from tests.support.new_counties import QINGXI
 from tests.support.privacy.generators import mobile
 from tests.support.publish.shown_county import SETTINGS
 
+pytestmark = pytest.mark.slow
+
 PHONE = str(mobile(Random(23)))
 LEAK = f"事项,说明\n甲,{PHONE}\n"
 CLEAN = "事项,金额\n修路,100\n"

@@ -22,6 +22,8 @@ from generator._internal.git.ssh_signatures import PURGE, Signer, find_signer, v
 from generator._internal.model.finding import SetupError
 from tests.support.git.repositories import Repo, allow, make_key
 
+pytestmark = pytest.mark.usefixtures("system_tools")
+
 TEXT = "清除记录\n".encode()
 
 

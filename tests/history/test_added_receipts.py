@@ -15,6 +15,8 @@ from tests.support.pages.corrections import LINE, RIGHT, ROWS
 from tests.support.pages.drawing import ledger
 from tests.support.pages.public_corrections import Public
 
+pytestmark = pytest.mark.slow
+
 INVOICE, SLIP = f"发票 sha256:{'a' * 64}", f"收据 sha256:{'b' * 64}"
 
 

@@ -15,6 +15,8 @@ from tests.support.pages.corrections import RIGHT
 from tests.support.pages.public_corrections import Public
 from tests.support.sample import AS_OF
 
+pytestmark = pytest.mark.slow
+
 TALLY = """选举日: 2026-09-20
 登记选民: 800
 参加投票: 700

@@ -21,6 +21,8 @@ from generator._internal.history.timeline import FileVersion, Timeline, add_vers
 from generator._internal.system.cache_database import open_database
 from tests.support.git.recording import Records
 
+pytestmark = pytest.mark.slow
+
 FOLDERS = ["dong/xi", "dong/bei", "dong/_township", "_county"]
 LEDGER = "content/dong/xi/finance/2026-01.csv"
 ROWS = "".join(f"{number:03},甲,{number}.00\n" for number in range(1, 30))

@@ -6,6 +6,8 @@ from datetime import UTC, date, datetime
 from pathlib import Path
 from random import Random
 
+import pytest
+
 from generator._internal.config.county_config import load_config
 from generator._internal.history.corrections.published_corrections import with_log
 from generator._internal.history.log_cache import LogCache
@@ -14,6 +16,8 @@ from generator._internal.model.publication_log import NAME, START, LogEntry, Log
 from generator._internal.system.cache_database import open_database
 from generator._internal.system.packed_text import unpack_text
 from tests.support.counties import county_at, lean
+
+pytestmark = pytest.mark.slow
 
 FOLDERS = ("dong/xi", "dong/_township")
 

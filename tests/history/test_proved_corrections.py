@@ -25,6 +25,8 @@ from tests.support.pages.drawing import draw, ledger, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.public_corrections import SEPTEMBER, VILLAGE, Public
 
+pytestmark = pytest.mark.slow
+
 LARGE = (RIGHT[0], "5,办公用品,村集体,银行,办公费,,908.00,92.00")
 DECLARED = LINE.replace(",1,公开,", ",2,更正,") + "抄错了"
 EXPLAINED = "改\n\n更正原因: 抄错了\n审核: 监委会\n"

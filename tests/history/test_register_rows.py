@@ -61,7 +61,7 @@ def test_a_ditto_mark_follows_the_row_above_it_in_each_version(schema: TableSche
         assert [row["审核日"] for row in version.values()] == [f"{year}-04-01"] * 3
 
 
-@pytest.mark.usefixtures("sweep")
+@pytest.mark.soak
 @pytest.mark.parametrize("spelling", SPELLINGS)
 def test_twice_the_versions_take_about_twice_the_calls(schema: TableSchema, spelling: str) -> None:
     def calls(postings: int) -> int:

@@ -17,6 +17,8 @@ from tests.support.publish.listed_county import RAISED, county_with_list
 from tests.support.publish.shown_county import AUGUST, LIST, ShownCounty
 from tests.support.sample import ROOT
 
+pytestmark = pytest.mark.slow
+
 OPENING = "01,,上月结转,村集体,银行,上月结转,,"
 STAMPS = "03,记-019,买邮票,村集体,银行,办公费,,20.00"
 EXPLAINED = "改\n\n更正原因: 金额录错\n编制: 乡镇代理会计\n审核: 监委会（account-liuhe-4f5e）\n"
@@ -280,6 +282,7 @@ def test_the_command_tells_a_deleted_row_a_missing_one_and_a_shallow_clone(count
     assert "git fetch --unshallow" in cut["notes"][0]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("verb", [("privacy", "install-hook"), ("sync", "../server.git")])
 def test_a_clone_that_got_hooks_or_was_synced_shows_gb18030_in_plain_git(
     county: Logged, verb: tuple[str, ...]

@@ -15,6 +15,8 @@ from generator._internal.site.load_village import load_village, read_history
 from tests.support.git.first_records import LEDGER, VILLAGE, NewCounty
 from tests.support.git.repositories import left_alone
 
+pytestmark = pytest.mark.slow
+
 MENDED, LONGER = LEDGER.replace("300", "310"), f"{LEDGER}2026-08-20,修水渠,,100\n"
 
 

@@ -19,6 +19,8 @@ from tests.support.pages.corrections import RIGHT, ROWS
 from tests.support.pages.drawing import ledger
 from tests.support.pages.public_corrections import SEPTEMBER, VILLAGE, Public
 
+pytestmark = pytest.mark.slow
+
 HEAD = "日期,摘要,收入,支出\n"
 RENT = "2026-05-03,场地租金,5210.00,\n"
 WAGE = "2026-05-09,付冉启槐清淤款,,1370.00\n"

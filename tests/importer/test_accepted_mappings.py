@@ -13,6 +13,8 @@ from generator._internal.commands.clerk.import_sheets import import_sheets
 from tests.support.cli import cunwu
 from tests.support.counties import county_at, lean, verdict_on
 
+pytestmark = pytest.mark.slow
+
 FOLDER = "content/dong/xi/finance"
 PAID = "date,wording,figure\n2025-01-03,Wall paint,30\n2025-02-04,New brooms,45\n"
 RECEIVED = "date,wording,figure\n2025-02-20,Market stall,700\n2025-03-21,Hall hire,200\n"

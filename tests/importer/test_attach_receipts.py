@@ -46,6 +46,8 @@ from tests.support.receipts import (
     spot_in,
 )
 
+pytestmark = pytest.mark.slow
+
 ROW = "004"
 HEIC = b"\0\0\0\x18ftypheic\0\0\0\0mif1heic" + b"\0" * 64
 SVG = b'<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg"><script/></svg>'

@@ -8,6 +8,8 @@ import pytest
 
 from tests.support.git.first_records import VILLAGE, NewCounty
 
+pytestmark = pytest.mark.slow
+
 LEDGER = """柳树村2026年8月财务收支明细表
 日期,摘要,类别,账户,收入,支出,余额
 ,上月结余,,银行,,,50000.00

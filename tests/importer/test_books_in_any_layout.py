@@ -19,6 +19,8 @@ from generator._internal.subjects.finance.ledger_file import LedgerFile
 from tests.support.importer.making import xlsx
 from tests.support.pages.drawing import SmallCounty
 
+pytestmark = pytest.mark.slow
+
 TODAY = date(2027, 1, 15)
 MONTHS = (1, 2, 3, 4, 5, 6)
 QUARTERS = {"2026年第一季度": MONTHS[:3], "2026年第二季度": MONTHS[3:]}

@@ -19,6 +19,8 @@ from generator._internal.model.resource import Resource
 from generator._internal.reports.county_check import check_county
 from tests.support.counties import county_at, lean, verdict_on, written
 
+pytestmark = pytest.mark.slow
+
 FOLDER = "content/dong/xi/finance"
 DAY = date(2026, 3, 1)
 HEADER = "日期,摘要,收入,支出"

@@ -11,6 +11,8 @@ import pytest
 from tests.catalogue import CHINESE, read_translation
 from tests.support.git.first_records import NewCounty
 
+pytestmark = pytest.mark.slow
+
 PAID = "name,amount\nChen Bing,900\nSun Ding,950\nLi Yi,100\n"
 PLACE = ("--village", "liushu", "--period", "2026Q3")
 
@@ -51,6 +53,7 @@ def test_a_conflict_quotes_both_schemes_with_their_spaces(county: NewCounty):
     assert "filed as “Clean stove grant”, but it also mentions “School bus fares”" in said
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("second", "code"),
     [

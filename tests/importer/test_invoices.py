@@ -38,6 +38,8 @@ from tests.support.invoices import (
 from tests.support.privacy import generators
 from tests.support.receipts import LEDGER, county_with_store, paper, photograph, saved, scan
 
+pytestmark = pytest.mark.slow
+
 DAY, TOTAL = date(2026, 2, 11), Decimal("320.50")
 WHOLE = Invoice(NUMBER, DAY, TOTAL, None, BUYER, SELLER)
 OLDER = "033002100211-12345678"

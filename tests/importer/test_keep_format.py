@@ -12,6 +12,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import written
 from tests.support.sample import ROOT, lean_sample
 
+pytestmark = pytest.mark.slow
+
 VILLAGE = "content/qingxi/qingshi"
 
 

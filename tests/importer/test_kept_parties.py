@@ -18,6 +18,8 @@ from tests.support.git.repositories import Repo
 from tests.support.privacy.generators import mobile
 from tests.support.sample import lean_sample
 
+pytestmark = pytest.mark.slow
+
 _PUBLIC = "content/qingxi/qingshi/finance/2026-10.csv"
 _PRIVATE = "content_private/qingxi/qingshi/finance/2026-10.parties.csv"
 _NAMED = "收款单位,交款人,经手人,批准人"

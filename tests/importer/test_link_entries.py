@@ -17,6 +17,8 @@ from generator._internal.model.column_mapping import ColumnMapping
 from tests.support.cli import cunwu
 from tests.support.new_counties import init_county
 
+pytestmark = pytest.mark.slow
+
 CONTRACTS = "合同号,主体,标的,承包方,年租金\n" + "".join(
     f"2026-0{n},村集体,村口{n}号门面,{party},9600.00\n"
     for n, party in enumerate(("农资店", "小吃店", "理发店", "快递点"), 1)
@@ -80,6 +82,7 @@ def facts(table: ImportedTable, code: str, name: str) -> list[object]:
     return [one.finding.facts[name] for one in table.findings if one.finding.code == code]
 
 
+@pytest.mark.soak
 def test_the_three_largest_guesses_are_offered_and_none_is_written(root: Path):
     table = hand_in(root, 7, *(f"收村口{n}号门面租金,{n}10," for n in range(1, 5)))
 
@@ -177,6 +180,7 @@ def test_a_negative_entry_that_names_its_voucher_needs_no_words(root: Path, link
     assert facts(table, "reversal-untold", "column") == asked
 
 
+@pytest.mark.soak
 def test_waiving_the_remark_changes_nothing_that_the_log_holds_of_the_month(root: Path):
     hand_in(root, 7, "修路工程款,,38400")
     schema = root / "schemas/finance.yaml"

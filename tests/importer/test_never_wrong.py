@@ -11,7 +11,7 @@ from tests.support.importer.habits import UNHEARD, USUAL
 from tests.support.readers.roads import KINDS, RIGHT, STOPPED, WRONG, imported, sheets
 from tests.support.soak import with_soak
 
-pytestmark = pytest.mark.hypothesis
+pytestmark = [pytest.mark.slow, pytest.mark.hypothesis]
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -35,6 +35,7 @@ def test_a_clerk_s_own_wrong_total_or_closing_always_stops_the_import(
     assert [seed for seed, sheet in mistaken if imported(sheet) != STOPPED] == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("kind", KINDS)
 def test_nearly_nine_in_ten_sheets_with_up_to_three_habits_go_in_at_once(kind: str):
     outcomes = Counter(imported(sheet) for _seed, sheet in sheets(kind, USUAL, 3, scaled(400)))

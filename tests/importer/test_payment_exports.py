@@ -12,6 +12,8 @@ import pytest
 from generator._internal.model.schemes import slug_of
 from tests.support.git.first_records import NewCounty
 
+pytestmark = pytest.mark.slow
+
 EXPORT = """清溪镇2026年一卡通发放明细
 序号,村,组,姓名,补贴项目,所属月份,发放类型,批次,金额
 1,柳树村,一组,田某甲,高龄津贴,2026-07,正常,1,50

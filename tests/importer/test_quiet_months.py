@@ -16,6 +16,8 @@ from tests.support.importer.columns import rows_of
 from tests.support.importer.making import xlsx
 from tests.support.pages.drawing import SmallCounty
 
+pytestmark = pytest.mark.slow
+
 HEAD = "日期,账户,摘要,收入,支出,余额;"
 OPENING = "2026-01-01,银行,上年结转,,,1000;"
 RUNNING = "2026-01-09,银行,付电费,,100,900;2026-03-12,银行,收门面租金,500,,1400"

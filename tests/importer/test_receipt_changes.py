@@ -19,6 +19,8 @@ from generator._internal.model.receipt import Receipt
 from tests.support.counties import AS_OF, county_at
 from tests.support.receipts import LEDGER, named_in_ledger, spot_in
 
+pytestmark = pytest.mark.slow
+
 OLD, NEW = Receipt("路灯发票", "4d" * 32), Receipt("收据", "5e" * 32)
 
 

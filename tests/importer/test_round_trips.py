@@ -8,12 +8,15 @@ from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from tests.support.hypothesis_examples import scaled
 from tests.support.importer.making import HEADING, text, xls, xlsx
 from tests.support.importer.reading import read
+
+pytestmark = pytest.mark.slow
 
 PLACE = "qingshi/finance/2026-03"
 INCOMES = ["发包收入", "租赁收入", "财政补助", "利息"]

@@ -41,7 +41,6 @@ def typed(text: str, kind: str) -> Any:
 
 
 @pytest.mark.parametrize(("slug", "path"), TABLES, ids=[Path(path).parent.name for _slug, path in TABLES])
-@pytest.mark.usefixtures("sweep")
 def test_a_table_of_the_sample_comes_back_from_a_workbook(slug: str, path: str):
     config, walked = county()
     village = walked.village_named(slug)

@@ -10,6 +10,8 @@ from tests.support.counties import written
 from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.sample import ROOT
 
+pytestmark = pytest.mark.slow
+
 PAID = "姓名,组,金额\n张大山,一组,500\n李秀英,二组,350\n"
 TOTALS = "补贴项目,户数,金额\n稻谷补贴,20,1000\n农村低保,3,234\n"
 PLACE = ("--village", "柳树村", "--item", "subsidy", "--period", "2026Q3")
@@ -62,6 +64,7 @@ def test_a_list_takes_the_name_that_it_states(county: NewCounty, name, title, op
     assert f"第三季度 {said}" in display(county, f"{title}\n{PAID}", *options, name=name)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("table", "row"),
     [

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import shutil
 from pathlib import Path
 from typing import Any
 
@@ -11,6 +10,9 @@ import openpyxl
 import pytest
 
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
+
+pytestmark = pytest.mark.slow
 
 VILLAGES = (
     "乡镇,村名,代码\n清溪镇,青石村,999901201001\n清溪镇,竹园村,999901201002\n白云乡,王村,999901202001\n"
@@ -262,7 +264,7 @@ def test_a_subsidy_that_the_county_does_not_know_is_named_in_a_reminder(county: 
 
 
 def test_a_wording_leaves_a_list_unproved_until_it_is_confirmed_once(county: Path, tmp_path: Path):
-    shutil.copytree(county.parent, tmp_path / "copy")
+    copy_whole(county.parent, tmp_path / "copy")
     root, folder = tmp_path / "copy/county", tmp_path / "旧账"
     for year in (2021, 2022):
         save(folder / f"青石村/{year}/高龄津贴.xlsx", titled("提标"), year)

@@ -19,6 +19,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import county_at
 from tests.support.importer.making import HEADING, text
 
+pytestmark = pytest.mark.slow
+
 TODAY = date(2026, 12, 18)
 VILLAGE = "content/dong/xi"
 FOOT = ["报账员：张三", None, "审核人：村务监督委员会"]
@@ -240,6 +242,7 @@ def test_a_summary_is_not_rewritten_from_a_ledger_that_it_never_agreed_with(root
     assert (codes(report), report.following) == (["sheet-other-wrong"], [])
 
 
+@pytest.mark.soak
 def test_more_than_9999_rows_go_in(root):
     report = put(root, persons(*(f"田某{chr(0x4E00 + n)}" for n in range(10_001))))
 

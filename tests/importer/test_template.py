@@ -68,7 +68,6 @@ def ids(items: list[DisclosureItem]) -> list[str]:
 
 
 @pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
-@pytest.mark.usefixtures("sweep")
 def test_a_value_typed_into_a_template_comes_in_as_it_is(item: DisclosureItem):
     slug, name, period = location_for(item)
     rows = list(example_rows(item))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from datetime import date
 from pathlib import Path
 
@@ -17,8 +16,11 @@ from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.records.find_files import walk_county
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.importer.columns import column, rows_of
 from tests.support.importer.making import xlsx
+
+pytestmark = pytest.mark.slow
 
 HEAD = "日期,摘要,收入,支出"
 RENT, POWER = "9月3日,收门面租金,900,", "9月8日,付电费,,200"
@@ -60,7 +62,7 @@ def august(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def root(august: Path, tmp_path: Path) -> Path:
-    return shutil.copytree(august.parent, tmp_path / "copy") / "county"
+    return copy_whole(august.parent, tmp_path / "copy") / "county"
 
 
 def test_income_that_awaits_confirmation_has_no_category_but_a_guessed_expense_has(root: Path):

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
-
 from generator._internal.messages.findings.import_findings import SHEETS
 from tests.support.importer.cases import CASES
 from tests.support.importer.odd_files import FILES
@@ -19,13 +17,13 @@ SPANS = TESTS.parent / "desk/web/test_shorter_spans.py"
 DESK = TESTS.parent / "desk/web/test_rights.py"
 
 
-@pytest.mark.parametrize("code", SHEETS)
-def test_every_code_is_shown_by_a_test(code: str):
+def test_every_code_is_shown_by_a_test():
     shown = {remark.rpartition(":")[2] for case in CASES for remark in case.findings}
     shown |= {remark.rpartition(":")[2] for _file, _make, remark in FILES.values()}
     tested = "".join(
         path.read_text(encoding="utf-8")
         for path in [*TESTS.glob("test_*.py"), CELLS, PICTURES, WORD, FOLDERS, DESK, SPANS]
     )
+    shown |= {code for code in SHEETS if f'"{code}"' in tested or f":{code}" in tested}
 
-    assert code in shown or f'"{code}"' in tested or f":{code}" in tested
+    assert set(SHEETS) - shown == set()

@@ -70,6 +70,7 @@ def clone(tmp_path: Path) -> Path:
     return county
 
 
+@pytest.mark.soak
 def test_the_page_on_flags_is_true(clone: Path):
     (listing,) = runnable("flags")
 
@@ -77,6 +78,7 @@ def test_the_page_on_flags_is_true(clone: Path):
     assert (clone / "疑点.csv").read_text("utf-8").startswith("\ufeffflag,village,file,line,amount,message,")
 
 
+@pytest.mark.soak
 def test_the_upgrade_guide_merges_an_edited_schema_and_replaces_it(clone: Path):
     fresh, replacing, merging = runnable("upgrading")
     schema = clone / "schemas/finance.yaml"
@@ -96,6 +98,7 @@ def test_the_upgrade_guide_merges_an_edited_schema_and_replaces_it(clone: Path):
     assert schema.read_text("utf-8") == new
 
 
+@pytest.mark.soak
 def test_the_page_on_schemas_copies_a_built_in_file(tmp_path: Path):
     (copying,) = runnable("schemas.en")
     county = init_county(tmp_path / "county", *QINGXI)
@@ -106,6 +109,7 @@ def test_the_page_on_schemas_copies_a_built_in_file(tmp_path: Path):
     assert runnable("schemas")[0].text == copying.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ["files", "files.en"])
 def test_the_example_of_a_yaml_ledger_is_read(tmp_path: Path, page: str):
     (example,) = runnable(page)
@@ -158,6 +162,7 @@ def test_the_schema_author_s_page_is_true(tmp_path: Path):
     assert slip.strip() in wrong.stdout
 
 
+@pytest.mark.soak
 def test_the_english_guides_to_items_and_themes_are_true(tmp_path: Path):
     reader = Reader(tmp_path)
     founding, *others = runnable("new-item.en")
@@ -180,6 +185,7 @@ def test_the_english_guides_to_items_and_themes_are_true(tmp_path: Path):
     assert reader.run("cunwu check content/qingxi/qingshi/water").returncode == 1
 
 
+@pytest.mark.soak
 def test_the_researcher_s_page_is_true(clone: Path):
     reader = Reader(clone.parent)
     program = "\n".join(block.text for block in blocks_of("python"))

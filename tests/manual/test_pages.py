@@ -97,6 +97,7 @@ def test_every_path_on_the_page_of_architecture_exists():
     assert found
 
 
+@pytest.mark.slow
 def test_the_generated_parts_in_the_repository_are_current():
     # In a new process, as `make docs` is: verbs that ran in this one have changed their click commands.
     code = "from tests.manual.generated import outdated_pages; print(list(outdated_pages()))"
@@ -185,7 +186,8 @@ def languages(page: Parsed) -> set[tuple[str, str]]:
     return {(tag, attributes["lang"]) for tag, attributes in page.tags if "lang" in attributes}
 
 
-@pytest.mark.parametrize("size", [PHONE, pytest.param(DESK, marks=pytest.mark.soak)], ids=["phone", "desk"])
+@pytest.mark.soak
+@pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
 def test_no_page_is_pushed_sideways_and_axe_finds_nothing(manual: Path, browser, size):
     from axe_playwright_python.sync_playwright import Axe
 

@@ -49,6 +49,7 @@ def test_a_subject_has_no_commands_that_are_not_run(page: str):
     assert f"`{PUBLISH}`" in PAGES[page].read_text("utf-8")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("suffix", "village"), [("", "qingshi"), (".en", "en/qingshi")], ids=["zh", "en"])
 def test_the_site_shows_each_example_and_then_its_correction(tmp_path: Path, suffix: str, village: str):
     pages = [page for page in SECTIONS["subjects"] if Path(page).suffix == suffix]

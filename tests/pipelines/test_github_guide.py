@@ -64,6 +64,7 @@ def github(tmp_path: Path) -> Iterator[GitHub]:
         yield github
 
 
+@pytest.mark.soak
 def test_the_guide_leads_from_an_empty_account_to_a_ledger_with_its_receipt(github: GitHub, tmp_path: Path):
     reader = Reader(github, tmp_path)
 

@@ -27,6 +27,7 @@ from tests.support.github.host import PERSONAL_TOKEN, READING_TOKEN, GitHub, run
 from tests.support.once import made_once
 from tests.support.publish.hooked_server import COUNTY, LISTED, HookedServer
 from tests.support.publish.shown_county import AUGUST
+from tests.support.soak import with_soak
 
 LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 SERVER = "generator._internal.server"
@@ -194,7 +195,7 @@ def test_a_job_leaves_lists_only_in_what_the_host_serves(runner: Runner, name: s
     assert list(cache.rglob("sealed.zip"))
 
 
-@pytest.mark.parametrize("name", HOSTS)
+@pytest.mark.parametrize("name", with_soak(HOSTS, "gitlab", "gitea"))
 def test_a_job_that_is_killed_leaves_no_list(runner: Runner, name: str):
     runner.interrupt_at(BEFORE_CACHING, "os.killpg(0, 9)")
 
@@ -206,6 +207,7 @@ def test_a_job_that_is_killed_leaves_no_list(runner: Runner, name: str):
     assert not runner.private.exists()
 
 
+@pytest.mark.soak
 def test_the_temporary_clone_of_a_refused_job_is_deleted_with_what_an_earlier_job_left(runner: Runner):
     assert runner.publish("github") == 0, runner.output
     clone = Repo(runner.checkout)
@@ -223,6 +225,7 @@ def test_the_temporary_clone_of_a_refused_job_is_deleted_with_what_an_earlier_jo
     assert runner.leftovers() == []
 
 
+@pytest.mark.soak
 def test_a_cancelled_gitea_job_cleans_up_without_its_later_steps(runner: Runner):
     waiting = runner.disk.with_name("waiting")
     runner.interrupt_at(BEFORE_CACHING, f"pathlib.Path({str(waiting)!r}).touch(); time.sleep(60)")

@@ -15,6 +15,8 @@ from generator._internal.privacy.redact.clean_pdf import PAGE_LIMIT, clean_pdf
 from generator._internal.privacy.redact.receipt_format import ReceiptRejectedError
 from tests.support.receipts import paper, photograph, scan
 
+pytestmark = pytest.mark.slow
+
 
 def test_the_text_stays_and_all_that_is_not_drawn_goes():
     before = paper("Invoice 12", hidden="SECRET")

@@ -10,6 +10,8 @@ from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.prefilter import is_suspicious, may_block
 from tests.support.privacy.generators import fill
 
+pytestmark = pytest.mark.slow
+
 FILLINGS = 12
 # Kind, heading, text. Where the kind is a family of kinds, any of them will do.
 POSITIVES = r"""
@@ -671,7 +673,6 @@ def test_the_tables_are_long_enough():
     assert len(QUIET) >= 150
 
 
-@pytest.mark.usefixtures("sweep")
 def test_nothing_is_missed_and_nothing_is_false(capsys: pytest.CaptureFixture[str]):
     rng = random.Random(20261122)
     missed: list[str] = []

@@ -19,6 +19,8 @@ from tests.support.hypothesis_examples import scaled
 from tests.support.privacy.generators import citizen, mobile
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 
 def digests(count: int) -> list[str]:
     return [hashlib.sha256(str(number).encode()).hexdigest() for number in range(count)]

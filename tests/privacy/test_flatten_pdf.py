@@ -17,6 +17,8 @@ from generator._internal.privacy.redact.receipt_format import ReceiptRejectedErr
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from tests.support.privacy.generators import citizen
 
+pytestmark = pytest.mark.slow
+
 # A page of 300 by 200 points. The name, and the green square of the scan, lie within RECT.
 PAID, NAME = "BT /F 12 Tf 20 20 Td (Paid 120.50) Tj ET ", "BT /F 12 Tf 110 95 Td (Zhang San) Tj ET "
 CHINESE = f"BT /C 12 Tf 74 95 Td <{'收款人张三'.encode('utf-16-be').hex()}> Tj ET "

@@ -23,10 +23,14 @@ from tests.support.counties import AS_OF, county_at, lean
 from tests.support.git.repositories import Repo, without_hooks
 from tests.support.privacy.text_carriers import CARRIERS
 from tests.support.privacy.verdicts import PASSED, REFUSED, WARNED, Judged, judged_texts
+from tests.support.soak import with_soak
+
+pytestmark = pytest.mark.slow
 
 SEED = 7
 TEXTS = judged_texts()
 EXPECTED = {one.text: one.verdict for one in TEXTS}
+FURTHER_CARRIERS = ("yaml", "mapping", "wrapped markdown", "plain text", "page", "folder name", "sheet name")
 
 
 def verdict_of(leaks: Iterable[Leak]) -> str:
@@ -71,8 +75,7 @@ def test_a_masked_text_has_none_of_its_personal_values_and_passes():
         assert detect(masked) == [], masked
 
 
-@pytest.mark.parametrize("carrier", CARRIERS)
-@pytest.mark.usefixtures("sweep")
+@pytest.mark.parametrize("carrier", with_soak(CARRIERS, *FURTHER_CARRIERS))
 def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_file(repo: Repo, carrier: str):
     texts = [one for one in TEXTS if "/" not in one.text or "name" not in carrier]
     Random(SEED).shuffle(texts)
@@ -99,9 +102,8 @@ def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_file(repo: Rep
 
 
 @pytest.mark.parametrize(
-    "form", ["{}", "Correct October\n\nCorrection-Reason: {}"], ids=["subject", "reason"]
+    "form", with_soak(["{}", "Correct October\n\nCorrection-Reason: {}"], "{}"), ids=["subject", "reason"]
 )
-@pytest.mark.usefixtures("sweep")
 def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_message(
     repo: Repo, tmp_path: Path, form: str
 ):
@@ -157,7 +159,6 @@ def drawn(verdict: str, guard: str) -> tuple[str, Judged]:
 
 @pytest.mark.parametrize("guard", [commit_hook, push_hook, sync, server, request])
 @pytest.mark.parametrize("verdict", [REFUSED, PASSED])
-@pytest.mark.usefixtures("sweep")
 def test_each_guard_acts_on_the_verdict(repo: Repo, guard: Callable[[Repo], bool], verdict: str):
     carrier, one = drawn(verdict, guard.__name__)
     repo.write(*carried(carrier, 0, one.text))

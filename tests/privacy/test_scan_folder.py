@@ -166,6 +166,7 @@ def test_masks_are_compared_over_all_files(tmp_path: Path):
     assert ("z.csv", 2, "电话", None, "masked-mixed") in places(tmp_path)
 
 
+@pytest.mark.slow
 def test_the_sample_county_is_clean():
     for name in ("content", "content_private", "schemas", "site_config"):
         assert list(scan_path(ROOT / name)) == [], name
@@ -286,6 +287,7 @@ def test_records_are_named_as_the_county_names_them(tmp_path: Path):
     ]
 
 
+@pytest.mark.soak
 def test_scanning_texts_imports_no_library_for_other_files():
     program = (
         "import sys, pathlib; from generator._internal.privacy.scan.scan_folder import scan_path;"

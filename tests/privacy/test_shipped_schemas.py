@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -13,6 +12,7 @@ import pytest
 from generator._internal import PACKAGE_FOLDER
 from generator._internal.privacy.scan.shipped_schemas import DIGESTS, is_shipped_schema
 from tests.shipped_schemas import clean_digests, listed_digests, shipped_schemas
+from tests.support.copies import copy_whole
 from tests.support.git.repositories import Repo
 from tests.support.privacy.generators import mobile
 
@@ -20,6 +20,7 @@ FINANCE = "schemas/finance.yaml"
 ADDED = f"# 联系电话{mobile(Random(23))}\n".encode()
 
 
+@pytest.mark.slow
 def test_the_listed_schemas_are_those_that_a_scan_finds_clean():
     listed = DIGESTS.read_text("utf-8").splitlines()
 
@@ -41,7 +42,7 @@ def test_regenerating_the_list_does_not_excuse_a_schema_with_a_leak():
 @pytest.mark.parametrize("options", [["--staged"], ["--exclude", "generator"]])
 def test_a_schema_edited_in_the_program_s_own_checkout_is_scanned(tmp_path: Path, options: list[str]):
     checkout = Repo(tmp_path)
-    shutil.copytree(PACKAGE_FOLDER, tmp_path / "generator")
+    copy_whole(PACKAGE_FOLDER, tmp_path / "generator")
     checkout.git("add", checkout.write(FINANCE, shipped_schemas()[FINANCE] + ADDED))
 
     # Python's -m prefers the package in the current folder to the installed one.

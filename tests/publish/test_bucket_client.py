@@ -160,6 +160,7 @@ def test_a_run_that_is_broken_off_leaves_whole_pages_and_is_gone_on_with(
     assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
 
 
+@pytest.mark.soak
 def test_a_service_that_no_longer_answers_is_given_up_on_with_every_page_whole(
     release: Path, store: Store, failing: Any
 ):
@@ -178,6 +179,7 @@ def test_a_service_that_no_longer_answers_is_given_up_on_with_every_page_whole(
     assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
 
 
+@pytest.mark.soak
 def test_a_service_that_answers_slowly_is_waited_for(release: Path, store: Store, failing: Any):
     def slowly(command: str, path: str, number: int) -> int:
         time.sleep(0.1)

@@ -102,6 +102,7 @@ class Pipeline(HookedServer):
         }
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("host", ["github", "gitea"])
 def test_the_bucket_equals_the_release_after_every_step(tmp_path: Path, store: Store, failing, host: str):
     front = failing(lambda method, path, count: 0)
@@ -138,6 +139,7 @@ def test_the_bucket_equals_the_release_after_every_step(tmp_path: Path, store: S
     assert NAME not in county.green_site()
 
 
+@pytest.mark.soak
 def test_wrong_keys_log_nothing_and_the_next_run_finishes_half_an_upload(
     tmp_path: Path, store: Store, failing
 ):

@@ -101,6 +101,7 @@ def test_an_index_that_was_one_is_distinguished_and_no_object_is_sent_again(coun
     assert (again.put, again.gone, again.same) == (0, 0, 12)
 
 
+@pytest.mark.soak
 def test_telling_an_index_apart_can_be_broken_off_anywhere(county: County, store: Store, failing: Any):
     release = county.release()
     brought(release, store)
@@ -122,6 +123,7 @@ def test_telling_an_index_apart_can_be_broken_off_anywhere(county: County, store
     assert held(store) == site_in(release)
 
 
+@pytest.mark.soak
 def test_a_run_that_is_broken_off_goes_on_with_the_villages_that_are_left(
     county: County, store: Store, failing: Any
 ):

@@ -7,8 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.copies import copy_whole
 from tests.support.publish.shown_county import AUGUST, HEAD, LINE, REGISTER, VILLAGE, ShownCounty
 from tests.support.sample import ROOT
+
+pytestmark = pytest.mark.slow
 
 OPENING = "001,2026-{month}-01,,结转,村委会,银行,上月结转,,,,\n"
 SEPTEMBER = f"{HEAD}{OPENING.format(month='09')}002,2026-09-03,记-001,买树苗,村委会,银行,维修养护,,70.00,,\n"
@@ -48,7 +51,7 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def county(made: Path, tmp_path: Path) -> ShownCounty:
-    shutil.copytree(made, tmp_path, symlinks=True, dirs_exist_ok=True)
+    copy_whole(made, tmp_path)
     return ShownCounty(tmp_path)
 
 
@@ -134,6 +137,7 @@ def test_a_corrected_ledger_does_not_hide_what_a_second_one_adds_to_the_statemen
     assert published(county) == [("2026-08.csv", "改动", "300.00"), ("2026Q3.csv", "改动", "20.00")]
 
 
+@pytest.mark.soak
 def test_a_statement_among_the_ledgers_is_published_and_corrected_as_a_statement(county: ShownCounty):
     files = (f"{VILLAGE}/finance_summary/2025Q1.csv", f"{VILLAGE}/finance/2026Q1.csv")
     for spent in (300, 400):

@@ -10,6 +10,8 @@ from tests.support.publish.hooked_server import COUNTY, POSTED_LIST
 from tests.support.publish.listed_county import RAISED, county_with_list
 from tests.support.publish.shown_county import LIST, REGISTER, ShownCounty
 
+pytestmark = pytest.mark.slow
+
 ONLINE_LIST = POSTED_LIST.replace("村委会公开栏", "仅网上公示")
 CORRECTIONS = "../en/qingshi/corrections/index.html"
 
@@ -33,6 +35,7 @@ def test_a_display_that_ends_early_is_described_without_a_guess_at_its_reason(co
     assert "On display online from" in county.served("../en/qingshi/subsidy/2026Q2--elderly/index.html")
 
 
+@pytest.mark.soak
 def test_the_changed_total_of_a_list_is_named_in_english(county: ShownCounty):
     county.write(LIST, RAISED)
     county.run("privacy", "seal")

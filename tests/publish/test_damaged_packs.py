@@ -16,6 +16,8 @@ from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.publish.places import LEDGER, Place
 
+pytestmark = pytest.mark.slow
+
 VERBS = ("check", "build", "diff", "verify", "publish")
 PACK, INDEX = "objects/pack/pack-*.pack", "objects/pack/pack-*.idx"
 MANY = "objects/pack/multi-pack-index"
@@ -63,19 +65,20 @@ def damage_object(repo: Repo, name: str) -> None:
     flipped(repo, PACK, int(start) + int(length) // 2)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("damage", "pattern", "advice", "verbs"),
     [
         pytest.param(cut, PACK, FETCH, VERBS, id="pack-cut"),
-        pytest.param(lost, PACK, FETCH, ("check", "publish"), id="pack-lost", marks=pytest.mark.soak),
-        pytest.param(cut, INDEX, FETCH, ("diff", "publish"), id="idx-cut", marks=pytest.mark.soak),
+        pytest.param(lost, PACK, FETCH, ("check", "publish"), id="pack-lost"),
+        pytest.param(cut, INDEX, FETCH, ("diff", "publish"), id="idx-cut"),
         pytest.param(lost, INDEX, FETCH, VERBS, id="idx-lost"),
         pytest.param(lost, "packed-refs", FETCH, VERBS, id="refs-lost"),
-        pytest.param(lost, "HEAD", FETCH, VERBS, id="head-lost", marks=pytest.mark.soak),
+        pytest.param(lost, "HEAD", FETCH, VERBS, id="head-lost"),
         pytest.param(flipped, MANY, DELETE, VERBS, id="multi-pack-index"),
         pytest.param(flipped, "index", RESET, ("build", "diff", "publish"), id="staging-area"),
-        pytest.param(damage_object, "HEAD", FETCH, VERBS, id="last-commit", marks=pytest.mark.soak),
-        pytest.param(damage_object, "HEAD~2", FETCH, ("verify",), id="commit-before", marks=pytest.mark.soak),
+        pytest.param(damage_object, "HEAD", FETCH, VERBS, id="last-commit"),
+        pytest.param(damage_object, "HEAD~2", FETCH, ("verify",), id="commit-before"),
         pytest.param(damage_object, f"HEAD~1:{LEDGER}", FETCH, ("diff", "verify"), id="record-before"),
     ],
 )

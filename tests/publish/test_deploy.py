@@ -30,6 +30,8 @@ from tests.support.publish.hooked_server import COUNTY, NEIGHBOUR, HookedServer
 from tests.support.publish.machines import small_disk
 from tests.support.publish.shown_county import AUGUST
 
+pytestmark = pytest.mark.slow
+
 MONTH, OLD, NEW = "qingshi/finance/2026-08/index.html", "维修水渠", "维修东渠"
 STEPS = "generator._internal.server.deploy_county"
 VERBS = "generator._internal.commands.server.deploy"
@@ -94,6 +96,7 @@ def test_a_correction_is_served_and_logged_once(county, capsys):
     assert told(capsys) is Outcome.PUBLISHED
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("is_pipeline", [False, True])
 @pytest.mark.parametrize("checkout", ["-b draft", "-b draft --track origin/main", "--detach"])
 def test_a_draft_is_not_pushed_to_the_main_branch(county, capsys, checkout: str, is_pipeline: bool):
@@ -128,6 +131,7 @@ def test_a_pipeline_without_a_branch_pushes_its_log_and_says_so(county, capsys):
     assert county.is_logged() and "已推送到 origin 的 main 分支" in capsys.readouterr().out
 
 
+@pytest.mark.soak
 def test_the_main_branch_may_have_another_name_in_a_clone(county):
     county.git("branch", "--quiet", "--set-upstream-to", "origin/main")
     county.git("branch", "--move", "master")
@@ -155,6 +159,7 @@ def test_the_audit_site_follows_the_public_page_and_cannot_keep_it_back(county, 
     assert is_audited()
 
 
+@pytest.mark.soak
 def test_a_publication_leaves_no_village_for_the_next_to_build(county, capsys):
     county.correct()
     county.deploy()
@@ -192,6 +197,7 @@ def test_broken_settings_stop_everything(county, capsys):
     assert OLD in county.page(MONTH) and told(capsys) is Outcome.NOT_PUBLISHED
 
 
+@pytest.mark.soak
 def test_a_village_that_keeps_its_former_pages_fails_only_the_night(county, capsys):
     county.edit(f"{NEIGHBOUR}/village.yaml", "slug: zhuyuan", "slug: [")
     county.correct()
@@ -221,6 +227,7 @@ def test_an_error_is_told_by_its_side_of_the_switch(county, capsys, monkeypatch,
     assert county.is_logged()
 
 
+@pytest.mark.soak
 def test_a_full_disk_leaves_the_site_until_there_is_room(county, capsys, tmp_path):
     county.correct()
     with small_disk(tmp_path / "disk", "24m"):
@@ -275,6 +282,7 @@ def test_the_night_repairs_a_damaged_page_and_raises_the_alarm(county):
     assert OLD in county.page(MONTH)
 
 
+@pytest.mark.soak
 def test_a_cut_log_does_not_end_a_rollback(county):
     county.correct()
     county.deploy()
@@ -317,6 +325,7 @@ def test_a_cut_line_that_the_repository_lacks_is_not_replaced(county):
     assert county.page(LOG) == cut and not county.git("status", "--porcelain")
 
 
+@pytest.mark.soak
 def test_of_two_at_once_one_publishes_and_the_other_finds_it_done(county):
     county.correct()
     with file_lock(county.root / ".git/cunwu.lock", print):
@@ -382,6 +391,7 @@ def test_the_last_status_line_decides_and_sentences_only_without_one(lines, outc
     assert read_outcome(lines) is outcome
 
 
+@pytest.mark.soak
 def test_a_pipeline_names_the_rules_that_it_cannot_enforce(county, capsys):
     county.append("site_config/county.yaml", "sign_off: required\ncommit_signatures: required\n")
     (county.root / "site_config/people.yaml").write_text("keepers: [{name: a, role: 管理员}]\n", "utf-8")
@@ -403,6 +413,7 @@ def test_a_failed_backup_is_read_beside_the_outcome(line: str, has_failed: bool)
     assert (read_outcome(output), lacks_backup(output)) == (Outcome.PUBLISHED, has_failed)
 
 
+@pytest.mark.soak
 def test_a_code_host_makes_no_red_flags_and_a_server_tells_of_their_crash(county, capsys, monkeypatch):
     monkeypatch.setattr("generator._internal.audit.site.worklist.examine", lambda _books: 1 / 0)
     county.correct()

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tests.support.languages import speak
 from tests.support.pages.parsing import Parsed
 from tests.support.publish.shown_county import AUGUST, ShownCounty
 
 
+@pytest.mark.soak
 def test_a_township_lists_corrections_in_the_language_of_its_page(tmp_path: Path):
     county = ShownCounty(tmp_path)
     county.begin()

@@ -12,6 +12,8 @@ from generator._internal.publish.private_pages import files_with_persons
 from tests.support.cli import chinese_in
 from tests.support.english_county import ELECTION, LEDGER, PAYEES, VILLAGE, EnglishCounty
 
+pytestmark = pytest.mark.slow
+
 OCTOBER = f"{VILLAGE}/finance/2026-10.csv"
 CORRECTED = LEDGER.replace("3200", "2300")
 
@@ -82,6 +84,7 @@ def test_commit_subjects_follow_the_county_and_not_the_user(online: EnglishCount
     assert chinese_in(subjects) == []
 
 
+@pytest.mark.soak
 def test_a_correction_without_a_reason_is_committed_with_a_reminder(hooked: EnglishCounty):
     hooked.write(OCTOBER, CORRECTED)
 

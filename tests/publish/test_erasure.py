@@ -17,6 +17,8 @@ from tests.support.publish.buckets import Store
 from tests.support.publish.erasure import LEDGER, NAME, NAMED, PLAIN, Server, holders, open_server
 from tests.support.publish.machines import ssh_server
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def erased(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:

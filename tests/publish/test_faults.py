@@ -18,6 +18,8 @@ from tests.support.git.repositories import Repo
 from tests.support.publish.machines import small_disk, ssh_server, wait_for_calls
 from tests.support.publish.places import LEDGER, PROGRAM, Place, kill_at, seconds_of
 
+pytestmark = pytest.mark.slow
+
 # One chance, the same in every run, in `make test`; many in the soak.
 TURNS = [pytest.param(2, id="few"), pytest.param(12, id="many", marks=pytest.mark.soak)]
 
@@ -120,6 +122,7 @@ def test_a_target_that_may_only_be_read_publishes_nothing_and_says_so(place: Pla
         assert (place.root / LOG).read_bytes() == log
 
 
+@pytest.mark.soak
 def test_the_second_of_two_publishers_waits_and_says_so(place: Place):
     command = [PROGRAM, "publish", str(place.www), "--root", str(place.root)]
     with file_lock(place.www / LOCK, lambda process: None):
@@ -181,6 +184,7 @@ def manifest_root(place: Place) -> str:
     return manifest.root
 
 
+@pytest.mark.soak
 def test_a_newer_schema_leaves_the_periods_before_it_as_they_were(place: Place):
     assert place.publish().returncode == 0
     page = place.server.get("/xi/finance/2026-01/index.html").body

@@ -14,6 +14,8 @@ from tests.support.git.repositories import Repo
 from tests.support.privacy.purging import DONE, run
 from tests.support.publish.published import LEDGER, served, shown_in, verified
 
+pytestmark = pytest.mark.slow
+
 JANUARY = LEDGER.replace("-02", "-01")
 PAGE, DOWNLOAD = "xi/finance/2026-02/index.html", "xi/data/finance-2026-02.csv"
 TYPO = ("320.50", "32O.50")

@@ -16,6 +16,8 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from tests.support.cli import cunwu
 
+pytestmark = pytest.mark.slow
+
 # What moves a name: between two of these nobody outside sees a difference.
 _MOVES = frozenset(("os.rename", "os.symlink", "os.remove", "os.rmdir", "shutil.rmtree"))
 _ALL = _MOVES | {"os.link", "os.mkdir", "open"}

@@ -72,6 +72,7 @@ def test_a_damaged_line_gets_the_same_verdict_in_pieces_as_whole(turns: int):
             assert said(read_long_line(damaged, 0, len(damaged), 200)) == said(whole), damaged
 
 
+@pytest.mark.soak
 def test_a_long_line_is_read_in_less_memory_than_half_of_its_size():
     log = first_line(300, 40).line() + b"\n"
 
@@ -125,6 +126,7 @@ def test_every_fault_is_found_among_more_villages_than_are_held_at_a_time():
     ]
 
 
+@pytest.mark.soak
 def test_a_further_village_costs_a_verification_less_than_three_kilobytes():
     def peak(villages: int) -> int:
         site = MadeUpSite(villages)
@@ -160,6 +162,7 @@ def test_a_committed_version_costs_a_verification_less_than_forty_bytes(tmp_path
     assert sum(trace.size for trace in held.traces) < 2000 * 40
 
 
+@pytest.mark.soak
 def test_git_does_not_keep_a_whole_history_in_memory_while_it_is_read(tmp_path: Path):
     commit_packed(tmp_path, [bytes([number]) * 1_000_000 for number in range(60)])
     children = Path("/proc/thread-self/children")

@@ -9,6 +9,8 @@ import pytest
 from tests.support.cli import cunwu
 from tests.support.publish.shown_county import AUGUST, ShownCounty
 
+pytestmark = pytest.mark.slow
+
 MAPPINGS = "content/qingxi/qingshi/mappings.yaml"
 PAGE = "finance/2026-08/index.html"
 
@@ -53,6 +55,7 @@ def test_a_broken_or_emptied_mapping_leaves_the_published_table_online(county: S
         assert county.told() == []
 
 
+@pytest.mark.soak
 def test_the_diff_reads_a_broken_mapping_as_the_last_readable_one_before_it(county: ShownCounty):
     readable = (county.root / MAPPINGS).read_text("utf-8")
     county.write(MAPPINGS, "finance: [")

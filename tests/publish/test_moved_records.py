@@ -8,10 +8,13 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.copies import copy_whole
 from tests.support.git.repositories import left_alone
 from tests.support.publish.listed_county import RAISED, amounts, county_with_list
 from tests.support.publish.shown_county import AUGUST, HEAD, LINE, LIST, REGISTER, VILLAGE, ShownCounty
 from tests.support.sample import ROOT
+
+pytestmark = pytest.mark.slow
 
 JULY, SEPTEMBER = f"{VILLAGE}/finance/2026-07.csv", f"{VILLAGE}/finance/2026-09.csv"
 # August closes with 49000.00.
@@ -35,7 +38,7 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def county(made: Path, tmp_path: Path) -> ShownCounty:
-    shutil.copytree(made, tmp_path, symlinks=True, dirs_exist_ok=True)
+    copy_whole(made, tmp_path)
     return ShownCounty(tmp_path)
 
 

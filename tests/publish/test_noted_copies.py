@@ -29,6 +29,8 @@ from tests.support.publish.machines import ssh_server
 from tests.support.publish.shown_county import ShownCounty
 from tests.support.web_answers import answering
 
+pytestmark = pytest.mark.slow
+
 SECRET = "made-up-secret"
 BRANCH = KnownMirror(branch="pages")
 
@@ -86,6 +88,7 @@ def test_the_night_takes_an_expired_list_out_of_every_copy(county, store, tmp_pa
     assert store.site() == release_files(county.www) == release_files(tmp_path / "far")
 
 
+@pytest.mark.soak
 def test_a_refused_commit_with_broken_settings_does_not_stop_a_copy(county, store):
     note_mirror(county.www, bucket_of(store), 1)
     county.append(COUNTY, "title: [\n")
@@ -118,6 +121,7 @@ def test_any_other_branch_gets_the_site_without_its_lists(county):
     assert county.git("rev-list", "--count", "pages") == "2"
 
 
+@pytest.mark.soak
 def test_forget_is_remembered(county):
     county.run("rollback", county.www)
     update(county, KnownMirror(branch="pages", forgets=True))
@@ -127,6 +131,7 @@ def test_forget_is_remembered(county):
     assert branch_has_names(county) and county.git("rev-list", "--count", "pages") == "1"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("night", "code"), [("0", 0), ("1", 1)])
 def test_a_copy_that_fails_is_named_and_stops_neither_the_site_nor_the_next_copy(county, store, night, code):
     note_mirror(county.www, KnownMirror(bucket="s3://gone", endpoint=store.service), 2)
@@ -152,6 +157,7 @@ def test_a_deleted_branch_or_folder_is_reported_and_not_made_again(county, tmp_p
     assert not county.git("branch", "--list", "pages") and not (tmp_path / "far").exists()
 
 
+@pytest.mark.soak
 def test_the_next_run_finishes_a_first_upload_that_failed_halfway(county, store, failing):
     front = failing(lambda method, path, count: 403 if count == 30 else 0)
 
@@ -229,6 +235,7 @@ def test_a_token_in_the_address_of_a_remote_is_not_printed(county):
     assert SECRET not in warning + listing
 
 
+@pytest.mark.soak
 def test_a_remote_that_never_answers_does_not_stop_the_next_copy(county, monkeypatch):
     monkeypatch.setattr(copy_to_branch, "_PROBE_SECONDS", 1)
     with socket.create_server(("127.0.0.1", 0)) as silent:
@@ -239,6 +246,7 @@ def test_a_remote_that_never_answers_does_not_stop_the_next_copy(county, monkeyp
     assert "没有回应" in warning and branch_has_names(county)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("step", "timeouts"), [(":", 1), ("echo working", 0)])
 def test_a_slow_push_is_given_up_only_if_it_is_silent(county, tmp_path, monkeypatch, step, timeouts):
     monkeypatch.setattr(copy_to_branch, "_SILENT_SECONDS", 3)

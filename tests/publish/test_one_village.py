@@ -34,6 +34,8 @@ from tests.support.git.repositories import Repo
 from tests.support.publish.places import LEDGER, build
 from tests.support.sample import lean_sample
 
+pytestmark = pytest.mark.slow
+
 NOW = datetime(2026, 3, 5, 12, tzinfo=UTC)
 SITE = Manifest({}, facts={"as_of": "2026-03-05", "engine": "1"})
 PAGE = "xi/subsidy/2026Q1/index.html"

@@ -13,6 +13,8 @@ from tests.support.cli import cunwu
 from tests.support.once import as_first_made
 from tests.support.publish.shown_county import AUGUST, LEDGER, REGISTER, SETTINGS, VILLAGE, ShownCounty
 
+pytestmark = pytest.mark.slow
+
 UNSCANNED = "没有查过的话"
 RULES, NEW_RULES = (f"{VILLAGE}/village_rules/{year}.yaml" for year in (2025, 2026))
 SHORT_RULES = "条款:\n  - 爱护公物。\n"
@@ -57,9 +59,8 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> County:
     return County(as_first_made(tmp_path_factory, _publish))
 
 
-@pytest.mark.parametrize(
-    "method", ["by hand", *(pytest.param(name, marks=pytest.mark.soak) for name in ("pipeline", "server"))]
-)
+@pytest.mark.soak
+@pytest.mark.parametrize("method", ["by hand", "pipeline", "server"])
 def test_other_records_are_published_before_and_after_the_deletion(county: County, method: str):
     for file in (RULES, NEW_RULES, *(f"{folder}/copy.yaml" for folder in STRAY_FOLDERS)):
         county.write(file, LONG_RULES)
@@ -79,6 +80,7 @@ def test_other_records_are_published_before_and_after_the_deletion(county: Count
     county.run("verify", county.www / "current", "--all")
 
 
+@pytest.mark.soak
 def test_an_oversized_register_or_new_table_is_not_a_correction_or_a_rewritten_history(county: County):
     september = f"{VILLAGE}/finance/2026-09.csv"
     county.write(september, LEDGER + UNSCANNED * 2_000_000)
@@ -95,6 +97,7 @@ def test_an_oversized_register_or_new_table_is_not_a_correction_or_a_rewritten_h
     assert county.told() == []
 
 
+@pytest.mark.soak
 def test_a_custom_page_is_published_without_its_oversized_download(county: County):
     county.write("mkdocs.yml", "site_name: 示范县\nplugins: [cunwu]\nnav: [about.md]\n")
     county.write("docs/about.md", "# 本县简介\n\n[下载](files/copy.yaml)\n")

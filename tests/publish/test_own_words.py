@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from frictionless import validate
 
 from tests.support.publish.shown_county import AUGUST, ShownCounty
+
+pytestmark = pytest.mark.slow
 
 WORDS = "content/qingxi/qingshi/words.csv"
 PAGE = "finance/2026-08/index.html"

@@ -19,6 +19,8 @@ from generator.cli import verbs
 from tests.support.counties import ROOT, county_at, lean
 from tests.support.git.recording import Records
 
+pytestmark = pytest.mark.slow
+
 LISTS = {"subsidy", "welfare_list"}
 ON_DISPLAY = date(2026, 1, 15)
 LIST = "content_private/dong/xi/subsidy/2025Q4--elderly"

@@ -14,6 +14,7 @@ from tests.support.git.repositories import Repo, left_alone, without_hooks
 from tests.support.publish.shown_county import AUGUST, REGISTER, ShownCounty
 
 
+@pytest.mark.soak
 def test_two_pushes_that_go_out_together_keep_each_its_own_account(tmp_path: Path):
     county, store = ShownCounty(tmp_path), tmp_path / "county.git"
     county.begin()
@@ -45,6 +46,7 @@ def test_two_pushes_that_go_out_together_keep_each_its_own_account(tmp_path: Pat
     assert len(county.last_line()) <= 1_000
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_a_key_counts_only_if_it_was_allowed_before(tmp_path: Path):
     repo = Repo(tmp_path / "county")
     (known, by_known), (brought, by_brought) = key_at(tmp_path / "known"), key_at(tmp_path / "brought")

@@ -39,6 +39,8 @@ from tests.support.receipts import county_with_store, kept, named_in_ledger, pap
 from tests.support.soak import with_soak
 from tests.support.web import served
 
+pytestmark = pytest.mark.slow
+
 
 def git(root: Path, *arguments: str) -> str:
     environment = {
@@ -369,6 +371,7 @@ def test_a_site_that_was_touched_after_the_build_is_not_published(copy: Path):
     assert (root / LOG).read_bytes() == lines
 
 
+@pytest.mark.soak
 def test_a_page_is_read_once_to_be_copied_checked_and_scanned(copy: Path):
     program = """import os, sys
 from generator.cli import main
@@ -385,7 +388,10 @@ main()"""
     assert [path.name for path in (copy / "new/current/xi").glob("index.*")] == ["index.html"]
 
 
-@pytest.mark.parametrize(("told", "held_bytes"), [("清单", 10**7), ("手机号", 10**7), ("手机号", 0)])
+@pytest.mark.parametrize(
+    ("told", "held_bytes"),
+    [("清单", 10**7), pytest.param("手机号", 10**7, marks=pytest.mark.soak), ("手机号", 0)],
+)
 def test_a_fault_in_one_of_many_villages_is_found_whichever_process_looks(
     copy: Path, monkeypatch: pytest.MonkeyPatch, told: str, held_bytes: int
 ):

@@ -11,6 +11,8 @@ from generator._internal.server.mirrors.copy_release import put_on_branch
 from tests.support.git.repositories import Repo
 from tests.support.publish.released import County
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def repo(tmp_path: Path) -> Repo:
@@ -97,6 +99,7 @@ def test_an_object_that_git_has_lost_is_hashed_anew(repo: Repo, county: County, 
     assert branched(repo, release) == shown(release)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("kept", ["", "[]", '{"qingshi": 1}', "{"])
 def test_a_note_of_what_git_calls_a_village_that_cannot_be_read_is_written_anew(
     repo: Repo, county: County, kept: str

@@ -9,6 +9,9 @@ import pytest
 from generator._internal.publish.storage.release_folders import files_below
 from tests.support.english_county import VILLAGE, EnglishCounty
 from tests.support.git.repositories import allow, make_key
+from tests.support.soak import with_soak
+
+pytestmark = pytest.mark.slow
 
 ALLOWED = "site_config/allowed_signers"
 NAME = "Harold Pemberton"
@@ -54,8 +57,8 @@ def files_with(site: Path, text: str) -> set[str]:
 @pytest.mark.parametrize(
     ("file_name", "payee", "is_removed"),
     [
-        ("2026-10 cash.csv", NAME, False),
-        ("2026年10月现金日记账（终稿）.csv", NAME, True),
+        pytest.param("2026-10 cash.csv", NAME, False, marks=pytest.mark.soak),
+        pytest.param("2026年10月现金日记账（终稿）.csv", NAME, True, marks=pytest.mark.soak),
         ("2026-10 吴春梅大病救助专户.csv", "吴春梅", False),
     ],
     ids=["edited", "other words, removed", "edited and renamed"],
@@ -73,7 +76,7 @@ def test_a_purge_explains_a_second_ledger(
     assert files_with(publish(county), payee) == set()
 
 
-@pytest.mark.parametrize("day", ["2026-09-20", "2026年9月20日"])
+@pytest.mark.parametrize("day", with_soak(["2026-09-20", "2026年9月20日"], "2026-09-20"))
 def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: EnglishCounty, day: str):
     county.write(f"{VILLAGE}/meeting/{day}--edith-crowther-leukaemia.yaml", MEETING)
     signing = add_signer(county)

@@ -22,6 +22,8 @@ from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo, allow, make_key
 from tests.support.publish.hooked_server import NEIGHBOUR, HookedServer
 
+pytestmark = pytest.mark.slow
+
 FIRST, SECOND = "赵德柱", "钱守仁"
 LEDGER = f"{NEIGHBOUR}/finance/2026-08.csv"
 SERVED = "仍能按编号取到"

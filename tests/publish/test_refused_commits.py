@@ -23,6 +23,8 @@ from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
 from tests.support.publish.shown_county import LIST, PERSONS, REGISTER
 
+pytestmark = pytest.mark.slow
+
 ROADS = {"staged": ("CI", "CUNWU_STAGED"), "gitea": ("CI",), "server": ("CUNWU_RECEIVED",)}
 EARLIER, LATER = (f"qingshi/subsidy/{quarter}--elderly/index.html" for quarter in ("2026Q2", "2026Q1"))
 LEDGER, PAGE = f"{NEIGHBOUR}/finance/2026-08.csv", "zhuyuan/finance/2026-08/index.html"
@@ -145,6 +147,7 @@ def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: H
     assert county.shows() == (False, True, True) and county.is_uncorrected()
 
 
+@pytest.mark.soak
 def test_a_site_beyond_the_county_s_limit_is_refused_before_it_is_logged(county: Host):
     # In three languages, the site has more than 1 MB.
     county.append(COUNTY, "size_limit_mb: 1\nlanguages: [zh-Hans, zh-Hant, en]\n")
@@ -192,6 +195,7 @@ def test_a_list_expires_on_a_site_that_is_beyond_its_host_s_limit(county: Host):
     assert (county.work / PROBLEMS_NOTE).is_file()
 
 
+@pytest.mark.soak
 def test_a_run_that_reaches_the_lists_but_not_the_receipts_is_red(county: Host, monkeypatch):
     # Only from the county's clone, where receipts are fetched, does the address lead nowhere.
     detour = county.folder / "detour"
@@ -203,6 +207,7 @@ def test_a_run_that_reaches_the_lists_but_not_the_receipts_is_red(county: Host, 
     assert "取不到名单的仓库" in county.deploy("staged", 2, 1)
 
 
+@pytest.mark.soak
 def test_a_code_host_deploys_from_the_first_expiry_on(county: Host):
     FAULTS["number"](county)
     county.send()

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 import yaml
 
 from generator._internal.model.shown_records import NAME, read_shown
 from tests.support.cli import cunwu
 from tests.support.sample import lean_sample
+
+pytestmark = pytest.mark.slow
 
 RESULT = "distribution/2025.yaml"
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from generator._internal.config.county_config import load_config
 from generator._internal.publish.releases.release_sources import (
     is_unchanged_since_rollback,
@@ -11,6 +13,8 @@ from generator._internal.publish.releases.release_sources import (
 )
 from tests.support.counties import changed, county_at
 from tests.support.git.repositories import Repo
+
+pytestmark = pytest.mark.slow
 
 LOCK = "site_config/engine.lock"
 

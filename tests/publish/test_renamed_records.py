@@ -5,7 +5,6 @@ from __future__ import annotations
 import hashlib
 import json
 import shlex
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -14,10 +13,13 @@ import pytest
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.records.shown_files import ShownFiles
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.git.repositories import Repo
 from tests.support.privacy.files import workbook
 from tests.support.privacy.purging import DONE, run
 from tests.support.publish.shown_county import AUGUST, LEDGER, VILLAGE, ShownCounty
+
+pytestmark = pytest.mark.slow
 
 WORDS = "阿宝整理"
 FREE = f"{VILLAGE}/finance/2026年8月 {WORDS}.csv"
@@ -32,7 +34,7 @@ def first(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def county(first: Path, tmp_path: Path) -> ShownCounty:
-    return ShownCounty(shutil.copytree(first, tmp_path / "copy", symlinks=True))
+    return ShownCounty(copy_whole(first, tmp_path / "copy"))
 
 
 def kinds(county: ShownCounty) -> list[str]:
@@ -138,6 +140,7 @@ DOCUMENTS = {
 }
 
 
+@pytest.mark.soak
 def test_documents_of_each_format_are_corrected_converted_and_purged(county: ShownCounty):
     for name, category in (("village_rules", "rules"), ("election", "election")):
         county.git("checkout", county.git("rev-list", "--max-parents=0", "HEAD"), f"schemas/{name}.yaml")
@@ -272,6 +275,7 @@ def test_a_shown_table_counts_as_shown_in_another_folder(county: ShownCounty):
     assert not shown.has(AUGUST.replace("qingshi", "zhuyuan"), digest)
 
 
+@pytest.mark.soak
 def test_a_further_book_has_its_own_history_and_leaves_the_first_alone(county: ShownCounty):
     path = f"{VILLAGE}/finance/2026年8月二组 {WORDS}.csv"
     book = "日期,摘要,收入,支出,余额\n2026-08-01,期初,,,3000\n2026-08-03,付维修款,,80,\n"

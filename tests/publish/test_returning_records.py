@@ -11,6 +11,8 @@ from tests.support.publish.hooked_server import POSTED_LIST
 from tests.support.publish.listed_county import RAISED, amounts, county_with_list
 from tests.support.publish.shown_county import AUGUST, LIST, PERSONS, VILLAGE, ShownCounty
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_list_that_is_withheld_and_sealed_again_is_reported_with_the_difference(tmp_path):
     county = county_with_list(tmp_path)

@@ -21,6 +21,8 @@ from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, POSTED_LIST, HookedServer
 from tests.support.publish.shown_county import PERSONS, REGISTER
 
+pytestmark = pytest.mark.slow
+
 ROWS = "content/qingxi/qingshi/subsidy/2026Q2--elderly.csv"
 SEAL = ROWS.replace(".csv", ".sealed.yaml")
 JOINER = "向某丙"
@@ -87,6 +89,7 @@ def test_a_request_changes_nothing_until_it_is_merged(county: Pipeline):
     assert LISTED[0] not in county.text()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("is_named", [True, False])
 def test_a_shallow_checkout_of_the_lists_is_deepened(county: Pipeline, is_named: bool):
     county.propose_correction()
@@ -114,6 +117,7 @@ def test_a_name_purged_from_the_superseded_version_leaves_the_site(county: Pipel
     assert JOINER not in county.text()
 
 
+@pytest.mark.soak
 def test_a_list_without_a_commitment_stays_if_only_the_log_has_it(county: Pipeline):
     (county.root / SEAL).unlink()
     county.deploy()
@@ -153,6 +157,7 @@ def test_a_list_merged_after_its_last_day_stays_closed_until_somebody_opens_it(c
     assert county.advice() == [command]
 
 
+@pytest.mark.soak
 def test_a_paper_posting_keeps_its_registered_days(county: Pipeline):
     county.edit(REGISTER, "仅网上公示", "村委会公开栏")
 

@@ -27,6 +27,8 @@ from tests.support.publish.published import (
     verified,
 )
 
+pytestmark = pytest.mark.slow
+
 SEAL = "xi/data/subsidy-2025q4-elderly.sealed.yaml"
 
 

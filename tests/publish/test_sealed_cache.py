@@ -36,6 +36,8 @@ from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, HookedServer
 from tests.support.publish.shown_county import AUGUST, HEAD, LEDGER, LIST, VILLAGE
 
+pytestmark = pytest.mark.slow
+
 CACHE = ("site", "build/state")
 PAGE, PART = "qingshi/finance/2026-08/index.html", "qingshi/manifest.json"
 OTHER = f"{NEIGHBOUR}/finance/2026-08.csv"
@@ -359,6 +361,7 @@ def test_a_pack_stays_closed_without_the_village_s_lists(pipeline, tmp_path):
     assert pages(tmp_path) == {}
 
 
+@pytest.mark.soak
 def test_a_second_language_is_packed_and_a_receipt_is_cached_beside_the_pack(pipeline, tmp_path):
     pipeline.append(COUNTY, "languages: [zh-Hans, en]\nreceipts: ../private/receipts\n")
     Image.new("RGB", (600, 400), "white").save(tmp_path / "photo.jpg")
@@ -378,6 +381,7 @@ def test_a_second_language_is_packed_and_a_receipt_is_cached_beside_the_pack(pip
     assert pages(tmp_path).keys() & {f"en/{PAGE}", receipt} == {f"en/{PAGE}"}
 
 
+@pytest.mark.soak
 def test_a_runner_that_serves_the_site_packs_the_lists_alone(pipeline):
     pipeline.variables = ("CI",)
     pipeline.edit(AUGUST, "1000.00", "900.00")

@@ -15,6 +15,7 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.publish.verify.verify_folder import reader_of
 from generator._internal.publish.verify.verify_site import verify_shown
+from tests.support.copies import copy_whole
 from tests.support.publish.shown_county import (
     AUGUST,
     HEAD,
@@ -25,6 +26,8 @@ from tests.support.publish.shown_county import (
     VILLAGE,
     ShownCounty,
 )
+
+pytestmark = pytest.mark.slow
 
 SCHEMA, SETTINGS = "schemas/finance.yaml", "site_config/county.yaml"
 TEMPLATE, EXTENDS = "site_config/theme/items/finance.html.j2", '{% extends "layouts/ledger.html.j2" %}\n'
@@ -41,7 +44,7 @@ def first(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def county(first: Path, tmp_path: Path) -> ShownCounty:
-    shutil.copytree(first, tmp_path / "copy", symlinks=True)
+    copy_whole(first, tmp_path / "copy")
     return ShownCounty(tmp_path / "copy")
 
 
@@ -81,6 +84,7 @@ def changes_of_rules(county: ShownCounty) -> list[str]:
     return [title for title, kind, _money in county.told() if kind == "规则改了"]
 
 
+@pytest.mark.soak
 def test_a_receipt_that_is_published_with_a_new_setting_is_not_a_change_of_the_rules(county: ShownCounty):
     picture = county.root.parent / "invoice.png"
     Image.new("RGB", (600, 400), "white").save(picture)
@@ -96,6 +100,7 @@ def test_a_receipt_that_is_published_with_a_new_setting_is_not_a_change_of_the_r
     assert "规则改了" not in county.served("corrections/index.html")
 
 
+@pytest.mark.soak
 def test_a_warning_that_moves_in_a_converted_file_is_not_a_change_of_the_rules(county: ShownCounty):
     september = f"{VILLAGE}/finance/2026-09"
     county.write(f"{september}.csv", "日期,摘要,类别,支出\n2026-09-02,修路,租赁收入,60\n")
@@ -172,6 +177,7 @@ def test_a_change_that_reaches_every_page_is_reported_once_for_the_village(count
     }
 
 
+@pytest.mark.soak
 def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: ShownCounty):
     county.edit("schemas/vocabulary/finance.yaml", "aliases: [附注,", "aliases: [附注, 说明栏,")
     county.edit(SCHEMA, "primaryKey:", "  - {name: 经手, type: string, optional: true}\nprimaryKey:")
@@ -309,6 +315,7 @@ def test_a_renaming_that_is_rolled_back_is_by_no_commit(county: ShownCounty):
     assert [one["kind"] for one in county.corrections() if one["is_published"]].count("换了期次或名称") == 1
 
 
+@pytest.mark.soak
 def test_a_schema_that_drops_a_month_does_not_drop_its_corrections(county: ShownCounty):
     county.edit(AUGUST, "1000.00", "9000.00")
     county.publish()
@@ -360,6 +367,7 @@ def test_a_month_that_a_schema_takes_off_the_site_is_reported_with_its_amount(co
     county.run("verify", county.www / "current")
 
 
+@pytest.mark.soak
 def test_a_log_of_an_older_program_goes_on_without_a_correction(county: ShownCounty):
     (entry,) = read_log((county.root / LOG).read_bytes())[0]
     for folder in (county.root, county.www / "current"):
@@ -400,6 +408,7 @@ def test_a_line_of_correction_may_get_its_posting_and_go_with_a_revert_but_not_c
     assert kinds_after((REGISTER, "2026-10-09,村口", "2026-10-19,村口")) == ["改动", "登记改了"]
 
 
+@pytest.mark.soak
 def test_a_revert_and_the_next_correction_in_one_publication_raise_no_alarm(county: ShownCounty):
     county.edit(AUGUST, "1000.00", "1200.00")
     county.append(REGISTER, UNPOSTED)

@@ -13,6 +13,8 @@ from generator._internal.records import csv_file
 from tests.support.cli import cunwu
 from tests.support.publish.shown_county import VILLAGE, ShownCounty
 
+pytestmark = pytest.mark.slow
+
 HEAD = "日期,摘要,收入,支出,备注\n"
 # Each ledger, with the amount that its page was published with.
 MISTAKEN = {

@@ -10,6 +10,8 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.publish.log_file import commit_log
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("is_alone", [True, False])
 def test_a_push_that_carries_records_is_not_marked(tmp_path: Path, is_alone: bool):

@@ -10,6 +10,8 @@ from generator.api import open_county
 from tests.support.pages.corrections import words
 from tests.support.pages.public_corrections import SEPTEMBER, Public
 
+pytestmark = pytest.mark.slow
+
 HEAD, DAY = "日期,摘要,收入,支出\n", "2026-10-11"
 BOOK = (
     f"{HEAD}2026-09-01,上月结转,52000,\n2026-09-05,清运费,,850\n"

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
 
 import pytest
 
 from generator._internal.git.proved_authors import Push, authors_by_path
+from tests.support.copies import copy_whole
 from tests.support.git.authors import commit, key_at
 from tests.support.git.repositories import Repo
 from tests.support.publish.shown_county import AUGUST, HEAD, REGISTER, VILLAGE, ShownCounty
+
+pytestmark = pytest.mark.slow
 
 SEPTEMBER = f"{HEAD}001,2026-09-03,记-001,付路灯电费,村委会,银行,水电费,,700.00,,\n"
 
@@ -24,7 +26,7 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def county(made: Path, tmp_path: Path) -> ShownCounty:
-    shutil.copytree(made, tmp_path, symlinks=True, dirs_exist_ok=True)
+    copy_whole(made, tmp_path)
     return ShownCounty(tmp_path)
 
 

@@ -23,6 +23,9 @@ from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
 from tests.support.publish.shown_county import LIST, PERSONS, REGISTER
+from tests.support.soak import with_soak
+
+pytestmark = pytest.mark.slow
 
 EARLIER, LATER = (f"qingshi/subsidy/{quarter}--elderly/index.html" for quarter in ("2026Q2", "2026Q1"))
 LATER_ROWS = "content/qingxi/qingshi/subsidy/2026Q1--elderly.csv"
@@ -112,6 +115,7 @@ def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road
     county.verify()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("address", ["gone", ""])
 def test_a_code_host_keeps_its_site_while_no_list_must_go(county: Publisher, capsys, address):
     logged = county.last_line()
@@ -146,6 +150,7 @@ def test_a_list_that_was_deleted_meanwhile_is_reported_once_that_is_known(county
     assert [(kind, money) for _title, kind, money in county.told()] == [("整份撤下", "250.00")]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("road", ["staged", "gitea"])
 def test_a_broken_commitment_turns_only_the_scheduled_run_red(county: Publisher, road: str):
     lists, note = Repo(county.folder / "lists"), county.root / PROBLEMS_NOTE
@@ -170,7 +175,7 @@ def test_lists_alone_or_receipts_alone_need_their_repository(county: Publisher, 
     assert lacks_what_was_shown(county.root, lists)
 
 
-@pytest.mark.parametrize("road", ["staged", "gitea"])
+@pytest.mark.parametrize("road", with_soak(["staged", "gitea"], "gitea"))
 def test_a_first_list_without_the_secret_fails_the_run_and_is_no_correction(tmp_path: Path, capsys, road):
     county = _unpublished(tmp_path)
 
@@ -198,6 +203,7 @@ def test_a_list_that_is_pushed_late_is_not_shown_again(tmp_path: Path):
     assert county.told() == []
 
 
+@pytest.mark.soak
 def test_a_county_that_never_showed_any_and_has_none_due_needs_no_address(tmp_path: Path, capsys):
     county = _unpublished(tmp_path)
     county.edit(COUNTY, "2026-09-25", "2026-10-26")
@@ -209,6 +215,7 @@ def test_a_county_that_never_showed_any_and_has_none_due_needs_no_address(tmp_pa
     assert not (county.root / PROBLEMS_NOTE).exists() and "取不到" not in capsys.readouterr().err
 
 
+@pytest.mark.soak
 def test_a_staged_run_does_not_say_what_changed_on_the_code_host(county: Publisher, capsys):
     county.edit(f"{NEIGHBOUR}/finance/2026-08.csv", "修剪竹林", "修剪果树")
 
@@ -219,6 +226,7 @@ def test_a_staged_run_does_not_say_what_changed_on_the_code_host(county: Publish
     assert [words for words in ("新增", "有变动的网站", "根目录") if words in said] == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("address", ["gone", "lists"])
 def test_an_auditor_s_clone_reproduces_the_site_and_invents_no_correction(
     county: Publisher, tmp_path: Path, address: str

@@ -8,6 +8,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.counties import changed
 from tests.support.new_counties import QINGXI, init_county
@@ -27,6 +29,7 @@ def newer_program(folder: Path) -> Path:
     return changed(folder, "schemas/debts.yaml", ("\ntitle: 债权债务\n", "\ntitle: 债权和债务\n"))
 
 
+@pytest.mark.soak
 def test_a_changed_built_in_schema_is_attributed_to_the_program(tmp_path: Path):
     county = ShownCounty(tmp_path)
     init_county(county.root, *QINGXI)

@@ -97,6 +97,7 @@ def test_workers_of_which_one_is_lost_fill_a_bucket_as_one_machine_does(
     assert came == expected
 
 
+@pytest.mark.soak
 def test_only_what_changed_since_the_last_publication_waits(tmp_path: Path, cluster: Cluster, store: Store):
     county = county_at(tmp_path / "county", "qingxi/qingshi")
     cluster.add_worker("--no-nanny")
@@ -117,6 +118,7 @@ def test_only_what_changed_since_the_last_publication_waits(tmp_path: Path, clus
     assert "山平塘" in came["qingshi/finance/2026-09/index.html"].decode()
 
 
+@pytest.mark.soak
 def test_a_worker_that_may_not_write_to_the_bucket_says_so(tmp_path: Path, cluster: Cluster, store: Store):
     county = county_at(tmp_path / "county", "qingxi/qingshi")
     cluster.add_worker("--no-nanny")

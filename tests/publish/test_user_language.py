@@ -16,6 +16,8 @@ from tests.support.publish.hooked_server import LEDGER as AUGUST_LEDGER
 from tests.support.receipts import photograph
 from tests.support.sample import tree
 
+pytestmark = pytest.mark.soak
+
 INIT = "init county --english --code 999900 --name 示范县 --township 清溪镇=999901000000 --start 2026-10-01"
 LEDGER = "日期,摘要,账户,收入,支出\n2026-10-01,上月结转,银行,52000,\n2026-10-20,招待费,银行,,{}\n"
 SHEETS = {

@@ -27,6 +27,8 @@ from tests.support.git.repositories import allow, make_key
 from tests.support.publish.authority import Authority
 from tests.support.publish.log_entries import next_entry
 
+pytestmark = pytest.mark.usefixtures("system_tools")
+
 NOW = datetime.now(UTC).replace(microsecond=0)
 ROLE = "县农经科"
 OPTIONS = f'namespaces="{NAMESPACE}"'

@@ -222,14 +222,14 @@ def test_a_purge_explains_no_other_file():
     assert codes == ["history-rewritten"]
 
 
-@pytest.mark.parametrize("code", VERIFICATION)
-def test_every_code_is_shown_by_a_test(code: str):
+def test_every_code_is_shown_by_a_test():
     folder = Path(__file__).parent
     names = ("publish", "server", "model", "scenarios")
     paths = [path for name in names for path in (folder.parent / name).glob("*.py")]
     tested = "".join(path.read_text(encoding="utf-8") for path in paths)
+    shown = {code for code in VERIFICATION if f'"{code}"' in tested or f"[{code}]" in tested}
 
-    assert f'"{code}"' in tested or f"[{code}]" in tested
+    assert set(VERIFICATION) - shown == set()
 
 
 def test_a_part_that_has_not_changed_is_not_read_again_and_never_called_right(tmp_path: Path):

@@ -16,6 +16,8 @@ from tests.support.year.model import Model
 from tests.support.year.refiling import WAYS, plan_refilings
 from tests.support.year.steps import Kind, plan_year
 
+pytestmark = pytest.mark.slow
+
 SEEDS = range(200)
 SHORT = (0, 8)
 

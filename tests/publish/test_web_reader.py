@@ -37,6 +37,7 @@ def in_turn(*answers: Answer) -> Answer:
     return answer
 
 
+@pytest.mark.soak
 def test_a_sound_site_passes_behind_our_own_limit_on_requests(tmp_path: Path):
     files = [File(f"{number}.html", str(number).encode()) for number in range(300)]
     site, port = tmp_path / "site", free_port()

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-import shutil
 import subprocess
 from pathlib import Path
 
 import pytest
 
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.git.authors import key_at
 from tests.support.git.repositories import left_alone
 from tests.support.publish.shown_county import AUGUST, VILLAGE, ShownCounty
+
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
@@ -25,7 +27,7 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def county(made: Path, tmp_path: Path) -> ShownCounty:
-    shutil.copytree(made, tmp_path, symlinks=True, dirs_exist_ok=True)
+    copy_whole(made, tmp_path)
     return ShownCounty(tmp_path)
 
 
@@ -60,6 +62,7 @@ def test_an_account_that_pushed_while_its_village_was_kept_is_named(tmp_path: Pa
     assert done.returncode and "账号或密钥名称" in done.stderr and "写法不同" not in done.stderr
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("text", "is_known"), [("：8000", False), ("：-3000", False), ("：三千五", False), ("共 3000", True)]
 )

@@ -9,6 +9,8 @@ import pytest
 from tests.support.publish.shown_county import AUGUST, LEDGER, ShownCounty
 from tests.support.yaml_tables import converted
 
+pytestmark = pytest.mark.slow
+
 AS_YAML = AUGUST.replace(".csv", ".yaml")
 
 
@@ -39,6 +41,7 @@ def test_converting_a_table_to_yaml_and_back_is_not_a_correction(county: ShownCo
     assert county.told() == []
 
 
+@pytest.mark.soak
 def test_a_conversion_in_two_publications_is_not_a_correction(county: ShownCounty):
     county.write(AS_YAML, converted(LEDGER))
     county.publish()
@@ -49,6 +52,7 @@ def test_a_conversion_in_two_publications_is_not_a_correction(county: ShownCount
     assert county.told() == []
 
 
+@pytest.mark.soak
 def test_deleting_the_csv_file_beside_a_different_yaml_file_is_a_correction(county: ShownCounty):
     county.write(AS_YAML, converted(LEDGER.replace("1000.00", "1100.00")))
     county.publish()

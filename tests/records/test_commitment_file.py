@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+import pytest
+
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.records.commitment_file import commitment_text, read_commitment
+
+pytestmark = pytest.mark.slow
 
 GROUPS = {"一组": Decimal("10.50"), "二组": Decimal("-2")}
 COMMITMENT = ListCommitment(

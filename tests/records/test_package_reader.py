@@ -17,6 +17,8 @@ from generator._internal.records.package_reader import PackageReader
 from tests.support.counties import changed, county_at, verdict_on, written
 from tests.support.hypothesis_examples import scaled
 
+pytestmark = pytest.mark.slow
+
 VILLAGE = "content/dong/xi"
 TABLE, SHEET = f"{VILLAGE}/finance/2026-02.csv", f"{VILLAGE}/finance_summary/2025Q4.csv"
 LIST = "content_private/dong/xi/subsidy/2025Q4--elderly.csv"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -12,6 +13,8 @@ from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
 from tests.support.hypothesis_examples import scaled
 from tests.support.readers.fields import field_of, schema_of
+
+pytestmark = pytest.mark.slow
 
 SCHEMA = schema_of(
     field_of("string", {"required": True}, name="号"),

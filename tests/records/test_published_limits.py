@@ -13,6 +13,8 @@ from generator._internal.records.table_reader import TableReader
 from generator._internal.workbooks.open_file import open_workbook
 from tests.support.counties import sample_config
 
+pytestmark = pytest.mark.slow
+
 MORE_HEADINGS = "".join(f",列{number}" for number in range(260))
 
 

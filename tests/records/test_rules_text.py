@@ -209,7 +209,6 @@ def test_a_file_above_two_megabytes_is_refused_unread(tmp_path, suffix: str):
     assert read_bytes(str(file), file.name).code == "file-too-large"
 
 
-@pytest.mark.usefixtures("sweep")
 def test_a_very_long_line_is_refused_quickly():
     start = time.process_time()
 
@@ -260,7 +259,7 @@ def random_rules(rng: random.Random) -> tuple[str, list[tuple[str, str]]]:
     return rng.choice(("\n", "\n\n", "\r\n")).join(paragraphs), articles
 
 
-@pytest.mark.usefixtures("sweep")
+@pytest.mark.slow
 def test_random_rules_have_every_article_under_its_own_number():
     rng = random.Random(1)
     for _round in range(400):

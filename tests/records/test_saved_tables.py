@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from decimal import Decimal
 from functools import cache
-from pathlib import Path
 from random import Random
 
 import pytest
@@ -18,6 +17,7 @@ from generator._internal.records.table_reader import TableReader
 from tests.support.chinese_sample import chinese_sample
 from tests.support.counties import ROOT, sample_config, sample_packages
 from tests.support.readers.saving import WAYS, saved
+from tests.support.soak import with_soak
 
 TABLE_ITEMS = [
     name for name, items in sample_config().catalogue.versions.items() if not items[-1].is_document
@@ -48,19 +48,12 @@ def values_of(table) -> dict[str, list]:
     return {name: list(cells) for name, cells in table.values.items()}
 
 
-@pytest.mark.parametrize("item", ["finance", "subsidy"])
+@pytest.mark.parametrize(
+    "item", with_soak(TABLE_ITEMS, *set(TABLE_ITEMS) - {"finance", "subsidy", "election"})
+)
 def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item: str):
-    assert_read_alike(chinese_sample(), item)
-
-
-@pytest.mark.parametrize("item", TABLE_ITEMS)
-def test_every_table_of_the_sample_is_read_alike_however_it_is_saved(sample: Path, item: str):
-    assert_read_alike(sample, item)
-
-
-def assert_read_alike(root: Path, item: str) -> None:
     one, random = tables()[item], Random(item)
-    clean, schema = (root / one.path).read_bytes(), one.item.schema
+    clean, schema = (chinese_sample() / one.path).read_bytes(), one.item.schema
     reader, subject = TableReader(schema), parse_record_path(one.path, sample_config())
     for ways in mixes(random):
         content = saved(clean, schema, f"{one.village.name}{one.title}", ways, random)
@@ -75,7 +68,6 @@ def assert_read_alike(root: Path, item: str) -> None:
         assert (values_of(fixed), fixed.written) == (values_of(one.table), None), ways
 
 
-@pytest.mark.usefixtures("sweep")
 def test_a_register_saved_in_any_way_has_the_same_lines():
     config, packages = sample_packages()
     package = max(packages, key=lambda package: len(package.register))

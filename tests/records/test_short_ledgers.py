@@ -11,6 +11,8 @@ from frictionless import Package
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, county_at, lean, verdict_on, written
 
+pytestmark = pytest.mark.slow
+
 JANUARY, FEBRUARY = (f"content/dong/xi/finance/2026-0{month}.csv" for month in (1, 2))
 HEAD = "日期,摘要,收入,支出\n"
 

@@ -15,6 +15,8 @@ from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
 from tests.support.sample import AS_OF, ROOT, copy_sample
 
+pytestmark = pytest.mark.slow
+
 VILLAGE = "qingxi/qingshi"
 # An audit hook cannot be removed, so it gets a process of its own.
 PRINT_OPENS = f"""
@@ -52,6 +54,7 @@ def opened_village(root: Path):
 
 
 # A build lists the folders again afterwards, to notice files that were edited meanwhile.
+@pytest.mark.soak
 @pytest.mark.parametrize(("verb", "listings"), [("check", 1), ("build", 2)])
 def test_each_record_of_a_village_is_opened_once(root: Path, verb: str, listings: int):
     # Without git, a build also lists the folders to learn what changed.
@@ -117,6 +120,7 @@ def test_files_that_are_no_records_are_scanned_beside_the_listed_ones(root: Path
     assert {leak.file for leak in leaks if leak.is_error} == {f"content/{VILLAGE}/{name}" for name in names}
 
 
+@pytest.mark.soak
 def test_checking_one_valid_record_loads_no_picture_or_spreadsheet_reader(root: Path):
     code = f"""
 import datetime, pathlib, sys

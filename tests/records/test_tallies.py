@@ -262,6 +262,7 @@ def as_csv(rows: list[dict], dice: random.Random) -> str:
     return dice.choice(("", f"sep={separator}\n", "选举结果\n")) + format_csv(lines, separator=separator)
 
 
+@pytest.mark.slow
 def test_random_tallies_keep_every_candidate_and_every_count():
     dice = random.Random(1)
     for _ in range(60):

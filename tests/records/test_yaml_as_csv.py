@@ -19,6 +19,8 @@ from tests.support.git.repositories import Repo
 from tests.support.soak import with_soak
 from tests.support.yaml_tables import csv_of, yaml_of
 
+pytestmark = pytest.mark.slow
+
 FOLDERS = {"village": "dong/xi", "township": "dong/_township", "county": "_county"}
 ODD_CELLS = ("0012", "10.10", "no", "null", "a: b, c", "# 2", "三千", "1,200", "第一行\n第二行", "合计")
 PERSONAL_CELLS = ("慰问低保户张大山", "电话 13800138000", "内部往来-张大山", "张大山")
@@ -101,7 +103,6 @@ def stem(path: str) -> str:
     return path.removesuffix(".csv").removesuffix(".yaml")
 
 
-@pytest.mark.usefixtures("sweep")
 @pytest.mark.parametrize("seed", with_soak(range(1, 12), *range(2, 12)))
 def test_every_public_table_has_the_same_rows_findings_and_verdicts_in_both_formats(
     tmp_path: Path, seed: int

@@ -9,6 +9,8 @@ import pytest
 from tests.support.cli import chinese_in
 from tests.support.english_county import ELECTION, LEDGER, PAYEES, RULES, VILLAGE, EnglishCounty
 
+pytestmark = pytest.mark.slow
+
 MISTAKES = {
     "finance/2026-10.csv": (LEDGER.replace("\n3,", "\n2,"), "the same “id” as row 3"),
     "finance/2026-09.csv": (
@@ -79,6 +81,7 @@ def test_an_unknown_verb_is_matched_by_the_descriptions(county: EnglishCounty):
     assert "Did you mean 'check'?" in county.run("validate", code=2)
 
 
+@pytest.mark.soak
 def test_the_english_answer_that_a_finding_suggests_is_accepted(tmp_path):
     county = EnglishCounty(tmp_path)
     rows = "2026-10-01,Opening balance,,5,\n2026-10-08,Pump,Withdrawal,9,\n"

@@ -7,9 +7,13 @@ import tracemalloc
 from dataclasses import replace
 from typing import Any
 
+import pytest
+
 from generator._internal.model.finding import Finding, Place
 from generator._internal.reports.finding_json import finding_from_dict
 from generator._internal.reports.finding_store import FindingStore
+
+pytestmark = pytest.mark.slow
 
 # What a finding of a city may take, in bytes: a village has some ten files with two findings each.
 MOST = 250

@@ -14,6 +14,8 @@ from tests.support.cli import cunwu
 from tests.support.counties import AS_OF, EXAMPLES, changed, county_at
 from tests.support.git.repositories import Repo, copy_of
 
+pytestmark = pytest.mark.slow
+
 VILLAGE = "content/dong/he"
 JANUARY = f"{VILLAGE}/finance/2026-01.csv"
 ELECTION = f"{VILLAGE}/election/2026-01-20.yaml"

@@ -13,8 +13,6 @@ from zipfile import ZipFile
 import pytest
 import yaml
 
-from tests.support.soak import with_soak
-
 ROOT = Path(__file__).parents[2]
 PROGRAM = "print('made up')\n"
 
@@ -57,6 +55,7 @@ def wheel(folder: Path) -> Path:
     return path
 
 
+@pytest.mark.usefixtures("system_tools")
 @pytest.mark.parametrize("requirement", ["cunwu==0", "requirements.txt", "missing.txt"])
 def test_a_requirement_without_hashes_is_refused_before_anything_is_installed(
     tmp_path: Path, requirement: str
@@ -70,7 +69,8 @@ def test_a_requirement_without_hashes_is_refused_before_anything_is_installed(
     assert not (tmp_path / "temp").exists()
 
 
-@pytest.mark.parametrize("makes_venv", with_soak((False, True), True))
+@pytest.mark.soak
+@pytest.mark.parametrize("makes_venv", (False, True))
 def test_the_action_installs_only_what_its_hash_names(tmp_path: Path, makes_venv: bool):
     if not makes_venv:
         venv_with_our_pip(tmp_path / "temp/cunwu")

@@ -18,6 +18,8 @@ from tests.support.counties import EXAMPLES, changed, county_at, lean, written
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.pages.parsing import Parsed
 
+pytestmark = pytest.mark.slow
+
 FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
 NOTICE = "content/dong/xi/notice/2026-02-20.yaml"
 PEOPLE = """editors:
@@ -84,6 +86,7 @@ def test_new_personal_text_fails_a_proposal_that_is_given_as_head(county: Repo):
     assert "[welfare]" in done.stdout
 
 
+@pytest.mark.soak
 def test_the_links_of_a_downloaded_preview_lead_to_pages_and_not_to_folders(county: Repo):
     changed(county.root, NOTICE, ("三组蓄水池清淤停水通知", "三组停水改到周五"))
     county.commit("改通知")
@@ -117,6 +120,7 @@ def test_a_proposal_that_oversteps_fails_and_one_comment_says_both(county: Repo)
     assert not (county.root / "site").exists()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("host", ["github", "gitlab"])
 def test_the_job_after_the_publication_fails_for_its_own_push_alone(county: Repo, host: str):
     jobs = yaml.safe_load((FILES / f"{host}.yml").read_text(encoding="utf-8"))

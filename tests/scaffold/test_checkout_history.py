@@ -14,6 +14,8 @@ from generator._internal.scaffold.checkout_history import replay_checkout
 from generator._internal.scaffold.checkout_versions import MAINTENANCE_LIST
 from tests.support.git.plain_repository import Repository
 
+pytestmark = pytest.mark.slow
+
 TODAY = date(2026, 10, 20)
 JULY = "content/dong/xi/finance/2026-07.csv"
 AUGUST = "content/dong/xi/finance/2026-08.csv"

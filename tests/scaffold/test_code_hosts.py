@@ -89,6 +89,7 @@ def host(tmp_path: Path) -> CodeHost:
     return host
 
 
+@pytest.mark.soak
 def test_a_late_job_continues_the_log_and_a_quiet_night_adds_no_line(host: CodeHost):
     first = host.send()
     host.edit(AUGUST, "维修水渠", "维修水塘")
@@ -136,7 +137,8 @@ def test_a_protected_branch_is_reported_as_not_published_with_what_to_do(host: C
     assert "主分支有保护" in done.stderr.splitlines()[-1]
 
 
-@pytest.mark.parametrize("name", ["gitlab", pytest.param("gitea", marks=pytest.mark.soak)])
+@pytest.mark.soak
+@pytest.mark.parametrize("name", ["gitlab", "gitea"])
 def test_a_key_as_the_host_hands_it_over_signs_the_log(host: CodeHost, name: str):
     host.append(COUNTY, "log_signatures: required\n")
     host.send()

@@ -17,6 +17,8 @@ from generator._internal.scaffold.engine_lock import FILE, lock_of, read_lock, s
 from generator._internal.scaffold.engine_wheel import CarriedWheel, wheel_to_carry
 from generator._internal.scaffold.upgrade_files import apply_upgrade, plan_upgrade
 
+pytestmark = pytest.mark.slow
+
 WHEEL = "ci/cunwu-0.1.0-py3-none-any.whl"
 TELEPHONE = "联系电话 " + "139" + "20471863\n"
 
@@ -72,6 +74,7 @@ def test_the_guard_of_another_version_which_knows_no_member_finds_no_error(wheel
     assert refused == []
 
 
+@pytest.mark.soak
 def test_cunwu_can_be_imported_from_it(wheel: CarriedWheel, tmp_path: Path):
     ZipFile(io.BytesIO(wheel.content)).extractall(tmp_path)
     command = [sys.executable, "-c", "import cunwu; print(cunwu.open_county.__name__, cunwu.__file__)"]

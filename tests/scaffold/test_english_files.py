@@ -14,6 +14,8 @@ from generator._internal.config.engine_version import engine_version
 from generator._internal.scaffold.upgrade_files import plan_upgrade
 from tests.support.cli import cunwu
 
+pytestmark = pytest.mark.slow
+
 CHINESE = "[\u4e00-\u9fff]"
 
 
@@ -36,6 +38,7 @@ def test_the_comments_of_settings_scripts_and_pipelines_are_english(county: Path
     assert re.findall(f"# .*{CHINESE}.*", text) == [], "add them to scaffold/files/en/phrases.tsv"
 
 
+@pytest.mark.soak
 def test_a_county_with_a_chinese_name_keeps_chinese_comments(tmp_path: Path):
     county = init(tmp_path / "county", "示范县")
 
@@ -77,6 +80,7 @@ def test_the_scripts_print_english(
     assert not re.search(CHINESE, done.stdout + done.stderr)
 
 
+@pytest.mark.soak
 def test_mkdocs_builds_without_a_warning_and_prints_english(county: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setenv("CUNWU_LANG", "en")
     command = [sys.executable, "-m", "mkdocs", "build", "--strict"]
@@ -87,6 +91,7 @@ def test_mkdocs_builds_without_a_warning_and_prints_english(county: Path, monkey
     assert re.findall(f".*{CHINESE}.*", done.stdout + done.stderr) == []
 
 
+@pytest.mark.soak
 def test_init_lists_the_expected_items_and_says_how_to_change_them(tmp_path: Path):
     folder = tmp_path / "county"
 

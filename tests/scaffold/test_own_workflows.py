@@ -24,6 +24,7 @@ def actionlint(path: Path) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.usefixtures("system_tools")
 @pytest.mark.parametrize(
     "path",
     [*sorted(WORKFLOWS.iterdir()), ROOT / "generator/_internal/scaffold/files/github.yml"],

@@ -42,6 +42,7 @@ def test_the_hosts_own_schema_takes_it(path: Path):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("path", SCHEMAS, ids=lambda path: path.name)
 def test_the_hosts_own_schema_would_refuse_a_misspelt_key(path: Path, tmp_path: Path):
     spoilt = tmp_path / path.name

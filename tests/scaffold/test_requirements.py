@@ -91,6 +91,7 @@ def install(county: Path, wheel: Path, goal: Path) -> subprocess.CompletedProces
     )
 
 
+@pytest.mark.soak
 def test_the_engine_s_own_wheel_is_installed_by_its_hash_and_no_other(
     installed: Path, county: Path, tmp_path: Path
 ):

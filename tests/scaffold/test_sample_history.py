@@ -26,6 +26,8 @@ from tests.support.languages import speak
 from tests.support.pages.drawing import draw, open_village
 from tests.support.sample import ROOT, lean_sample, since_august, tree
 
+pytestmark = pytest.mark.slow
+
 VILLAGE = "content/qingxi/qingshi"
 MAKE = (sys.executable, ROOT / "scripts/demo.py")
 FILES = current_files(()) | sample_files()
@@ -117,6 +119,7 @@ def test_the_user_s_git_settings_change_no_commit(
     assert replay_sample(tmp_path, FILES) == git_text(replayed, "rev-parse", "main")
 
 
+@pytest.mark.soak
 def test_an_archive_is_served_despite_an_error_and_the_audit_site_apart(checkout: Path, tmp_path: Path):
     said = tmp_path / "said"
     speak(checkout, "zh-Hans", "en")
@@ -144,6 +147,7 @@ def test_verify_needs_no_log_for_the_demo_s_own_site_only(checkout: Path, replay
     assert cunwu("verify", "site", cwd=checkout).returncode == 1
 
 
+@pytest.mark.soak
 def test_a_clone_s_edits_show_on_the_next_run_and_are_never_committed_there(checkout: Path):
     def make() -> subprocess.CompletedProcess[str]:
         return subprocess.run(MAKE, cwd=checkout, capture_output=True, text=True, check=False)
@@ -164,6 +168,7 @@ def test_a_clone_s_edits_show_on_the_next_run_and_are_never_committed_there(chec
     assert clone.git("rev-parse", "--short", "HEAD") == head
 
 
+@pytest.mark.soak
 def test_a_clone_s_commit_shows_with_its_old_text_and_reason_and_without_its_author(checkout: Path):
     clone = Repository(checkout)
     clone.write(MAINTENANCE_LIST, "content/\n")
@@ -180,6 +185,7 @@ def test_a_clone_s_commit_shows_with_its_old_text_and_reason_and_without_its_aut
     assert "Olive" not in page
 
 
+@pytest.mark.soak
 def test_make_prints_english_alone_and_the_path_of_each_command(checkout: Path):
     # The register still names the deleted ledger, which is a warning.
     (checkout / VILLAGE / "finance/2026-09.csv").unlink()

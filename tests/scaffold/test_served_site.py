@@ -19,6 +19,7 @@ from tests.support.web_answers import answering
 OLD, NEW, NEWER = b"1\n", b"1\n2\n", b"1\n2\n3\n"
 
 
+@pytest.mark.usefixtures("system_tools")
 @pytest.mark.parametrize(
     ("logs", "note", "has_logged", "expected"),
     [

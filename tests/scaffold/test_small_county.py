@@ -23,6 +23,8 @@ from tests.support.git.repositories import Repo
 from tests.support.new_counties import QINGXI, init_county, init_whole_county
 from tests.support.sample import ROOT
 
+pytestmark = pytest.mark.slow
+
 VILLAGE = "content/qingxi/qingshi"
 MEETING = "schemas/meeting.yaml"
 LEDGER = "date,description,income,expense\n2026-08-01,Opening balance,52000,\n2026-08-20,Canal repair,,3200\n"
@@ -149,6 +151,7 @@ def test_the_editor_s_files_follow_the_items_that_are_used(county: Repo):
     ]
 
 
+@pytest.mark.soak
 def test_a_small_site_gains_an_item_s_dictionary_page_with_its_first_record(county: Repo):
     add_village(county)
     county.write(f"{VILLAGE}/finance/2026-08.csv", LEDGER)

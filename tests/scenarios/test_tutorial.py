@@ -10,6 +10,7 @@ import pytest
 from tests.support.git.repositories import Repo
 from tests.support.manual.blocks import Reader, blocks_of
 from tests.support.receipts import photograph
+from tests.support.soak import with_soak
 from tests.support.wheel import copy_source, install_program
 
 
@@ -40,6 +41,7 @@ def test_the_tutorial_publishes_four_subjects_and_a_correction(tmp_path: Path):
         assert words in (tmp_path / "www/current/qingshi" / address / "index.html").read_text("utf-8")
 
 
+@pytest.mark.soak
 def test_an_auditor_finds_the_tutorial_s_correction(tmp_path: Path, installed: Path):
     reader = Reader(tmp_path, program=installed)
     follow(reader, "tutorial")
@@ -67,7 +69,9 @@ def installed_from_git(tmp_path: Path) -> Path:
 
 
 @pytest.mark.usefixtures("system_tools")
-@pytest.mark.parametrize("program", ["installed", "installed_from_git"], ids=["wheel", "git"])
+@pytest.mark.parametrize(
+    "program", with_soak(["installed", "installed_from_git"], "installed_from_git"), ids=["wheel", "git"]
+)
 def test_the_english_tutorial_works_outside_the_checkout_without_chinese(
     tmp_path: Path, request: pytest.FixtureRequest, program: str
 ):

@@ -16,6 +16,8 @@ from generator._internal.formats.text_piece import DAMAGED
 from generator._internal.workbooks.open_file import open_workbook
 from tests.support.importer.making import xlsx
 
+pytestmark = pytest.mark.slow
+
 SHEET, STRINGS, BOOK = "xl/worksheets/sheet1.xml", "xl/sharedStrings.xml", "xl/workbook.xml"
 NAMESPACE = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
 MEGABYTE = 1 << 20
@@ -72,7 +74,6 @@ ATTACKS: dict[str, tuple[str, Callable[[], str], set[str]]] = {
 
 
 @pytest.mark.parametrize("name", ATTACKS)
-@pytest.mark.usefixtures("sweep")
 def test_a_workbook_that_would_fill_the_memory_is_refused_in_little_of_it(name: str):
     part, make, codes = ATTACKS[name]
     content = _with_part(part, make())

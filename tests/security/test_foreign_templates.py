@@ -5,7 +5,6 @@ from __future__ import annotations
 import marshal
 import pickle
 import re
-import shutil
 import time
 from pathlib import Path
 
@@ -22,6 +21,7 @@ from generator._internal.site.templating.template_cache_guard import discard_for
 from generator._internal.system.cache_file import write_cache
 from tests.support.attacks import SHIPPED
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.counties import changed, county_at, written
 
 # Each is a way out of a template: into Python, onto the disk, or into a part that has no fence.
@@ -163,6 +163,7 @@ def test_an_endless_template_that_all_pages_need_is_given_up(
     assert found.value.file == f"site_config/theme/{name}"
 
 
+@pytest.mark.soak
 def test_each_page_has_its_own_time(county: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(template_sandbox, "SECONDS", 0.5)
     written(county, "site_config/theme/items/own.html.j2", "{% for i in range(9999) %}{{ i }}{% endfor %}")
@@ -310,14 +311,14 @@ def test_a_compiled_template_that_came_with_the_records_is_not_run(
         # Whoever wrote the program writes its hash beside it.
         write_cache(path, bc_magic + pickle.dumps(_Poison(proof)) + marshal.dumps(None))
 
-    believed = shutil.copytree(made, tmp_path / "believed")
+    believed = copy_whole(made, tmp_path / "believed")
     # Each time as in a process that has compiled nothing yet.
     monkeypatch.setattr(template_compiler, "_compiled", {})
     Renderer(theme, believed).content("items/own.html.j2", "xi/")
     assert proof.exists(), "the attack is one"
     proof.unlink()
     # Whoever packs the folder takes its note along, and cannot know what its mark will be elsewhere.
-    carried = shutil.copytree(made, tmp_path / "carried")
+    carried = copy_whole(made, tmp_path / "carried")
     discard_foreign_cache(carried)
     monkeypatch.setattr(template_compiler, "_compiled", {})
     assert Renderer(theme, carried).content("items/own.html.j2", "xi/") == "1"

@@ -16,6 +16,8 @@ from tests.support.git.repositories import Repo
 from tests.support.privacy.planted import number
 from tests.support.publish.shown_county import VILLAGE, ShownCounty
 
+pytestmark = pytest.mark.slow
+
 LEDGER = f"{VILLAGE}/finance/2026-09.csv"
 TABLE = "日期,摘要,收入,支出\n" + "\n" * ROW_LIMIT + f"2026-09-08,身份证号 {number(1)},300,\n"
 LAST_LINE = ROW_LIMIT + 2
@@ -30,7 +32,6 @@ def staged(folder: Path, file: str) -> Repo:
     return repo
 
 
-@pytest.mark.usefixtures("sweep")
 @pytest.mark.parametrize(
     ("row", "end", "is_long"),
     [("a,b\n", "", False), ("a,b\r", "a,b", True), ("a;b\n", ";\n\n", False), ('"a\nb",c\n', "", False)],

@@ -18,6 +18,8 @@ from tests.support.git.repositories import Repo
 from tests.support.privacy.planted import number
 from tests.support.publish.shown_county import LEDGER, VILLAGE, ShownCounty
 
+pytestmark = pytest.mark.slow
+
 MEGABYTE = 1 << 20
 ROW, CLAUSE = "2026-08-08,收摊位费,300.50,\n", "  - 爱护公物。\n"
 RULES = "名称: 村规民约\n通过日期: 2026-08-25\n条款:\n"

@@ -14,6 +14,8 @@ from generator._internal.system.cache_database import open_database
 from tests.support.counties import county_at, written
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def county(tmp_path: Path) -> Repo:

@@ -7,8 +7,6 @@ import re
 from functools import cache
 from pathlib import Path
 
-import pytest
-
 ROOT = Path(__file__).parents[2]
 TEXT = (ROOT / "docs/internals/threat-model.md").read_text(encoding="utf-8")
 THREATS = Path(__file__).with_name("threats.md").read_text(encoding="utf-8")
@@ -30,16 +28,14 @@ def test_the_threat_model_lists_threats():
     assert len(ROWS) > 40
 
 
-@pytest.mark.parametrize("row", ROWS, ids=lambda row: row[0][:60])
-def test_every_threat_has_a_defence_and_tests_that_exist(row: list[str]):
-    threat, defence, named = row
-    tests = re.findall(r"`(tests/[\w/]+\.py)::(test_\w+)`", named)
+def test_every_threat_has_a_defence_and_tests_that_exist():
+    for threat, defence, named in ROWS:
+        tests = re.findall(r"`(tests/[\w/]+\.py)::(test_\w+)`", named)
 
-    assert threat and defence
-    assert tests, "no test is named"
-    for path, name in tests:
-        assert (ROOT / path).is_file(), path
-        assert name in functions_of(path), f"{path}::{name}"
+        assert threat and defence, named
+        assert tests, f"no test is named for {threat}"
+        for path, name in tests:
+            assert name in functions_of(path), f"{path}::{name}"
 
 
 def test_every_test_of_an_attack_is_named_by_a_threat_s_module():

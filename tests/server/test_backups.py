@@ -22,6 +22,8 @@ from tests.support.publish.backed_up import BackedUp, running_server, server_wit
 from tests.support.publish.hooked_server import COUNTY, LISTED
 from tests.support.publish.shown_county import AUGUST
 
+pytestmark = pytest.mark.slow
+
 LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 NAME = "欧阳某癸"
 

@@ -24,6 +24,7 @@ def office(tmp_path: Path) -> Office:
     return Office(tmp_path)
 
 
+@pytest.mark.soak
 def test_one_push_brings_a_list_and_a_receipt_to_the_page_and_to_another_clone(office: Office):
     office.post_list()
     stored = office.attach()

@@ -24,6 +24,7 @@ def backups(tmp_path: Path) -> Restic:
     return made
 
 
+@pytest.mark.slow
 def test_an_older_backup_does_not_pass_for_the_newest_that_is_damaged(backups: Restic):
     older, newest = backups.snapshots()
     Path(backups.place, "snapshots", newest.name).unlink()
@@ -46,6 +47,7 @@ def test_a_backup_that_lacks_a_file_is_called_damaged(backups: Restic, tmp_path:
         backups.fetch(backups.snapshots()[-1], tmp_path / "back")
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_a_disk_that_is_not_mounted_is_told_in_words(tmp_path: Path):
     with pytest.raises(SetupError, match=r"找不到备份（Fatal: [^{]*磁盘挂上没有"):
         Restic(str(tmp_path / "absent"), "key").snapshots()

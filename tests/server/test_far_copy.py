@@ -21,6 +21,8 @@ from tests.support.counties import ROOT, changed, county_at, lean
 from tests.support.git.repositories import Repo
 from tests.support.publish.machines import ssh_server
 
+pytestmark = pytest.mark.slow
+
 LEDGER = "content/dong/xi/finance/2026-02.csv"
 PAGE = "xi/finance/2026-02/index.html"
 
@@ -82,6 +84,7 @@ def test_an_uploaded_site_is_served_there_and_holds(work: Path, server: tuple[st
     assert not any(path.is_symlink() for path in (work / "far/current/").resolve().rglob("*"))
 
 
+@pytest.mark.soak
 def test_a_change_in_one_village_sends_the_files_that_changed_and_no_others(
     work: Path, server: tuple[str, str]
 ):
@@ -108,6 +111,7 @@ def test_a_change_in_one_village_sends_the_files_that_changed_and_no_others(
     ]
 
 
+@pytest.mark.soak
 def test_a_release_of_before_is_served_there_again(work: Path, server: tuple[str, str]):
     sent(work, server)
     change(work)
@@ -130,6 +134,7 @@ def test_a_folder_that_holds_something_else_is_not_touched(work: Path, server: t
     assert [path.name for path in (work / "far").iterdir()] == ["letter.txt"]
 
 
+@pytest.mark.soak
 def test_a_path_with_blanks_and_quotes_is_one_path(work: Path, server: tuple[str, str]):
     who, ssh = server
 
@@ -154,6 +159,7 @@ def test_a_machine_that_cannot_be_reached_leaves_what_was_put_out_here(work: Pat
     assert (work / "www/current" / PAGE).is_file()
 
 
+@pytest.mark.soak
 def test_a_line_that_is_cut_leaves_the_old_site_and_the_next_upload_fixes_it(
     work: Path, server: tuple[str, str]
 ):

@@ -10,6 +10,7 @@ import pytest
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log, state_after
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.publish.hooked_server import (
     COUNTY,
     LISTED,
@@ -20,6 +21,8 @@ from tests.support.publish.hooked_server import (
 )
 from tests.support.publish.shown_county import AUGUST, LEDGER, REGISTER, VILLAGE
 from tests.support.soak import with_soak
+
+pytestmark = pytest.mark.slow
 
 MONTH, NEXT_DOOR = "qingshi/finance/2026-08/index.html", "zhuyuan/finance/2026-08/index.html"
 OWN, NEIGHBOURS = f"{VILLAGE}/village.yaml", f"{NEIGHBOUR}/finance/2026-08.csv"
@@ -36,7 +39,7 @@ def first(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def county(first: Path, tmp_path: Path) -> HookedServer:
-    shutil.copytree(first, tmp_path / "copy", symlinks=True)
+    copy_whole(first, tmp_path / "copy")
     return HookedServer(tmp_path / "copy")
 
 
@@ -202,6 +205,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> HookedServer:
     return published_server(tmp_path_factory)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("options", [(), ("--no-rules",)])
 def test_a_rewind_or_deletion_of_the_main_branch_is_refused(server: HookedServer, options: tuple[str, ...]):
     server.install(*options)

@@ -19,6 +19,8 @@ from tests.support.publish.hooked_server import LISTED
 from tests.support.publish.shown_county import AUGUST
 from tests.support.sample import ROOT
 
+pytestmark = pytest.mark.slow
+
 ERASED = "site_config/erased_receipts.txt"
 WHY = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--yes")
 

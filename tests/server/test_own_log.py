@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
+
 from generator._internal.model.publication_log import NAME as LOG
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.publish.hooked_server import published_server
 from tests.support.publish.shown_county import AUGUST
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_line_of_the_log_that_the_server_did_not_write_is_refused(tmp_path_factory):
@@ -19,6 +23,7 @@ def test_a_line_of_the_log_that_the_server_did_not_write_is_refused(tmp_path_fac
     assert done.returncode != 0 and "push-log" in done.stderr
 
 
+@pytest.mark.soak
 def test_a_rollback_is_reported_on_the_corrections_page_and_its_line_may_be_pushed_by_hand(tmp_path_factory):
     server = published_server(tmp_path_factory)
     server.edit(AUGUST, "维修水渠", "维修东渠")

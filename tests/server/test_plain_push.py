@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tests.support.git.repositories import without_hooks
 from tests.support.publish.office import LIST, Office, append, commit, git
 
@@ -20,6 +22,7 @@ def asks_for_lists(office: Office) -> bool:
     return fetched.exists()
 
 
+@pytest.mark.soak
 def test_a_push_carries_again_as_soon_as_a_list_or_a_receipt_is_new(tmp_path: Path):
     office = Office(tmp_path)
     commit(office.root)

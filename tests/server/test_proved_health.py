@@ -24,6 +24,8 @@ from tests.support.publish.backed_up import BackedUp, server_with_lists
 from tests.support.publish.hooked_server import COUNTY, LISTED, POSTED_LIST
 from tests.support.publish.shown_county import AUGUST, REGISTER
 
+pytestmark = pytest.mark.slow
+
 PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 
 
@@ -171,6 +173,7 @@ def test_a_list_goes_early_with_its_last_day_and_the_push_tells_of_one_that_has_
     assert LISTED[0] not in server.page(PAGE)
 
 
+@pytest.mark.soak
 def test_a_server_that_is_installed_again_keeps_its_backup_alarm_and_time_stamps(tmp_path):
     server = BackedUp(tmp_path)
     server.root.mkdir()
@@ -182,6 +185,7 @@ def test_a_server_that_is_installed_again_keeps_its_backup_alarm_and_time_stamps
     assert {name: stored_setting(server.store, name) for name in given} == given
 
 
+@pytest.mark.soak
 def test_lists_follow_the_records_to_a_new_address_or_the_sync_is_not_done(tmp_path, tmp_path_factory):
     server, lists = server_with_lists(tmp_path_factory)
     beside = server.folder / "srv/county-private.git"
@@ -217,6 +221,7 @@ def test_the_night_fails_for_a_missing_receipt_and_for_an_emptied_repository(tmp
     assert cunwu("backup", server.store, "--to", server.disk).returncode == 3
 
 
+@pytest.mark.soak
 def test_sync_fills_a_new_lists_repository_and_does_not_pass_a_site_that_is_gone(tmp_path_factory):
     server, _lists = server_with_lists(tmp_path_factory)
     carrier = server.folder / "srv/county-private.git"
@@ -232,6 +237,7 @@ def test_sync_fills_a_new_lists_repository_and_does_not_pass_a_site_that_is_gone
     assert done.returncode == 1 and "里没有网站" in done.stderr
 
 
+@pytest.mark.soak
 def test_the_doctor_misses_a_registered_list_that_has_no_commitment_either(server):
     server.append(REGISTER, POSTED_LIST.replace("2026Q2--elderly", "2026Q2--farmland"))
     assert server.deliver().returncode == 0

@@ -14,6 +14,8 @@ from generator._internal.git.ssh_signatures import find_signer
 from generator._internal.server.push.push_rules import check_push, has_rules
 from tests.support.git.repositories import Repo, allow, make_key
 
+pytestmark = pytest.mark.slow
+
 COUNTY = 'county: {name: 示范县, code: "999900000000"}\ncontent: content\n'
 PEOPLE = """editors:
   - {name: qingshi, role: 青石村报账员, places: [qingxi/qingshi], accounts: ["@qs-bzy"]}

@@ -11,6 +11,8 @@ from generator._internal.server.push.pushed_setup import require_sound_setup
 from tests.support.counties import changed, county_at, lean
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 VILLAGE = 'slug: {slug}\nname: 新村\ncode: "999901209000"\nkind: village\n'
 NEW = "content/dong/xin/village.yaml"
 

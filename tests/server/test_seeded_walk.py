@@ -311,6 +311,7 @@ def walk(folder: Path, seed: int, rounds: int) -> None:
         step()
 
 
+@pytest.mark.soak
 def test_a_short_walk_changes_nothing_unseen_and_leaves_no_name(tmp_path: Path):
     walk(tmp_path, seed=0, rounds=1)
 

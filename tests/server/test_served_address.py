@@ -18,6 +18,7 @@ from tests.support.publish.hooked_server import published_server
 ADDRESS = "https://anhe.invalid/county/"
 
 
+@pytest.mark.soak
 def test_a_server_s_address_is_no_correction_and_an_auditor_reproduces_it(
     tmp_path_factory: pytest.TempPathFactory,
 ):

@@ -165,6 +165,7 @@ def test_every_documented_key_of_the_county_has_a_switch():
     assert set(re.findall(r"^\| `(\w+)", table, re.MULTILINE)) <= set(" ".join(SWITCHES).split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", with_soak(SWITCHES, *SWITCHES.keys() - {"downloads"}))
 def test_a_setting_goes_through_push_build_publish_and_verify(
     name: str, tmp_path_factory: pytest.TempPathFactory

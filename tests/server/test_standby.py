@@ -20,6 +20,8 @@ from tests.support.git.repositories import left_alone
 from tests.support.publish.hooked_server import published_server
 from tests.support.publish.shown_county import AUGUST
 
+pytestmark = pytest.mark.slow
+
 _NOBODY = 65534
 _STANDBY = """
 import os, sys, time
@@ -148,6 +150,7 @@ def test_neither_side_talks_to_another_user(standby: Standby):
             assert (stranger.recv(1), asked.recv(1), said[0]) == (b"", b"", "by itself\n")
 
 
+@pytest.mark.soak
 def test_the_hooks_of_the_desks_pushes_load_nothing_of_what_the_standby_has(tmp_path: Path):
     paths = DeskPaths(tmp_path / "county.git")
     git = ("git", "-c", "protocol.ext.allow=always", "-c", "user.name=x", "-c", "user.email=x@desk.invalid")
@@ -171,6 +174,7 @@ def test_the_hooks_of_the_desks_pushes_load_nothing_of_what_the_standby_has(tmp_
     assert ("click" in with_standby, "click" in without) == (False, True)
 
 
+@pytest.mark.soak
 def test_a_plain_push_runs_in_the_standby_and_within_its_budget_of_git_processes(tmp_path_factory, tmp_path):
     server, trace = published_server(tmp_path_factory), tmp_path / "trace"
     server.push()  # the first one through the hooks also sets the server's clone up

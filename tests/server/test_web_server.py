@@ -107,6 +107,7 @@ def test_a_county_without_lists_has_no_page_that_is_kept_by_nobody():
     assert "~^/[^/]+/()" not in config
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_nginx_takes_the_codes_of_a_city_without_a_warning(tmp_path: Path):
     moved = {f"999{number // 8:06}2{number % 8:02}": f"v{number}" for number in range(5000)}
     config = nginx_config(ServerOptions(tmp_path, listen=f"127.0.0.1:{free_port()}", moved=moved))
@@ -118,6 +119,7 @@ def test_nginx_takes_the_codes_of_a_city_without_a_warning(tmp_path: Path):
     assert "map_hash" not in run.stderr
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_the_part_for_a_shared_machine_fits_into_the_nginx_that_is_there(tmp_path: Path):
     code, part = written(
         "nginx", "--part", "--name", "a.test", "--audit", tmp_path / "audit", "--listen", "127.0.0.1:8080"

@@ -12,6 +12,8 @@ from generator._internal.site.village_data import VillageData
 from tests.support.pages.answers import text_of
 from tests.support.pages.drawing import SmallCounty
 
+pytestmark = pytest.mark.slow
+
 HEADER = "日期,凭证号,摘要,类别,收入,支出,关联,备注"
 OPENING = "2026-07-01,,上月结转,上月结转,900000,,,"
 CATEGORIES = ("", "", "杂项甲", "杂项乙", "工程建设", "借出款")
@@ -83,7 +85,6 @@ def write_random_ledgers(county: SmallCounty, random: Random) -> None:
         county.put(f"finance/{month}.csv", "\n".join((*rows, "")))
 
 
-@pytest.mark.usefixtures("sweep")
 def test_pages_and_flags_agree_about_what_was_cancelled(county: SmallCounty):
     random = Random(1)
     for _round in range(20):

@@ -16,6 +16,8 @@ from generator._internal.site.village_data import VillageData
 from tests.support.pages.summaries import summary_of
 from tests.support.sample import ROOT
 
+pytestmark = pytest.mark.slow
+
 # With a dozen items in its menu; the sample's fullest village has over sixty.
 USUAL, FULLEST = "shiqiao", "qingshi"
 # Bytes of a page around its own content and description, before it is compressed.

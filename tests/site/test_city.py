@@ -26,6 +26,8 @@ from tests.support.pages.summaries import made_up_summary, packed
 from tests.support.sample import AS_OF, ROOT
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 VILLAGES, PER_TOWNSHIP, PAGES = 4338, 17, 40
 # What a page may weigh, raw and packed; Material's page around it takes some 8 kB of the first.
 RAW, PACKED = 190_000, 40_000
@@ -81,7 +83,7 @@ def made(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
 
 
 @pytest.fixture(scope="module")
-def city(config: Any, sweep: None) -> City:
+def city(config: Any) -> City:
     return made(config, VILLAGES)
 
 

@@ -17,6 +17,8 @@ from generator._internal.site.village.period.period_page import period_view
 from generator._internal.site.village.shown_aspects import ShownAspects
 from generator._internal.site.village_data import VillageData
 
+pytestmark = pytest.mark.slow
+
 LAYOUTS = [f"layouts/{name}" for name in ("_page", "ledger", "list", "document", "election")]
 MACROS = ["_parts", "_plots", "_household", "_corrections", "_team"]
 COPIES = [*([name] for name in LAYOUTS), MACROS, LAYOUTS + MACROS]

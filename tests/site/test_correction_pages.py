@@ -22,6 +22,8 @@ from tests.support.pages.corrections import LINE, RIGHT, ROWS, Corrections, word
 from tests.support.pages.drawing import SmallCounty, draw, ledger, page_at
 from tests.support.sample import ROOT
 
+pytestmark = pytest.mark.slow
+
 FILE = "content/yunxi/liuhe/finance/2026-09.csv"
 
 

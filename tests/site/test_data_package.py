@@ -17,6 +17,8 @@ from tests.support.pages.drawing import SmallCounty, file_at, ledger
 from tests.support.pages.villages import VILLAGES
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 MONTH = ledger("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.50,969.50")
 
 
@@ -48,6 +50,7 @@ def test_stock_frictionless_passes_the_package_of_every_village_and_office(
     assert verdict(unpack(sites[village], tmp_path)) == []
 
 
+@pytest.mark.soak
 def test_stock_frictionless_passes_the_zip_away_from_the_site(sites, tmp_path: Path):
     with zipfile.ZipFile(io.BytesIO(file_at(sites["shiqiao"], "data/datapackage.zip"))) as archive:
         archive.extractall(tmp_path)

@@ -19,6 +19,8 @@ from tests.support.pages.drawing import LEDGER, SmallCounty, draw
 from tests.support.pages.parsing import Parsed, squeeze
 from tests.support.pages.summaries import summary_of
 
+pytestmark = pytest.mark.slow
+
 HARMLESS = "甲乙丙丁"
 TOWNSHIPS = (Township("yunxi", "云溪镇", "1"),)
 NASTY = (

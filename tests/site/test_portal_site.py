@@ -19,6 +19,8 @@ from tests.support.pages.parsing import Parsed
 from tests.support.pages.portal import SUMMARIES, TOWNSHIPS
 from tests.support.sample import ROOT
 
+pytestmark = pytest.mark.slow
+
 RENDERER = Renderer(ROOT / "site_config" / "theme")
 
 
@@ -130,6 +132,7 @@ def test_the_dictionary_leads_to_the_page_of_codes_and_an_item_names_what_it_dis
     assert "收益总额、" in "".join(Parsed(page_at(portal, "dictionary/distribution/").content).texts("dd"))
 
 
+@pytest.mark.soak
 def test_markdown_is_loaded_only_when_the_villagers_chapter_is_looked_up():
     code = (
         "import sys; from generator._internal.site.mkdocs.manual import reading_pages; "

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from tests.support.pages.drawing import SmallCounty, ledger, page_at
 from tests.support.pages.parsing import Parsed
+
+pytestmark = pytest.mark.slow
 
 PETITIONS = "编号,受理日,渠道,类别,诉求,承办,限办日,答复日,结果,办理情况,回访,所问\n"
 SUBSIDY = "编号,组,户主,数量,单位,标准,金额,备注\n"

@@ -16,6 +16,8 @@ from generator._internal.site.portal.township_page import township_pages
 from generator._internal.site.renderer import Renderer
 from tests.support.pages.drawing import AS_OF, SmallCounty, draw, file_at, page_at
 
+pytestmark = pytest.mark.slow
+
 # 3,200 is spent and 11,000 repaid. 过路钱 is not a standard category.
 LEDGER = """\
 日期,摘要,类别,收入,支出

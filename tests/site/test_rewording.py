@@ -14,6 +14,8 @@ from tests.support.pages.drawing import SmallCounty, draw
 from tests.support.pages.stated import DEBTS, entries, meeting, notice
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 WORDINGS = (
     *("银行代扣9月路灯电费", "洪水退后抢修三组机耕道", "报销机手垫付的收割机割台维修费"),
     *("转付工程进度款", "租金计入集体收益并于年终参与分红", "暂不催收", "年底前交清"),
@@ -63,7 +65,6 @@ def published(county: SmallCounty, random: Random) -> dict[str, str]:
 
 
 @pytest.mark.parametrize("seeds", with_soak((7, 25), 25))
-@pytest.mark.usefixtures("sweep")
 def test_other_words_change_no_sum_and_no_claim(county: SmallCounty, seeds: int):
     first = published(county, Random(0))
 

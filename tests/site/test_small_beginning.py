@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from dataclasses import replace
 from pathlib import Path
 
@@ -11,7 +10,10 @@ import pytest
 from generator._internal.config.county_config import load_config
 from generator.api import open_county
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.new_counties import QINGXI, init_county
+
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
@@ -42,7 +44,7 @@ def test_a_county_that_chose_no_items_keeps_its_categories(county: Path):
 
 
 def test_a_silent_village_of_such_a_county_is_asked_for_the_basic_items(county: Path, tmp_path: Path):
-    root = Path(shutil.copytree(county, tmp_path / "county"))
+    root = copy_whole(county, tmp_path / "county")
     settings = root / "site_config/county.yaml"
     settings.write_text(settings.read_text("utf-8").replace("\nitems:", "\n# items:"), "utf-8")
 
@@ -54,7 +56,7 @@ def test_a_silent_village_of_such_a_county_is_asked_for_the_basic_items(county: 
 
 
 def test_a_clone_without_the_lists_is_opened(county: Path, tmp_path: Path):
-    clone = shutil.copytree(county, tmp_path / "clone")
+    clone = copy_whole(county, tmp_path / "clone")
 
     assert "shan" in open_county(clone).villages
     with pytest.warns(UserWarning, match="读不到补贴发放"):

@@ -22,6 +22,8 @@ from tests.support.pages.parsing import Parsed
 from tests.support.pages.posted_list import LIST, NAMES, POSTED
 from tests.support.pages.posted_list import URL as PASSING
 
+pytestmark = pytest.mark.slow
+
 VILLAGES = ("county", "baiyun", "hexin", "shiqiao", "qingxi", "qingshi", "zhuyuan")
 ELEMENT = {"r": "tr", "a": "section", "s": "li"}
 

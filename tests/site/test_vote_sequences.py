@@ -5,10 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from random import Random
 
+import pytest
+
 from generator._internal.site.answers.elections.public_elections import public_elections
 from generator._internal.subjects.elections.committee import Team, team_after
 from generator._internal.subjects.elections.election import Candidate, Election, Post
 from tests.support.pages.drawing import SmallCounty
+
+pytestmark = pytest.mark.slow
 
 SEATS = [Post(name, name, name) for name in ("主任", "副主任", "委员", "委员", "委员")]
 

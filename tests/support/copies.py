@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 from functools import cache
+from io import FileIO
 from pathlib import Path
 
 
@@ -29,7 +30,16 @@ def lay(source: Path, target: Path, *, without: str = "") -> Path:
 
 def copy_whole(source: Path, target: Path) -> Path:
     """Return ``target`` with all that ``source`` holds, links, times and permissions too."""
-    return shutil.copytree(source, target, symlinks=True, dirs_exist_ok=True)
+    return shutil.copytree(source, target, symlinks=True, copy_function=_copy_file, dirs_exist_ok=True)
+
+
+def _copy_file(source: str, target: str) -> None:
+    """Copy a small file in a third of the system calls of ``shutil.copy2``."""
+    with FileIO(source) as original, FileIO(target, "w") as copy:
+        status = os.fstat(original.fileno())
+        copy.write(original.readall())
+        os.chmod(copy.fileno(), status.st_mode)  # noqa: PTH101 (the file is open)
+        os.utime(copy.fileno(), ns=(status.st_atime_ns, status.st_mtime_ns))
 
 
 @cache

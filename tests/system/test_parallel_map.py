@@ -11,6 +11,8 @@ import pytest
 from generator._internal.model.finding import SetupError
 from generator._internal.system.parallel_map import parallel_map
 
+pytestmark = pytest.mark.slow
+
 MANY = tuple(range(40))
 
 

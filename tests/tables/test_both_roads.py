@@ -13,6 +13,8 @@ from tests.support.readers.roads import KINDS, RIGHT, STOPPED, WRONG, imported, 
 from tests.support.readers.saving import WAYS, saved
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 WORDS = pytest.mark.parametrize("words", [USUAL, UNHEARD], ids=["usual words", "unheard-of words"])
 
 
@@ -23,7 +25,6 @@ def codes(record) -> set[str]:
 @pytest.mark.parametrize("kind", KINDS)
 @WORDS
 @pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
-@pytest.mark.usefixtures("sweep")
 def test_a_committed_sheet_is_never_misread(kind: str, words, count: int):
     assert [
         seed for seed, one in sheets(kind, words, 8, count) if verdict(one, record_of(one)) == WRONG
@@ -45,7 +46,6 @@ def test_a_clerk_s_own_wrong_total_or_closing_never_passes_in_silence(kind: str,
 
 
 @pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
-@pytest.mark.usefixtures("sweep")
 def test_nineteen_in_twenty_ledgers_that_import_takes_are_taken_when_committed(count: int):
     taken = [one for _seed, one in sheets("ledger", USUAL, 3, count) if imported(one, is_csv=True) == RIGHT]
     # Only an import can keep a column such as 收款人 out of the public repository.
@@ -63,7 +63,6 @@ def test_one_honest_ledger_in_a_hundred_at_most_is_asked_whether_a_row_is_an_ent
 
 
 @pytest.mark.parametrize("count", with_soak((25, 500), 500))
-@pytest.mark.usefixtures("sweep")
 def test_what_import_writes_is_taken_when_committed_however_it_is_saved_again(count: int):
     tried = 0
     for seed, sheet in sheets("ledger", USUAL, 3, count):

@@ -15,12 +15,15 @@ from tests.support.desk.clerks import git
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.sample import lean_sample, tree
 
+pytestmark = pytest.mark.slow
+
 PEOPLE = """editors:
   - {name: clerk, role: 报账员, places: [qingxi/qingshi]}
   - {name: township, role: 代理会计, places: [qingxi]}
 """
 
 
+@pytest.mark.soak
 def test_the_mark_is_published_without_a_correction_and_goes_with_one(tmp_path):
     root, www = lean_sample(tmp_path / "county", "finance"), tmp_path / "www"
     repo, page = Repo(root), www / "current/qingshi/finance/2026-08/index.html"

@@ -14,11 +14,14 @@ import pytest
 
 from generator import api
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.counties import changed, written
 from tests.support.flags.books import ledger
 from tests.support.git.recording import Records
 from tests.support.pages.corrections import LINE
 from tests.support.sample import lean_sample
+
+pytestmark = pytest.mark.slow
 
 VILLAGE = "qingxi/qingshi"
 FILE = f"content/{VILLAGE}/finance/2026-09.csv"
@@ -46,7 +49,7 @@ def posted(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def root(posted: Path, tmp_path: Path) -> Path:
-    return shutil.copytree(posted, tmp_path / "county")
+    return copy_whole(posted, tmp_path / "county")
 
 
 def correct(root: Path, *entries: str, message: str = "改", day: str = "2026-10-16") -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from generator._internal.audit.flags.find_flags import county_flags, village_flags
 from tests.support.flags.honest import honest_books
 
@@ -16,6 +18,7 @@ EXCEPTIONS = {
 }
 
 
+@pytest.mark.soak
 def test_honest_villages_are_asked_only_about_exceptions_and_twice_a_year_on_average(tmp_path):
     villages = [honest_books(tmp_path, seed) for seed in range(12)]
     results = [village_flags(books) for books in villages]

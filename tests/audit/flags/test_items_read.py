@@ -14,6 +14,8 @@ from tests.support.flags.honest import honest_books
 from tests.support.flags.money_tables import meeting
 from tests.support.flags.registers import table
 
+pytestmark = pytest.mark.slow
+
 
 def withheld(books: Books, item: str) -> Books:
     error = (Finding("cell-type", Place(""), "", "", Severity.ERROR),)

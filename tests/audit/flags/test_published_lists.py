@@ -9,6 +9,8 @@ from tests.support.once import as_first_made
 from tests.support.publish.listed_county import county_with_list
 from tests.support.publish.shown_county import LIST, PERSONS, VILLAGE, ShownCounty
 
+pytestmark = pytest.mark.slow
+
 SEAL = f"{VILLAGE}/subsidy/2026Q2--elderly.sealed.yaml"
 
 
@@ -21,6 +23,7 @@ def asked(county: ShownCounty) -> list[str]:
     return [flag["message"] for flag in api.flags(county.root) if "改过" in flag["message"]]
 
 
+@pytest.mark.soak
 def test_a_commitment_that_was_removed_is_asked_about(county: ShownCounty):
     (county.root / SEAL).unlink()
     county.publish()
@@ -38,6 +41,7 @@ def test_a_list_that_was_removed_when_its_time_was_up_is_not_asked_about(county:
     assert not (county.root / LIST).exists() and not asked(county)
 
 
+@pytest.mark.soak
 def test_a_list_that_was_purged_from_the_history_is_not_asked_about(county: ShownCounty):
     county.git("add", "--force", LIST)
     county.commit()

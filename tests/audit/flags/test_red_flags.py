@@ -21,6 +21,8 @@ from generator._internal.model.table import Table
 from tests.support.counties import sample_packages
 from tests.support.sample import AS_OF
 
+pytestmark = pytest.mark.slow
+
 KINDS = (
     *("重复报销", "白条入账", "公款吃喝", "违规津补贴", "吃空饷", "化整为零", "未经决议", "挪用", "白条抵库"),
     *("收入不入账", "账外发包", "坐收坐支", "小金库"),
@@ -74,7 +76,6 @@ def with_odd_cells(table: Table, chance: random.Random) -> Table:
 
 
 @pytest.mark.parametrize("seed", range(6))
-@pytest.mark.usefixtures("sweep")
 def test_no_red_flag_breaks_on_empty_or_extreme_cells_or_on_missing_tables(seed: int):
     (config, packages), chance = sample_packages(), random.Random(seed)
     results = []

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from generator import api
 from tests.support.cli import cunwu
 
 
+@pytest.mark.soak
 def test_a_county_made_from_the_sample_has_exactly_its_six_cases_with_their_answers(tmp_path: Path):
     done = cunwu("init", tmp_path / "county", "--sample")
     assert done.returncode == 0, done.stderr

@@ -15,7 +15,6 @@ from tests.support.cli import cunwu
 from tests.support.desk.accounts import Desk
 from tests.support.desk.running import Visitor, running, wait_until
 from tests.support.sample import ROOT, lean_sample, tree
-from tests.support.soak import with_soak
 
 ROLES = {
     "clerk": "报账员",
@@ -37,7 +36,8 @@ def addresses(said: Path) -> tuple[str, str]:
     return site, desk
 
 
-@pytest.mark.parametrize("size", with_soak(("one village", "whole"), "whole"))
+@pytest.mark.soak
+@pytest.mark.parametrize("size", ("one village", "whole"))
 def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(tmp_path: Path, size: str):
     home, said = tmp_path / "demo", tmp_path / "said"
     command = started(home)

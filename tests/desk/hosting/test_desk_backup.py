@@ -17,6 +17,8 @@ from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.publish.backed_up import server_with_lists
 
+pytestmark = pytest.mark.slow
+
 NOW = datetime(2026, 12, 1, tzinfo=UTC)
 BRANCH = "desk/0123456789abcdef"
 
@@ -91,6 +93,7 @@ def test_accounts_keys_and_waiting_lists_come_back_but_no_session_invitation_or_
     assert lists.git(*git, "log", "--format=%s", BRANCH).split() == ["等待审核", "从备份恢复名单"]
 
 
+@pytest.mark.soak
 def test_a_backup_names_the_receipt_that_it_leaves_out(tmp_path_factory):
     server, lists = server_with_lists(tmp_path_factory)
     (receipt,) = server.work.glob("receipts/*/*.jpg")

@@ -18,6 +18,8 @@ from tests.support.cli import cunwu
 from tests.support.desk.running import certificate_in
 from tests.support.web import Quiet, served
 
+pytestmark = pytest.mark.slow
+
 DESK, TOKEN = "localhost", "a-token-that-opens-an-account"
 
 

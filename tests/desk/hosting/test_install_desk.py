@@ -28,6 +28,8 @@ from tests.support.git.repositories import left_alone
 from tests.support.publish.backed_up import BackedUp
 from tests.support.server_places import readable_place
 
+pytestmark = pytest.mark.slow
+
 USER = f"cunwu-d{os.getpid()}"
 
 

@@ -10,6 +10,8 @@ from generator._internal.desk.submission_service import GitRefusedError, NewSubm
 from tests.support.desk.county import CLERK, MORNING, new_county
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 ANSWERS = 'finance:\n  "类别:支出":\n    "付护林员张有财工资": "公益事业"\n'.encode()
 
 

@@ -16,6 +16,8 @@ from tests.support.desk.lists import apart, brought, listing
 from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 
 def kill_at_move(clone: Repo, state: str) -> None:
     """Have git kill the desk and itself once, when a ref's move is "prepared" (locked) or "committed"."""

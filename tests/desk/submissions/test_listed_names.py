@@ -10,6 +10,8 @@ import pytest
 from generator._internal.desk.submission_service import GitRefusedError, NewSubmission
 from tests.support.desk.lists import apart, brought, listing
 
+pytestmark = pytest.mark.slow
+
 MOMENT = datetime(2026, 10, 20, 2, tzinfo=UTC)
 
 

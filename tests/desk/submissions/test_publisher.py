@@ -31,6 +31,8 @@ from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
 from tests.support.git.repositories import Repo
 from tests.support.publish.erasure import LEDGER, holders, open_server
 
+pytestmark = pytest.mark.slow
+
 NEIGHBOUR = "content/qingxi/zhuyuan/finance/2026-08.csv"
 TECHNICAL = re.compile("git|仓库|远端|分支|电脑|/")
 VALUE = "误写的一句话"
@@ -62,6 +64,7 @@ def test_an_approval_and_a_push_at_the_same_time_both_land(county: Publishing):
     assert county.office.unsent() == frozenset() and county.is_in_step()
 
 
+@pytest.mark.soak
 def test_the_server_holds_what_waits_and_what_was_returned(county: Publishing):
     handed = county.desk.hand_in(county.shorter_list())
     county.settle()
@@ -75,6 +78,7 @@ def test_the_server_holds_what_waits_and_what_was_returned(county: Publishing):
         assert refs == [f"refs/cunwu/returned/{handed.name.removeprefix('desk/')}", "refs/heads/main"]
 
 
+@pytest.mark.soak
 def test_an_approval_of_a_table_that_a_push_changed_is_reviewed_again(county: Publishing):
     theirs, table = county.desk.read(FINANCE) + b"\n", county.desk.table()
     earlier = approved(county, county.desk.table(NEIGHBOUR))
@@ -363,6 +367,7 @@ def test_a_revert_that_waited_passes_the_servers_own_hooks_and_its_reason_is_pub
     assert "拿错了表" in (site / "corrections/index.html").read_text("utf-8")
 
 
+@pytest.mark.soak
 def test_the_supervisor_reads_why_her_approval_is_back(county: Publishing):
     desk = Desk(county.desk.root, county.desk.home)
     supervisor, theirs = desk.person("supervisor"), county.desk.read(FINANCE) + b"\n"
@@ -381,6 +386,7 @@ def settled(desk: Desk) -> None:
         continue
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("is_raced", [True, False])
 def test_the_upload_is_kept_until_the_server_has_the_approval(county: Publishing, is_raced: bool):
     desk = Desk(county.desk.root, county.desk.home)
@@ -422,6 +428,7 @@ def test_a_purge_takes_originals_as_it_arrives_and_spares_later_work_and_links(c
     assert [clerk.get(url).status for url in (later, f"/done/{submission_slug(landed.name)}")] == [200, 200]
 
 
+@pytest.mark.soak
 def test_a_revert_that_is_taken_back_waits_again_and_then_brings_the_list_back(county: Publishing):
     before, reviewer = on_server(county.lists, LIST_NAME), county.office.reviewers()[0]
     landed = approved(county, county.shorter_list())
@@ -465,6 +472,7 @@ def test_a_refusal_on_the_countys_desk_says_nothing_of_git(county: Publishing):
     assert not TECHNICAL.search(str(refusal.value))
 
 
+@pytest.mark.soak
 def test_a_submission_stays_here_while_approvals_keep_coming_but_not_for_ever(county: Publishing):
     approved(county)
     county.settle()
@@ -511,6 +519,7 @@ def test_sync_tries_again_when_another_push_comes_first(county: Publishing):
         assert side.git("log", "-1", "--format=%P %s", "main") == f"{other} 手改"
 
 
+@pytest.mark.soak
 def test_the_desk_of_one_pc_takes_a_keepers_village_and_tries_again_when_overtaken(county: Publishing):
     settings, village = "site_config/county.yaml", "content/qingxi/zhuyuan/village.yaml"
     county.push_by_hand(settings, county.desk.read(settings) + b"sign_off: required\n")

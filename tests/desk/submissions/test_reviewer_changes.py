@@ -14,6 +14,8 @@ from tests.support.cli import cunwu
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 PEOPLE, SIGNERS, COUNTY = (
     f"site_config/{name}" for name in ("people.yaml", "allowed_signers", "county.yaml")
 )

@@ -33,6 +33,8 @@ from tests.support.desk.county import (
 )
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 PEOPLE = "# 名单\nreviewers:\n  - {name: a, role: 甲, places: [.]}\n"
 SIGNERS = "# 密钥\nb ssh-ed25519 AAAA\n"
 ZHUYUAN = "content/qingxi/zhuyuan/finance/2026-08.csv"
@@ -517,6 +519,7 @@ def test_a_clone_that_turns_line_ends_keeps_the_very_bytes(tmp_path: Path):
     assert county.is_clean()
 
 
+@pytest.mark.soak
 def test_another_git_at_work_is_no_crash(county: DeskCounty):
     reviewer, handed = county.enrol(), county.hand_in()
     lock = county.root / ".git" / "index.lock"

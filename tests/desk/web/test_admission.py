@@ -29,6 +29,8 @@ from tests.support.desk.clerks import (
 from tests.support.desk.county import COMMITTEE, MORNING, DeskCounty, machine, new_county
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 OWN = "shuiqu-hetao-denglong"
 TODAY = date(2026, 10, 20)
 PEOPLE = """editors:
@@ -169,6 +171,7 @@ def test_only_a_keeper_admits_at_the_server_and_then_an_editor_can_send(tmp_path
     assert far.git("rev-parse", "main") == village.repo.git("rev-parse", "main")
 
 
+@pytest.mark.soak
 def test_an_editor_may_send_what_reviewers_admitted_on_two_machines(far, village, township):
     first, second = village.enrol(), township.enrol("qingxi", role="乡镇经管站")
     for county in (village, township, village):

@@ -8,6 +8,7 @@ import threading
 from functools import partial
 from io import BytesIO
 
+import pytest
 from werkzeug.serving import make_server
 
 from generator._internal.desk.accounts.account import AccountRole
@@ -22,7 +23,10 @@ from tests.support.desk.publishing import new_publishing
 from tests.support.desk.running import certificate_in
 from tests.support.sample import tree
 
+pytestmark = pytest.mark.slow
 
+
+@pytest.mark.soak
 @in_county(whole_year)
 def test_an_auditor_finds_a_withdrawal_to_the_fen_and_marks_a_sound_month(browser, county, tmp_path, request):
     certificate = tuple(map(str, certificate_in(tmp_path)))

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from generator._internal.desk.submissions.submission_message import REMINDED
 from generator._internal.desk.web.stores.table_location import TablePath
 from generator._internal.desk.web.submitting.clerk_reminders import (
@@ -23,6 +25,8 @@ from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, TARGET, git, hand_in, ledger, waiting, work_of
 from tests.support.desk.receipts import attach
 from tests.support.desk.rows import VILLAGE, register_county
+
+pytestmark = pytest.mark.slow
 
 SIGNED = {"passphrase": PASSWORD}
 LIST = "content_private/qingxi/qingshi/subsidy/2026Q3--elderly.csv"
@@ -89,6 +93,7 @@ def test_no_reminder_reaches_the_supervisor_with_a_hole_for_a_value():
         assert reminder.text and "…" not in reminder.text, code
 
 
+@pytest.mark.soak
 def test_both_are_told_of_a_receipt_and_a_question_on_a_row_that_became_another_payment(tmp_path):
     county = register_county(tmp_path / "county")
     with (county / VILLAGE / "petitions/2026.csv").open("a", encoding="utf-8") as file:
@@ -111,6 +116,7 @@ def test_both_are_told_of_a_receipt_and_a_question_on_a_row_that_became_another_
         assert "第 3 号的摘要改了，而村民问的「这笔钱付给了谁」还指着这一行" in text
 
 
+@pytest.mark.soak
 def test_a_revert_shows_the_totals_that_come_back_or_that_the_page_goes(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     first = passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
@@ -156,6 +162,7 @@ def test_wrong_days_are_pointed_out_and_entered_again_and_a_revert_says_who_retu
     assert git(county, "log", "-1", "--format=%s").startswith("重新登记张贴")
 
 
+@pytest.mark.soak
 def test_a_passed_month_whose_balances_were_carried_later_is_not_called_wrong(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
@@ -180,6 +187,7 @@ def test_an_opening_is_compared_across_a_month_without_entries(desk):
     assert "没有上一期的账" not in text
 
 
+@pytest.mark.soak
 def test_a_receipt_alone_is_said_to_change_no_figure(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
@@ -193,6 +201,7 @@ def test_a_receipt_alone_is_said_to_change_no_figure(desk):
         assert "未核对" not in text
 
 
+@pytest.mark.soak
 def test_a_receipt_on_a_table_that_has_changed_since_is_not_said_to_change_no_figure(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))

@@ -21,6 +21,8 @@ from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import git, hand_in, lean_git_county, ledger, waiting, work_of
 from tests.support.desk.county import PASSPHRASE, after, new_county
 
+pytestmark = pytest.mark.slow
+
 TECHNICAL = re.compile("git|仓库|分支|电脑|cunwu |site_config|/dev/|/tmp/")
 
 

@@ -24,6 +24,8 @@ from tests.support.desk.clerks import (
 )
 from tests.support.desk.rows import register_county, rows_of, send
 
+pytestmark = pytest.mark.slow
+
 APPROVE, RETURN = ({"act": act, "passphrase": PASSWORD, "reason": "请写清楚"} for act in ("pass", "return"))
 QUESTION = {"渠道": "微信", "类别": "财务", "承办": "村委会", "结果": "办理中", "受理日": "2026-11-19"}
 DAYS = {"posted_from": "2026-11-23", "posted_to": "2026-12-15", "place": "村部"}
@@ -53,6 +55,7 @@ def last_line(county: Path) -> str:
     return (county / "content" / QINGSHI / "publications.csv").read_text("utf-8").splitlines()[-1]
 
 
+@pytest.mark.soak
 def test_days_reasons_and_preparers_survive_a_merge(desk: Desk, county: Path):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     second = correction(township, 2, "二组机耕道塌了")
@@ -66,6 +69,7 @@ def test_days_reasons_and_preparers_survive_a_merge(desk: Desk, county: Path):
     assert re.search("报账员、乡镇代理会计.*2026-11-23,2026-12-15,村部.*听错了；写漏了", last_line(county))
 
 
+@pytest.mark.soak
 def test_days_and_the_reason_come_back_with_a_merged_correction(desk: Desk):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     hand_in(clerk, correction(clerk, 1, "四组水管冻裂"), reason="听错了", **DAYS)
@@ -94,6 +98,7 @@ def test_rows_that_a_colleague_took_up_are_sent_back_only_if_she_discards_one(de
     assert ("请写清楚" in clerk.get("/").text) == is_discarded
 
 
+@pytest.mark.soak
 def test_a_month_that_followed_a_revert_can_be_posted(desk: Desk, county: Path):
     changed(county, "site_config/county.yaml", ("2026-10-20", "2026-12-18"))
     git(county, "commit", "--quiet", "--all", "--message=年底")
@@ -136,6 +141,7 @@ def contract(person: Person, column: str, cell: str) -> str:
     return hand_in(person, send(person, form, {column: cell}), reason="写错了").onward
 
 
+@pytest.mark.soak
 def test_a_computed_cell_and_one_s_own_second_thought_replace_nobody_s_entry(desk: Desk):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     first = contract(clerk, "已收", "3000")
@@ -163,6 +169,7 @@ def test_the_public_page_names_all_who_prepared_a_merged_correction(desk: Desk, 
     assert set(re.findall("(报账员、)?乡镇代理会计 ·", page)) == {"报账员、"}
 
 
+@pytest.mark.soak
 def test_lapsed_days_of_posting_stay_lapsed_when_the_correction_is_reverted(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     for sheet in (ledger(), ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠"))):

@@ -19,6 +19,8 @@ from tests.support.desk.clerks import (
     work_of,
 )
 
+pytestmark = pytest.mark.slow
+
 OCTOBER = {"line.village": "qingshi", "line.item": "finance", "line.period": "2026-10"}
 OLD_TITLE = TITLE.replace("10月", "9月")
 

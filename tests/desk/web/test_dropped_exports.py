@@ -4,10 +4,14 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tests.support.counties import sample_config
 from tests.support.desk.accounts import Desk
 from tests.support.desk.clerks import git, hand_in, in_county
 from tests.support.desk.packets import approve_all, drop, press, two_villages
+
+pytestmark = pytest.mark.slow
 
 EXPORT = """清溪镇2026年一卡通发放明细
 村,组,姓名,补贴项目,月份,发放类型,金额

@@ -28,6 +28,8 @@ from tests.support.flags.paid_twice import LEDGER, LOG, pay_twice, planted_flag
 from tests.support.receipts import paper, photograph
 from tests.support.sample import AS_OF
 
+pytestmark = pytest.mark.slow
+
 
 def send(person: Clerk, address: str, page: Page | None = None, **form: str) -> Page:
     version = (page or person.get(address.removesuffix("/close"))).field("version")

@@ -23,6 +23,8 @@ from tests.support.desk.clerks import (
     waiting,
 )
 
+pytestmark = pytest.mark.slow
+
 SMALLER = EXPENSE.replace("1200.00,614703.18", "1020.00,614883.18")
 
 
@@ -47,6 +49,7 @@ def corrected_message(desk: Desk, rows: list[str], reason: str) -> dict:
     return messages(clerk, "2026-10")["qingshi/finance/2026-10/"]
 
 
+@pytest.mark.soak
 def test_a_correction_says_so_with_both_figures_and_its_reason(desk: Desk):
     message = corrected_message(desk, [SMALLER], "数字写反了")
 
@@ -109,6 +112,7 @@ def test_nothing_is_handed_out_before_the_site_shows_it(county: Path, tmp_path: 
     assert "还没有可以张贴、发群的表" in township.get("/handouts/posters?month=2026-09").text
 
 
+@pytest.mark.soak
 @in_county(lean_git_county)
 def test_one_pdf_has_the_posters_of_all_villages(desk: Desk):
     answer = desk.person("township", "qingxi").get("/handouts/posters?month=2026-08")

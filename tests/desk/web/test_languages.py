@@ -25,6 +25,8 @@ from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI, Desk, Person
 from tests.support.desk.clerks import OPENING, Page, git, hand_in, ledger, one_village, waiting, work_of
 from tests.support.sample import ROOT
 
+pytestmark = pytest.mark.slow
+
 # The payment is large enough for a red flag.
 ROWS = (OPENING, "002,2026-10-09,V-1,Canal,村集体,银行,维修养护,,90000.00,522903.18,")
 
@@ -65,6 +67,7 @@ def test_a_language_without_a_translation_is_refused_in_the_settings(county):
         load_settings(county)
 
 
+@pytest.mark.soak
 def test_a_ledger_is_submitted_returned_and_approved_without_chinese(desk):
     clerk = desk.person("clerk")
     supervisor = desk.person("supervisor")
@@ -85,6 +88,7 @@ def test_a_ledger_is_submitted_returned_and_approved_without_chinese(desk):
     assert [(page.status, chinese_words(page)) for page in pages] == [(200, set())] * 5
 
 
+@pytest.mark.soak
 def test_what_is_committed_does_not_depend_on_the_language(tmp_path):
     histories = []
     for code in ("zh-Hans", "en"):

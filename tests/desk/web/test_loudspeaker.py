@@ -12,6 +12,8 @@ from generator._internal.desk.web.board.loudspeaker import spoken_figures
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, hand_in, ledger, waiting
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("written", "said"),

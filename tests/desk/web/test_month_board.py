@@ -34,6 +34,8 @@ from tests.support.desk.documents import begun, filled
 from tests.support.desk.running import wait_until
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 DAYS = {"posted_from": "2026-10-20", "posted_to": "2026-11-05", "place": "村委会公开栏"}
 SIGNED = {"passphrase": PASSWORD}
 
@@ -271,6 +273,7 @@ def test_a_returned_nil_declaration_can_be_made_again(desk: Desk):
     assert 'value="finance/2026-09"' in clerk.get("/nil?village=zhuyuan").html
 
 
+@pytest.mark.soak
 def test_a_revert_that_nobody_could_sign_is_refused_when_the_clerk_asks(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     address = approved(clerk, supervisor)
@@ -320,6 +323,7 @@ def test_a_list_in_a_repository_beside_the_county_has_its_original_and_leaves_th
     assert "没有可以提交的表" in clerk.get(f"{work_of(draft)}/submit").text
 
 
+@pytest.mark.soak
 def test_a_clerk_s_days_of_posting_count_once_the_supervisor_signs_them(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     address, register = approved(clerk, supervisor), county / "content" / QINGSHI / "publications.csv"
@@ -356,6 +360,7 @@ def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: 
     assert heading(clerk.get(address)) == "已撤回"
 
 
+@pytest.mark.soak
 def test_the_poster_of_thirteen_rows_is_one_page(desk: Desk, county: Path, tmp_path: Path):
     rows = [
         f"{n:03},2026-10-{n:02},记-{n:03},付三组水渠维修材料款第{n}批,村集体,银行,维修养护,,1000.00,"
@@ -400,6 +405,7 @@ def test_a_period_whose_submission_was_replaced_for_another_period_is_to_be_hand
     assert re.search(r"2026年11月 财务收支 [^；]*这一张也不再审核，还不算交了", clerk.get("/").text)
 
 
+@pytest.mark.soak
 def test_the_notices_of_one_day_are_told_apart(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     for title in ("停水通知", "停电通知"):
@@ -412,6 +418,7 @@ def test_the_notices_of_one_day_are_told_apart(desk: Desk):
     assert "2026年10月19日 通知公告（第 2 份）" in clerk.get("/?month=2026-10").text
 
 
+@pytest.mark.soak
 def test_a_record_that_the_site_keeps_despite_an_error_is_listed_once_and_opens(county: Path, tmp_path: Path):
     desk = Desk(county, tmp_path / "home", tmp_path / "www")
     clerk = desk.person("clerk")

@@ -26,6 +26,8 @@ from tests.support.desk.clerks import (
 )
 from tests.support.desk.receipts import attach
 
+pytestmark = pytest.mark.slow
+
 NIL = {"village": "qingshi", "period": "finance/2026-10"}
 CORRECT = {"village": "qingshi", "item": "finance", "stem": "2026-10"}
 OWN_FILE = ("青石村 2026年10月 财务收支.csv", "青石村 2026年10月 财务收支")
@@ -101,6 +103,7 @@ def test_a_table_in_place_of_a_nil_is_a_correction_with_a_public_reason(december
     assert (record.count("漏了两笔"), record.count("原来登记的是「本期无」")) == (1, 1)
 
 
+@pytest.mark.soak
 def test_a_list_in_place_of_a_nil_is_registered_as_its_correction(december, desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     clerk.follow(clerk.post("/nil", NIL | {"period": "subsidy/2026Q4"}))
@@ -116,6 +119,7 @@ def test_a_list_in_place_of_a_nil_is_registered_as_its_correction(december, desk
     assert re.fullmatch("补贴发放,2026Q4--elderly,2,更正,.*,年底补发", line)
 
 
+@pytest.mark.soak
 def test_our_own_balances_follow_a_corrected_amount_and_prove_nothing(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     page = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE))

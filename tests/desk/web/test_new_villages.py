@@ -5,9 +5,13 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from generator._internal.server.push.push_rules import check_push
 from tests.support.counties import written
 from tests.support.desk.clerks import git, in_county, lean_git_county
+
+pytestmark = pytest.mark.slow
 
 YANGLIU = {"township": "qingxi", "name": "杨柳村委会", "code": "9999 0120 9000", "month": "2026-10"}
 FOLDER = "qingxi/yangliu"

@@ -15,6 +15,8 @@ from tests.support.desk.county import CLERK, REGISTER
 from tests.support.desk.publishing import new_publishing
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 NIL = {"village": "qingshi", "period": "subsidy/2026Q4", "role": CLERK}
 DAYS = {"posted_from": "2026-12-20", "posted_to": "2027-01-10", "place": "村部"}
 

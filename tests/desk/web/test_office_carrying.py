@@ -26,6 +26,8 @@ from tests.support.desk.county import (
 )
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 TODAY = date(2026, 10, 20)
 
 
@@ -69,6 +71,7 @@ def test_a_submission_from_one_machine_is_signed_off_on_another_and_the_first_se
     assert village.repo.git("branch", "--list", "desk/*") == ""
 
 
+@pytest.mark.soak
 def test_a_returned_submission_reaches_the_clerk_with_its_reason(village: DeskCounty, township: DeskCounty):
     handed = village.hand_in()
     village.office.push()
@@ -83,6 +86,7 @@ def test_a_returned_submission_reaches_the_clerk_with_its_reason(village: DeskCo
     assert (seen.state, seen.answer) == (SubmissionStatus.RETURNED, "缺凭证号")
 
 
+@pytest.mark.soak
 def test_two_machines_that_signed_off_different_tables_are_merged(village: DeskCounty, township: DeskCounty):
     first, second = village.enrol(), township.enrol(role="乡镇经管站")
     one = village.sign_off(village.hand_in().name, first)
@@ -101,6 +105,7 @@ def test_two_machines_that_signed_off_different_tables_are_merged(village: DeskC
     assert township.repo.git("rev-parse", "main") == village.repo.git("rev-parse", "main")
 
 
+@pytest.mark.soak
 def test_two_machines_that_changed_the_same_table_keep_both_until_one_takes_its_own_back(
     village: DeskCounty, township: DeskCounty
 ):

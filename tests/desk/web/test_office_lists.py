@@ -19,6 +19,8 @@ from tests.support.desk.county import CLERK, LIST, MORNING, PASSPHRASE, DeskCoun
 from tests.support.desk.lists import NEW, apart, brought, listing
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 SEAL = "content/qingxi/qingshi/subsidy/2026Q1--farmland.sealed.yaml"
 
 

@@ -11,6 +11,8 @@ from generator._internal.server.push.push_rules import check_push
 from tests.support.desk.county import CLERK, FINANCE, MICRO, PASSPHRASE, DeskCounty, after, new_county
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def far(tmp_path: Path) -> Repo:

@@ -29,6 +29,8 @@ from tests.support.desk.clerks import (
 )
 from tests.support.desk.receipts import attach
 
+pytestmark = pytest.mark.slow
+
 APPROVE, RETURN = ({"act": act, "passphrase": PASSWORD, "reason": "请再对一遍"} for act in ("pass", "return"))
 NEIGHBOUR = "003,2026-10-09,记-002,买竹苗,村集体,银行,其他支出,,1200.00,614703.18,"
 LIST = "编号,组,户主,金额\n001,一组,田某甲,300.00\n002,二组,田某乙,300.00\n合计,,,600.00\n".encode()
@@ -104,6 +106,7 @@ def test_a_withdrawn_submission_loses_its_original_at_once(desk):
     assert stored(desk) == [0, 0]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("is_returned", [True, False])
 def test_a_submission_that_is_taken_up_reopens_with_her_own_sheet_and_edits(desk, is_returned):
     clerk = desk.person("clerk")

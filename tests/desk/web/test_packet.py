@@ -16,7 +16,7 @@ from tests.support.desk.accounts import Desk, Person
 from tests.support.desk.clerks import git, in_county
 from tests.support.desk.packets import VILLAGES, approve_all, drop, press, questions, two_villages
 
-pytestmark = in_county(two_villages)
+pytestmark = [pytest.mark.slow, in_county(two_villages)]
 FIRST, SECOND = VILLAGES[:2]
 READING = "茶岭村 21,304.17 3,011.20 1,293.85 23,021.52"
 

@@ -7,10 +7,13 @@ import re
 from pathlib import Path
 
 import pypdf
+import pytest
 
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk
 from tests.support.desk.clerks import OPENING, git, hand_in, ledger, waiting
+
+pytestmark = pytest.mark.slow
 
 SIGNED = {"passphrase": PASSWORD}
 DAYS = {"posted_from": "2026-10-20", "posted_to": "2026-11-05", "place": "村委会公开栏", **SIGNED}
@@ -74,6 +77,7 @@ def test_a_list_is_displayed_by_the_posting_of_its_correction_and_the_desk_says_
     assert "已经公开" not in clerk.get(address).text
 
 
+@pytest.mark.soak
 def test_a_corrected_list_keeps_its_earlier_posting_and_a_revert_takes_the_new_one_along(
     county: Path, tmp_path: Path
 ):
@@ -94,6 +98,7 @@ def test_a_corrected_list_keeps_its_earlier_posting_and_a_revert_takes_the_new_o
     assert ('data-until="2026-10-27"' in page, "改过 2 次" in page) == (True, True)
 
 
+@pytest.mark.soak
 def test_days_that_are_signed_again_bring_the_names_back_and_the_page_says_that_they_changed(
     county: Path, tmp_path: Path
 ):

@@ -6,12 +6,16 @@ import re
 from datetime import date
 from pathlib import Path
 
+import pytest
+
 from generator._internal.desk.web.stores.county_cache import CountyCache
 from generator._internal.desk.web.stores.preview_site import DraftChange, Previewer
 from generator._internal.desk.web.submitting.build_submission import open_line
 from generator._internal.importer.staging.preview_checks import StagedTable
 from generator._internal.model.period import read_stem
 from tests.support.publish.shown_county import AUGUST, LEDGER, ShownCounty
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_correction_is_counted_once_with_its_reason_and_todays_date(tmp_path: Path):

@@ -25,6 +25,8 @@ from tests.support.desk.clerks import (
 from tests.support.flags.books import books_of, ledger
 from tests.support.git.repositories import Repo
 
+pytestmark = pytest.mark.slow
+
 OCTOBER = "/records/qingshi/finance/2026-10"
 HEAD = "序号,日期,摘要,主体,账户,类别,收入,支出,结余"
 OPENING = "001,2026-10-01,上月结转,村集体,银行,上月结转,,,612903.18"

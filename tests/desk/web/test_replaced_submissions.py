@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from generator._internal.history.corrections.published_corrections import read_histories
 from generator._internal.history.kept_histories import KeptHistories
 from tests.support.cli import cunwu
@@ -25,6 +27,8 @@ from tests.support.desk.clerks import (
 )
 from tests.support.desk.rows import register_county, rows_of, send
 from tests.support.git.repositories import Repo
+
+pytestmark = pytest.mark.slow
 
 SIGNED = {"passphrase": PASSWORD}
 CORRECTED = ledger(OPENING, INCOME, EXPENSE.replace("1200.00,614703.18", "1110.00,614793.18"))
@@ -81,6 +85,7 @@ def test_advice_to_the_reviewer_is_not_among_what_villagers_will_see(desk: Desk)
     assert ("12345" in card, "请拨一下" in card, "请拨一下" in page.text) == (True, False, True)
 
 
+@pytest.mark.soak
 @in_county(register_county)
 def test_a_figure_typed_over_a_colleagues_is_told_to_her_and_to_the_reviewer(desk: Desk):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
@@ -107,6 +112,7 @@ def test_a_sheet_that_goes_over_a_colleagues_is_told_to_her_and_to_the_reviewer(
     assert ["换掉了这一份" in clerk.get(address).text for address in ("/", first)] == [True, True]
 
 
+@pytest.mark.soak
 @in_county(register_county)
 def test_a_ledger_that_returns_after_a_revert_keeps_its_numbers_and_links(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
@@ -147,6 +153,7 @@ def test_a_list_beside_the_county_is_reviewed_as_the_correction_that_it_is(tmp_p
     assert clerk.get(work_of(draft)).status == 404
 
 
+@pytest.mark.soak
 def test_the_public_record_keeps_a_month_that_followed_and_calls_new_days_new_days(desk: Desk, county: Path):
     changed(county, "site_config/county.yaml", ("2026-10-20", "2026-12-18"))
     git(county, "commit", "--quiet", "--all", "--message=年底")
@@ -173,6 +180,7 @@ def test_the_public_record_keeps_a_month_that_followed_and_calls_new_days_new_da
     )
 
 
+@pytest.mark.soak
 def test_a_history_that_is_kept_in_memory_follows_corrections_and_publications(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     config, kept = desk.context.whole_county().config, KeptHistories()
@@ -185,6 +193,7 @@ def test_a_history_that_is_kept_in_memory_follows_corrections_and_publications(d
         assert kept.of(QINGSHI, folders, config) == read_histories(config, [QINGSHI])[QINGSHI]
 
 
+@pytest.mark.soak
 def test_days_that_were_asked_for_a_table_are_not_signed_onto_its_correction(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     first = passed(clerk, supervisor, ledger())
@@ -211,6 +220,7 @@ def test_a_nil_that_a_table_has_replaced_cannot_be_reverted(desk: Desk, county: 
     assert (answer.status, "不能整份撤回" in answer.text) == (409, True)
 
 
+@pytest.mark.soak
 def test_the_clerk_is_told_that_her_posting_also_counts_for_the_months_that_follow(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     passed(clerk, supervisor, ledger())

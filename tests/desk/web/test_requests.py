@@ -17,6 +17,8 @@ from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk
 from tests.support.desk.clerks import TARGET, TITLE, git, hand_in, in_county, lean_git_county, ledger, waiting
 
+pytestmark = pytest.mark.slow
+
 SIGNED = {"passphrase": PASSWORD}
 DAYS = {"posted_from": "2026-11-22", "posted_to": "2026-12-08", "place": "村口"}
 OPENING = "001,2026-11-01,,上月结转,村集体,银行,上月结转,,,614703.18,"
@@ -72,6 +74,7 @@ def test_two_months_are_posted_by_one_signature_which_the_server_accepts(village
     )
 
 
+@pytest.mark.soak
 def test_a_corrected_month_drops_out_of_a_posting_and_links_to_its_present_version(village: Village):
     november = village.approve(NOVEMBER)
     asked = village.post_both()

@@ -14,6 +14,8 @@ from generator._internal.model.finding import SetupError
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import hand_in, ledger, waiting, work_of
 
+pytestmark = pytest.mark.slow
+
 APPROVE, RETURN = ({"act": act, "passphrase": PASSWORD, "reason": "请再对一遍"} for act in ("pass", "return"))
 LIST = "编号,组,户主,金额\n001,一组,田某甲,300.00\n002,二组,田某乙,300.00\n合计,,,600.00\n".encode()
 LIST_NAME = "青石村2026年第四季度高龄津贴.csv"

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from random import Random
 
+import pytest
+
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.desk.accounts import ADDRESS, PASSWORD, ZHUYUAN
@@ -26,6 +28,8 @@ from tests.support.desk.documents import filled, framed, shown_fields
 from tests.support.desk.receipts import attach
 from tests.support.privacy.generators import mobile
 from tests.support.sample import AS_OF
+
+pytestmark = pytest.mark.slow
 
 LIST = "content_private/qingxi/qingshi/subsidy/2026Q3--elderly.csv"
 # Three entities, four accounts, a transfer between entities and one between accounts, and a reversal.
@@ -139,6 +143,7 @@ def test_only_the_supervisor_has_the_buttons_and_she_types_nothing_but_her_passw
     assert "审核的人不会收到通知" in clerks_page.text
 
 
+@pytest.mark.soak
 def test_every_row_and_every_change_of_a_long_table_is_one_tap_away(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     for word in ("摊位费", "场地费"):
@@ -235,6 +240,7 @@ def test_a_returned_paper_comes_back_with_the_reason_and_the_clause_that_changed
     assert "填的和原文不一样：第 4 段" in page.text
 
 
+@pytest.mark.soak
 def test_an_approved_correction_still_shows_its_change_and_no_return_from_before_the_publication(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     dearer = EXPENSE.replace("1200.00,614703.18", "1300.00,614603.18")

@@ -22,6 +22,8 @@ from tests.support.desk.clerks import (
     work_of,
 )
 
+pytestmark = pytest.mark.slow
+
 ROLES = ("clerk", "township", "supervisor", "auditor", "administrator")
 PREPARERS, READERS = ("clerk", "township"), ("clerk", "township", "supervisor", "auditor")
 # Who may use a route, by the first pattern that its method and address match. Not taken from the program.

@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from io import BytesIO
 
+import pytest
+
 from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.clerks import Clerk, enrolled, hand_in, ledger, reviewed, waiting, work_of
 from tests.support.desk.questions import answer
+
+pytestmark = pytest.mark.slow
 
 APPROVE = {"act": "pass", "passphrase": PASSWORD}
 OCTOBER = "finance/2026-10"
@@ -64,6 +68,7 @@ def test_a_nil_return_does_not_make_a_draft_with_money_an_old_one(desk: Desk):
     assert "账.csv：还没提交" in clerk.get("/").text
 
 
+@pytest.mark.soak
 def test_a_nil_return_and_a_named_table_of_its_period_know_of_each_other(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     nil = nothing(clerk, OCTOBER)
@@ -107,6 +112,7 @@ def test_a_second_groups_list_is_told_that_it_would_displace_the_waiting_one(cle
     assert 'value="pass"' not in clerk.get(first).html
 
 
+@pytest.mark.soak
 def test_every_later_review_and_balance_names_the_account_that_is_left_out(desk: Desk):
     desk.wait(days=45)
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")

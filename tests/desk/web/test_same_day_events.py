@@ -5,10 +5,14 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
+import pytest
+
 from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk, Person
 from tests.support.desk.clerks import Page, git, hand_in, waiting, work_of
 from tests.support.desk.documents import begun, filled
 from tests.support.sample import ROOT
+
+pytestmark = pytest.mark.slow
 
 WATER, POWER = "关于缴纳水费的通知", "关于停电的通知"
 
@@ -62,6 +66,7 @@ def test_a_second_notice_of_today_is_no_correction_of_the_first(desk: Desk):
     assert "已经公开过" not in notice(clerk, WATER, today).text
 
 
+@pytest.mark.soak
 def test_a_returned_table_outlasts_another_of_its_day_and_both_can_be_kept(county: Path, tmp_path: Path):
     shutil.copy(ROOT / "schemas/land_compensation.yaml", county / "schemas")
     git(county, "add", "schemas")

@@ -10,7 +10,8 @@ import pytest
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import git, hand_in, waiting
-from tests.support.soak import with_soak
+
+pytestmark = pytest.mark.slow
 
 HEAD = "日期,摘要,收入,支出\n"
 JANUARY = (
@@ -58,6 +59,7 @@ def test_the_next_month_continues_the_unnamed_book(county: Path, folder: Path):
     assert ",电费,,," in (folder / "2026-03.csv").read_text("utf-8")
 
 
+@pytest.mark.soak
 def test_a_book_without_a_name_is_given_none(county: Path, folder: Path, desk: Desk):
     text = JANUARY.replace("800", "900")
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
@@ -95,7 +97,8 @@ def test_replacing_a_month_changes_its_own_file_alone(county: Path, folder: Path
     assert (folder / "2026-02.csv").read_bytes() == FEBRUARY
 
 
-@pytest.mark.parametrize("book", with_soak(("", "村集体,银行"), ""))
+@pytest.mark.soak
+@pytest.mark.parametrize("book", ("", "村集体,银行"))
 def test_the_desk_corrects_one_cell_posts_it_and_takes_it_back(
     county: Path, folder: Path, desk: Desk, book: str
 ):

@@ -19,6 +19,8 @@ from tests.support.desk.accounts import Desk
 from tests.support.publish.backed_up import BackedUp, server_with_lists
 from tests.support.publish.shown_county import AUGUST, LINE, REGISTER
 
+pytestmark = pytest.mark.soak
+
 BOTH = {"qingshi", "zhuyuan"}
 
 

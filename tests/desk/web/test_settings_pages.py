@@ -16,6 +16,8 @@ from generator._internal.server.push.push_rules import check_push
 from tests.support.desk.accounts import Person
 from tests.support.desk.clerks import Page, git
 
+pytestmark = pytest.mark.slow
+
 FILE, LEDGER = "site_config/county.yaml", "content/qingxi/qingshi/finance/2026-09.csv"
 
 

@@ -10,6 +10,8 @@ from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.clerks import git, hand_in, ledger, waiting, work_of
 from tests.support.desk.rows import ShownForm, register_county, rows_of, send
 
+pytestmark = pytest.mark.slow
+
 APPROVE, RETURN = ({"act": act, "passphrase": PASSWORD, "reason": "请写清楚"} for act in ("pass", "return"))
 QUESTION = {"渠道": "微信", "类别": "财务", "承办": "村委会", "结果": "办理中", "受理日": "2026-11-19"}
 
@@ -26,6 +28,7 @@ def asked(person: Person, words: str) -> str:
     return hand_in(person, page).onward[-16:]
 
 
+@pytest.mark.soak
 def test_withdrawing_the_last_of_merged_rows_leaves_the_earlier_ones_waiting(desk: Desk, county: Path):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     before = len(rows_of(county, "petitions"))
@@ -42,6 +45,7 @@ def test_withdrawing_the_last_of_merged_rows_leaves_the_earlier_ones_waiting(des
     assert [row["诉求"] for row in rows_of(county, "petitions")[before:]] == ["路灯不亮"]
 
 
+@pytest.mark.soak
 def test_only_an_auditor_sees_the_accounts_that_handed_in_and_approved(desk: Desk, county: Path):
     clerk, township = desk.person("clerk", name="王秀英"), desk.person("township", "qingxi", "刘会计")
     auditor, supervisor = desk.person("auditor"), desk.person("supervisor", name="李桂兰")
@@ -62,6 +66,7 @@ def test_only_an_auditor_sees_the_accounts_that_handed_in_and_approved(desk: Des
     assert not [one.name for one in (clerk, township, supervisor) if one.name in history]
 
 
+@pytest.mark.soak
 def test_returned_rows_stay_on_their_authors_board_whatever_the_other_does(desk: Desk):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     asked(clerk, "路灯不亮")

@@ -14,6 +14,8 @@ from tests.support.desk.clerks import hand_in, waiting, work_of
 from tests.support.desk.questions import answer
 from tests.support.sample import lean_sample
 
+pytestmark = pytest.mark.slow
+
 LIST = "青石村2026年{}高龄津贴发放名单\n组,姓名,金额\n一组,田某甲,300\n二组,田某乙,600\n合计,,900\n"
 PAY = (
     "青石村2026年{}村干部报酬\n主体,岗位,人数,标准,计算单位,数量,发放金额,标准依据\n"

@@ -14,6 +14,8 @@ from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import NOW, TARGET, git, hand_in, in_county, lean_git_county, ledger, waiting
 
+pytestmark = pytest.mark.slow
+
 OTHER = "yuzhou-banli-shanpo"
 PEOPLE = """editors:
   - {name: sun, role: 报账员, places: [qingxi]}

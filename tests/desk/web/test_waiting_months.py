@@ -20,6 +20,8 @@ from tests.support.desk.clerks import (
     work_of,
 )
 
+pytestmark = pytest.mark.slow
+
 DEARER = ledger(OPENING, INCOME, EXPENSE.replace("1200.00,614703.18", "1300.00,614603.18"))
 NO_BALANCES = (
     "青石村2026年11月财务收支公开表\n日期,摘要,主体,账户,收入,支出\n"
@@ -60,6 +62,7 @@ def test_an_opening_that_contradicts_the_waiting_month_cannot_be_handed_in(clerk
     assert not clerk.get(f"{work_of(draft)}/submit").has_field("role")
 
 
+@pytest.mark.soak
 def test_months_are_approved_in_their_order(clerk, october):
     later = submit(clerk, november())
 
@@ -70,6 +73,7 @@ def test_months_are_approved_in_their_order(clerk, october):
     assert [reviewed(clerk, one).status for one in (october, later)] == [302, 302]
 
 
+@pytest.mark.soak
 def test_a_month_waits_for_one_returned_earlier_until_that_is_given_up(clerk, october):
     reviewed(clerk, october, act="return", reason="金额不对")
     soon = clerk.context.clock() + timedelta(minutes=5)
@@ -82,6 +86,7 @@ def test_a_month_waits_for_one_returned_earlier_until_that_is_given_up(clerk, oc
     assert reviewed(clerk, later).status == 302
 
 
+@pytest.mark.soak
 def test_a_month_waits_for_a_withdrawn_one_to_come_again(clerk, october):
     later = submit(clerk, november())
     clerk.post(f"/done/{october[-16:]}/undo", {"role": "报账员", "reason": "摘要要改"})
@@ -92,6 +97,7 @@ def test_a_month_waits_for_a_withdrawn_one_to_come_again(clerk, october):
     assert [reviewed(clerk, one).status for one in (again, later)] == [302, 302]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("sheet", [november(), NO_BALANCES], ids=["stated", "carried over"])
 def test_an_opening_is_not_published_if_the_month_before_came_back_changed(clerk, october, sheet):
     later = submit(clerk, sheet)
@@ -104,6 +110,7 @@ def test_an_opening_is_not_published_if_the_month_before_came_back_changed(clerk
     assert (refused.status, "会接不上" in refused.text) == (409, True)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("correction", "opening", "status"),
     [
@@ -138,6 +145,7 @@ def test_a_correction_that_bars_a_waiting_month_says_so_before_and_after(
     assert (reviewed(clerk, later).status == 409) == is_barred
 
 
+@pytest.mark.soak
 def test_a_month_whose_balance_was_carried_offers_only_its_own_original(clerk, october):
     reviewed(clerk, october)
     reviewed(clerk, submit(clerk, november()))

@@ -17,7 +17,7 @@ from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.clerks import git, hand_in, in_county
 from tests.support.desk.packets import VILLAGES, approve_all, drop, press, questions, two_villages
 
-pytestmark = in_county(two_villages)
+pytestmark = [pytest.mark.slow, in_county(two_villages)]
 BOOKS = VILLAGES[0]
 FILED = "content_private/qingxi/cun01/_bank/2026-10--1.csv"
 MARKS = "content/qingxi/cun01/reconciled.csv"
@@ -35,6 +35,7 @@ def files_with(desk: Desk, text: str) -> list[str]:
     return [path.name for path in files if any(one in path.read_bytes() for one in spellings)]
 
 
+@pytest.mark.soak
 def test_only_the_cleaned_statement_waits_and_approval_files_it(desk, accountant, county):
     press(accountant, drop(accountant, BOOKS.ledger(), BOOKS.statement()), "提交这 1 个村")
     assert (files_with(desk, NUMBER), files_with(desk, PERSON)) == ([], ["accounts.sqlite"])

@@ -20,6 +20,8 @@ from tests.support.desk.clerks import TITLE, Page, git, ledger, work_of
 from tests.support.desk.rows import VILLAGE, register_county, rows_of, send
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 SIGNED = {"passphrase": PASSWORD}
 QUESTION = {"渠道": "微信", "类别": "财务", "承办": "村委会", "结果": "办理中", "受理日": "2026-11-19"}
 DAYS = {"posted_from": "2026-12-18", "posted_to": "2027-01-08"}

@@ -222,8 +222,7 @@ def test_a_broken_set_up_is_reported_and_not_a_crash(tmp_path: Path):
     assert "县里的设置有误" in page.text
 
 
-@pytest.mark.parametrize("code", sorted(SHEETS))
-def test_no_hint_at_the_desk_names_an_option_of_the_command_line(code: str):
-    finding = Finding(code, Place("x"), "", str(SHEETS[code].hint), Severity.ERROR)
+def test_no_hint_at_the_desk_names_an_option_of_the_command_line():
+    findings = [Finding(code, Place("x"), "", str(SHEETS[code].hint), Severity.ERROR) for code in SHEETS]
 
-    assert "--" not in finding.desk_hint
+    assert [finding.code for finding in findings if "--" in finding.desk_hint] == []

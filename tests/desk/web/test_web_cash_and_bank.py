@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from io import BytesIO
 
+import pytest
+
 from tests.support.desk.clerks import TITLE, Clerk, work_of
 from tests.support.desk.questions import put_in
+
+pytestmark = pytest.mark.slow
 
 # September closed with 612,903.18 in the bank, and 650.40 in cash.
 LEDGER = f"""{TITLE}

@@ -23,6 +23,8 @@ from tests.support.desk.clerks import (
     work_of,
 )
 
+pytestmark = pytest.mark.slow
+
 SUMMARY = "付护林员10月工资"
 
 

@@ -8,10 +8,13 @@ from tests.support.desk.clerks import Clerk, in_county, lean_git_county, work_of
 from tests.support.importer.columns import rows_of
 from tests.support.importer.making import xlsx
 
+pytestmark = pytest.mark.slow
+
 LIST = "青石村2026年第四季度高龄津贴发放花名册"
 BOOK = "青石村村集体2026年10月银行存款日记账"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("title", "sheet", "heading", "answer"),
     [

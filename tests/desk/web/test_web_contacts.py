@@ -18,6 +18,8 @@ from tests.support.desk.accounts import PASSWORD
 from tests.support.desk.clerks import NOW, PASSPHRASE, Clerk, enrolled, git, reviewed, waiting
 from tests.support.desk.rows import VILLAGE, ShownForm, send
 
+pytestmark = pytest.mark.slow
+
 FORM, FILE = "/contacts/qingshi", f"{VILLAGE}/village.yaml"
 OFFICE = {"title.0": "村委会办公室", "phone.0": "023-67891234", "hours.0": "", "role": "报账员"}
 

@@ -21,6 +21,8 @@ from tests.support.desk.documents import DOCUMENTS, begun, filled, shown_fields
 from tests.support.importer.statements import BALANCE, INCOME
 from tests.support.importer.word_files import table, word_file
 
+pytestmark = pytest.mark.slow
+
 NOTICE = word_file(
     "值班通知", "值班如下：", table("姓名|日子", "甲某|周一"), "青石村村民委员会", "2026年11月5日"
 )
@@ -84,7 +86,6 @@ def test_each_statement_of_a_workbook_is_handed_in_for_its_quarter(clerk: Clerk)
     }
 
 
-@pytest.mark.usefixtures("sweep")
 def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form():
     catalogue, lost = load_config(chinese_sample()).catalogue, []
     for path in DOCUMENTS:

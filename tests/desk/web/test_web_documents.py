@@ -35,6 +35,8 @@ from tests.support.desk.clerks import (
 from tests.support.desk.documents import DOCUMENTS, begun, filled, framed, shown_fields
 from tests.support.sample import AS_OF
 
+pytestmark = pytest.mark.slow
+
 NOTICE = {
     "标题": "冬季用火安全提醒",
     "日期": "2026年11月20日",
@@ -50,6 +52,7 @@ def county(tmp_path: Path) -> Path:
     return git_county(tmp_path / "county")
 
 
+@pytest.mark.soak
 def test_a_notice_goes_from_the_form_to_the_public_page(tmp_path: Path):
     county = one_village(tmp_path / "county")
     clerk = Clerk(county, tmp_path / "home")

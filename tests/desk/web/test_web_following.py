@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.support.desk.clerks import (
     EXPENSE,
     HEADING,
@@ -23,6 +25,8 @@ from tests.support.desk.clerks import (
     work_of,
 )
 from tests.support.importer.making import repacked, xlsx
+
+pytestmark = pytest.mark.slow
 
 NOVEMBER = "content/qingxi/qingshi/finance/2026-11.csv"
 CORRECTED = ledger(OPENING, INCOME, EXPENSE.replace("1200.00,614703.18", "1110.00,614793.18"))
@@ -54,6 +58,7 @@ def last_line(county: Path) -> str:
     return (county / "content/qingxi/qingshi/publications.csv").read_text("utf-8").splitlines()[-1]
 
 
+@pytest.mark.soak
 def test_the_next_month_goes_with_a_correction_and_clerk_and_reviewer_are_informed(clerk, county):
     enrolled(clerk)
     publish(clerk, ledger())
@@ -84,6 +89,7 @@ def test_a_correction_that_was_overtaken_by_the_next_month_is_not_approved(clerk
     assert "「2026年11月 财务收支」会接不上" in refused.text
 
 
+@pytest.mark.soak
 def test_a_revert_says_which_month_follows_and_then_carries_it(clerk, county):
     enrolled(clerk)
     publish(clerk, ledger())

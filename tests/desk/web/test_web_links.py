@@ -11,6 +11,8 @@ from generator._internal.desk.web.views.upload_view import tabs_of
 from tests.support.desk.clerks import TARGET, TITLE, Clerk, git, work_of
 from tests.support.sample import lean_sample
 
+pytestmark = pytest.mark.slow
+
 ENTRY = "1 2026-10-11 8800.00"
 
 

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.support.desk.clerks import Clerk
 from tests.support.desk.questions import answer
+
+pytestmark = pytest.mark.slow
 
 TITLE = "青石村2026年第四季度耕地地力保护补贴发放表"
 

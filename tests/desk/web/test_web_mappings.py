@@ -8,6 +8,8 @@ import pytest
 
 from tests.support.desk.clerks import Clerk, enrolled, git, git_county, hand_in, reviewed, waiting, work_of
 
+pytestmark = pytest.mark.slow
+
 FOLDER = "content/qingxi/qingshi"
 SHEET = "aa,bb,cc (EUR),dd (EUR)\n2026-10-02,Hall rent,70,\n2026-10-03,,,12\n2026-10-04,Wall paint,,5\n"
 

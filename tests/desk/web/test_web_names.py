@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tests.support.cli import cunwu
 from tests.support.desk.clerks import (
     EXPENSE,
@@ -19,6 +21,8 @@ from tests.support.desk.clerks import (
     waiting,
     work_of,
 )
+
+pytestmark = pytest.mark.slow
 
 _SUMMARY = EXPENSE.split(",")[3]
 SHEET = ledger(OPENING, INCOME, EXPENSE.replace(_SUMMARY, "中秋慰问五保户王秀英", 1))

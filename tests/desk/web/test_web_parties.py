@@ -31,6 +31,8 @@ from tests.support.desk.publishing import new_publishing
 from tests.support.git.repositories import Repo
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 _PRIVATE = "content_private/qingxi/qingshi/finance/2026-10.parties.csv"
 _POSTING = {"posted_from": "2026-11-10", "posted_to": "2026-11-20", "place": "公开栏"}
 

@@ -28,6 +28,8 @@ from tests.support.desk.clerks import (
 )
 from tests.support.desk.questions import ROWS, answer, give, put_in
 
+pytestmark = pytest.mark.slow
+
 # September closed with 612,903.18.
 CLOSING = "614,703.18"
 DOUBTED = (

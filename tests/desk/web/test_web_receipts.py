@@ -45,6 +45,8 @@ from tests.support.receipts import paper, photograph
 from tests.support.sample import AS_OF
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 PUBLISHED = "content/qingxi/qingshi/finance/2026-09.csv"
 PAGE = "qingshi/finance/2026-10/"
 
@@ -242,6 +244,7 @@ def test_an_attached_receipt_can_be_taken_away_again(clerk: Clerk, county: Path)
     assert len(stored(county)) == 1
 
 
+@pytest.mark.soak
 def test_a_public_table_gains_receipts_freely_and_loses_them_by_a_correction(clerk: Clerk, county: Path):
     listed = clerk.get("/receipts?village=qingshi")
     assert "青石村 2026 年 9 月 财务收支" in listed.text.replace("2026年9月", "2026 年 9 月")
@@ -297,6 +300,7 @@ def test_a_page_that_was_open_before_a_receipt_came_can_still_be_saved(clerk: Cl
     assert len(kept(clerk.get(f"{work}/receipts?key_=003"))) == 1
 
 
+@pytest.mark.soak
 def test_receipts_of_a_whole_period_stay_in_the_register_when_the_desk_adds_a_line(
     clerk: Clerk, county: Path
 ):
@@ -390,6 +394,7 @@ def test_a_refused_receipt_is_reported_and_nothing_is_stored(
     assert kept(clerk.get(f"{work}/receipts?key_=003")) == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "content"), [("照片.jpg", PICTURE), ("单.pdf", paper("invoice"))], ids=["photograph", "pdf"]
 )

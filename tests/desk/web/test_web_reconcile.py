@@ -25,6 +25,8 @@ from tests.support.desk.clerks import (
 from tests.support.desk.questions import ROWS, answer, give, put_in
 from tests.support.sample import lean_sample
 
+pytestmark = pytest.mark.slow
+
 # September closed with 612,903.18.
 OPENING = "2026-10-01,,上月结转,村集体,银行,612903.18,"
 CLOSING = ",,本月结余,,,614703.18,"
@@ -146,6 +148,7 @@ def test_words_in_a_title_are_confirmed_with_one_click(clerk: Clerk):
     assert "「秋粮」：看过了" in page.text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("act", "is_linked"), [("yes", True), ("no", False), ("", False)])
 def test_a_payment_is_on_its_projects_page_only_if_she_says_so(
     with_projects: Path, tmp_path: Path, act: str, is_linked: bool
@@ -256,6 +259,7 @@ def test_no_finding_that_the_desk_can_show_speaks_of_an_option_a_command_or_a_se
     assert wrong == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("amounts", "links"),
     [

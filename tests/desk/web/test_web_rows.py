@@ -14,6 +14,8 @@ from tests.support.desk.clerks import Clerk, Page, enrolled, git, hand_in, revie
 from tests.support.desk.rows import VILLAGE, ShownForm, register_year, rows_of, send
 from tests.support.importer.reading import ROOT
 
+pytestmark = pytest.mark.slow
+
 QUESTIONS = "/rows/qingshi/petitions/form"
 QUESTION = {"渠道": "微信", "类别": "财务", "诉求": "这一笔为什么这样多", "承办": "村委会", "结果": "办理中"}
 ANSWER = {"结果": "已答复", "答复日": "2026.11.20", "办理情况": "是两个月一起付的"}
@@ -39,6 +41,7 @@ def previewed(clerk: Clerk, page: Page, address: str) -> Page:
     return clerk.get(f"/preview/work/{work_of(page).rpartition('/')[2]}/qingshi/{address}")
 
 
+@pytest.mark.soak
 def test_a_pasted_sentence_ties_the_question_to_its_row(clerk, county):
     hand_in(clerk, ask(clerk, "我想问青石村的「2026年9月 财务收支」，编号 qingshi-finance-2026-09-6。"))
     approve(clerk)
@@ -46,6 +49,7 @@ def test_a_pasted_sentence_ties_the_question_to_its_row(clerk, county):
     assert rows_of(county, "petitions")[-1]["所问"] == "qingshi-finance-2026-09-006"
 
 
+@pytest.mark.soak
 def test_a_question_is_linked_to_a_payment_by_two_choices_and_answered_on_its_page(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     before = rows_of(county, "petitions")
@@ -63,6 +67,7 @@ def test_a_question_is_linked_to_a_payment_by_two_choices_and_answered_on_its_pa
     assert rows_of(county, "petitions") == [*before, cells | new | {"所问": "qingshi-finance-2026-09-012"}]
 
 
+@pytest.mark.soak
 def test_villagers_are_told_of_an_update_and_not_of_a_correction(clerk, county):
     register = (county / VILLAGE / "publications.csv").read_bytes()
     (county / "site_config/county.yaml").write_text(
@@ -87,6 +92,7 @@ def test_villagers_are_told_of_an_update_and_not_of_a_correction(clerk, county):
     assert (county / VILLAGE / "publications.csv").read_text("utf-8").splitlines() == lines
 
 
+@pytest.mark.soak
 def test_a_row_joins_those_that_wait_and_one_submission_is_left(clerk, county):
     before = rows_of(county, "petitions")
     first, second, third = (ask(clerk, words) for words in ("路灯不亮", "水管漏水", "垃圾没人收"))
@@ -146,6 +152,7 @@ def test_a_row_is_compared_only_with_its_own_return(clerk, way):
     assert ("写清是哪一组" in clerk.get(waiting(clerk)).text) == (way != "another row")
 
 
+@pytest.mark.soak
 def test_a_returned_row_comes_back_alone_and_drops_nothing_published_since(clerk, county):
     enrolled(clerk)
     hand_in(clerk, ask(clerk, "路灯不亮"))
@@ -162,6 +169,7 @@ def test_a_returned_row_comes_back_alone_and_drops_nothing_published_since(clerk
     assert [row["诉求"] for row in rows_of(county, "petitions")[-2:]] == ["水管漏水", "三组路灯不亮"]
 
 
+@pytest.mark.soak
 def test_a_waiting_question_is_picked_from_the_list_and_gets_its_answer(clerk, county):
     hand_in(clerk, ask(clerk, "路灯不亮"))
 
@@ -188,6 +196,7 @@ def test_progress_needs_no_reason_and_changes_only_its_cells(clerk, county):
     assert "更新：1 条有新情况：已付、完工日、进度" in reviewers_page.text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("cells", [{"预算": "140000"}, {"已付": "9万"}, {"备注": ""}])
 def test_changing_what_was_published_is_a_correction_and_needs_a_reason(clerk, cells):
     page = send(clerk, clerk.get(ROAD), cells)
@@ -198,6 +207,7 @@ def test_changing_what_was_published_is_a_correction_and_needs_a_reason(clerk, c
     assert (page.has_field("reason"), hand_in(clerk, page).status) == (True, 422)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("column", "text"),
     [("受理日", "上个星期"), ("诉求", "请回电 13812345678"), ("承办", ""), ("承办", "=1+1")],
@@ -278,6 +288,7 @@ def test_a_clerk_sees_the_forms_of_her_own_village_only(desk):
     assert ("青石" in neighbour.get("/rows").html, neighbour.get(ROAD).status) == (False, 403)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("is_published", "answer"), [(False, "125000.00"), (True, "120000.00")])
 def test_a_figure_that_a_colleague_changed_meanwhile_is_asked_about(clerk, county, is_published, answer):
     opened = clerk.get(ROAD)
@@ -298,6 +309,7 @@ def test_a_figure_that_a_colleague_changed_meanwhile_is_asked_about(clerk, count
     assert [rows_of(county, "projects")[2][name] for name in ("已付", "进度")] == [answer, "已完工"]
 
 
+@pytest.mark.soak
 def test_a_returned_figure_does_not_replace_a_later_one_unasked(clerk):
     enrolled(clerk)
     hand_in(clerk, send(clerk, clerk.get(ROAD), {"已付": "125000"}))
@@ -310,6 +322,7 @@ def test_a_returned_figure_does_not_replace_a_later_one_unasked(clerk):
     assert "现在是「120000.00」" in page.text
 
 
+@pytest.mark.soak
 def test_a_question_taken_back_gets_the_next_number_when_its_own_is_given_away(clerk, county):
     count = len(rows_of(county, "petitions"))
     hand_in(clerk, ask(clerk, "路灯不亮"))

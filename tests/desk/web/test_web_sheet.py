@@ -10,7 +10,8 @@ import pytest
 
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
 from tests.support.importer.making import identity, mobile, xlsx
-from tests.support.soak import with_soak
+
+pytestmark = pytest.mark.slow
 
 WRONG = ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE.replace("银行", "老黄的事"))
 
@@ -219,7 +220,8 @@ def test_each_sheet_of_each_file_has_its_tab(clerk: Clerk):
     assert "说明" in page.text
 
 
-@pytest.mark.parametrize("step", with_soak((1200, 200), 200))
+@pytest.mark.soak
+@pytest.mark.parametrize("step", (1200, 200))
 def test_a_long_sheet_shows_its_findings_first_and_every_row_on_some_page(clerk: Clerk, step: int):
     rows, balance = [OPENING], 612903
     for number in range(5000):

@@ -6,6 +6,8 @@ import re
 from io import BytesIO
 from pathlib import Path
 
+import pytest
+
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.desk.submission_service import SubmissionStatus
@@ -26,6 +28,8 @@ from tests.support.desk.clerks import (
     work_of,
 )
 from tests.support.sample import AS_OF
+
+pytestmark = pytest.mark.slow
 
 DISPLAY = {"posted_from": "2026-10-15", "posted_to": "2026-11-05", "place": "村委会公开栏"}
 PAGE = "qingshi/finance/2026-10/"
@@ -66,6 +70,7 @@ def plain(html: str) -> str:
     return re.sub(r"<[^>]*>|\s", "", html)
 
 
+@pytest.mark.soak
 def test_the_preview_is_the_published_page_less_what_only_the_signing_can_tell(clerk: Clerk, county: Path):
     page = clerk.put_in("账.csv", ledger())
     form = {"version": page.field("version"), "role": "报账员", "act": "look", **DISPLAY}

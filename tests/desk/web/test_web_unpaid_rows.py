@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.support.desk.clerks import Clerk
 from tests.support.desk.questions import HEADING, answer, give, put_in
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_row_that_a_remark_calls_unpaid_is_confirmed_with_one_click(clerk: Clerk):

@@ -10,6 +10,8 @@ from tests.support.desk.clerks import Clerk, enrolled, git, hand_in, reviewed, w
 from tests.support.desk.rows import VILLAGE, register_year, send
 from tests.support.yaml_tables import converted
 
+pytestmark = pytest.mark.slow
+
 QUESTION = {"渠道": "微信", "类别": "财务", "承办": "村委会", "结果": "办理中", "受理日": "2026-11-19"}
 
 

@@ -14,6 +14,8 @@ from tests.support.desk.packets import drop
 from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.importer.statements import INCOME
 
+pytestmark = pytest.mark.slow
+
 PLACE = "qingxi/liushu"
 DECEMBER = "日期,摘要,账户,收入,支出,结余\n2026-12-01,上月结转,银行,,,1000\n2026-12-09,修水渠,银行,,200,800\n"
 STATEMENT = "类别,项目,金额\n上期结余,合计,1000\n支出,修理,740\n本期结余,合计,260\n"

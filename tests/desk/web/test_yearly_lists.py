@@ -5,9 +5,13 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from generator._internal.model.schemes import spelt_name
 from tests.support.desk.clerks import Clerk, enrolled, git, hand_in, reviewed, waiting, work_of
 from tests.support.importer.making import identity
+
+pytestmark = pytest.mark.slow
 
 _ROWS = "\n序号,姓名,金额\n1,张大山,300\n2,李秀英,200\n合计,,500\n"
 

@@ -26,6 +26,7 @@ def written(readings: Path) -> dict[Path, int]:
     return {path: path.stat().st_mtime_ns for path in readings.rglob("*") if path.is_file()}
 
 
+@pytest.mark.soak
 def test_a_scan_that_was_stopped_goes_on_where_it_was_and_keeps_no_number(tmp_path: Path, readings: Path):
     phones = []
     for seed in range(3):
@@ -49,6 +50,7 @@ def test_a_scan_that_was_stopped_goes_on_where_it_was_and_keeps_no_number(tmp_pa
     assert not [path for path in before for phone in phones if phone in path.read_text(encoding="utf-8")]
 
 
+@pytest.mark.soak
 def test_many_pictures_are_read_by_several_processes_and_reported_like_one(tmp_path: Path, readings: Path):
     for seed in range(5):
         (tmp_path / f"{seed}.jpg").write_bytes(note(seed)[0])

@@ -57,7 +57,7 @@ def slip(layout: str) -> tuple[str, Sheet]:
     "layout",
     with_soak(
         [layout for layout in LAYOUTS if layout not in ("one line", "page turned")],
-        *("grouped", "two lines", "sideways", "upside down", "QR code"),
+        *("grouped", "two lines", "sideways", "upside down", "QR code", "aslant", "stamp"),
     ),
 )
 def test_a_number_is_reported_once_and_its_bars_cover_all_of_it(layout: str):

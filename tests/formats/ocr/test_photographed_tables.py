@@ -51,6 +51,7 @@ def asked(report: ImportReport) -> list[tuple[str, str]]:
     return [(finding.code, finding.message) for finding in found if finding.code.startswith("picture-")]
 
 
+@pytest.mark.soak
 def test_a_printed_ledger_is_imported_as_it_was_photographed(root: Path, tmp_path: Path):
     rows = ledger_rows(Random(3), 9)
     photo = tmp_path / "照片.jpg"
@@ -93,10 +94,12 @@ def without_balances() -> bytes:
     return jpeg(printed([HEADING[:6], *rows], WIDTHS[:6], titles=("青石村2026年10月财务收支公开表",)))
 
 
+@pytest.mark.soak
 def test_figures_that_nothing_proves_are_asked_about(root: Path):
     assert "picture-unproved" in dict(asked(imported(root, without_balances())))
 
 
+@pytest.mark.soak
 def test_a_day_that_cannot_be_seen_is_asked_about_and_not_taken_from_above(root: Path):
     page = ledger_page(ledger_rows(Random(5), 4))
     day = (84, 246, 236, 282)

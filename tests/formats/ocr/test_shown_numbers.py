@@ -39,7 +39,8 @@ def test_a_check_names_the_picture_and_the_kind_of_number_and_never_the_number(t
     assert person[6:14] not in said
 
 
-@pytest.mark.parametrize("seeds", [(0,), pytest.param((1, 2), marks=pytest.mark.soak)], ids=str)
+@pytest.mark.soak
+@pytest.mark.parametrize("seeds", [(0,), (1, 2)], ids=str)
 @pytest.mark.usefixtures("readings")
 def test_the_scan_finds_the_numbers_on_hurried_photographs_and_nothing_else(
     tmp_path: Path, seeds: tuple[int, ...]
@@ -54,6 +55,7 @@ def test_the_scan_finds_the_numbers_on_hurried_photographs_and_nothing_else(
     assert kinds(tmp_path) == wanted
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("readings")
 def test_a_scanned_paper_that_lies_on_its_side_or_its_head_is_read(tmp_path: Path):
     sheet = printed([["联系电话", mobile(Random(2))]], (200, 400), titles=("领款单",))
@@ -97,6 +99,7 @@ def test_writing_that_is_too_faint_to_be_read_is_reported_and_holds_nothing_back
     assert (leak.where or "").endswith(";unclear")
 
 
+@pytest.mark.soak
 def test_reading_pictures_prepares_no_report_to_anybody(tmp_path: Path, readings: Path):
     (tmp_path / "a.jpg").write_bytes(jpeg(printed([["三月份工资表"]], (500,))))
     started("privacy", "scan", tmp_path)

@@ -41,6 +41,7 @@ def drawn_by_segno(address: str) -> list[list[int]]:
     return [list(row) for row in code.matrix]
 
 
+@pytest.mark.soak
 def test_a_code_is_what_segno_draws(page: Page, addresses: list[str], monkeypatch: pytest.MonkeyPatch):
     # segno fills a whole byte with zeros where ISO/IEC 18004, 7.4.10, wants none; readers stop before either.
     monkeypatch.setattr(

@@ -13,6 +13,8 @@ import pytest
 
 from generator._internal.site.mkdocs.live_reload import server_for
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def output(tmp_path: Path) -> Path:

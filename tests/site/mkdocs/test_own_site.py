@@ -83,6 +83,7 @@ def mkdocs(county: Path, *words: str, python: Path | str = sys.executable, villa
     return done.stdout + done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("top", ["", pytest.param("en/", marks=pytest.mark.soak)])
 def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(county: Path, top: str):
     changed(county, "mkdocs.yml", ("[cunwu]", "[search, blog, cunwu]"), ("{name:", "{language: zh-CN, name:"))
@@ -138,6 +139,7 @@ def entries(values: dict) -> DictionaryObject:
     )
 
 
+@pytest.mark.slow
 def test_linked_pdfs_and_pictures_are_published_without_what_they_hide(county: Path):
     written(county, "docs/about.md", "[决定](decision.pdf) ![照片](photo.jpg)")
     changed(county, "mkdocs.yml", ("logo.svg", "logo.png"))
@@ -285,6 +287,7 @@ def test_the_look_that_is_logged_follows_what_is_shown(
     assert (read_county_appearance(county).frame != before.frame) == is_shown
 
 
+@pytest.mark.soak
 def test_a_changed_page_is_published_and_logged_and_a_dropped_one_leaves(county: Path, tmp_path: Path):
     written(county, ".gitignore", "/site/\n/site-audit/\n/build/\n/content_private/\n")
     repo, www = Repo(county), tmp_path / "www"

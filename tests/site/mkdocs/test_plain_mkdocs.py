@@ -21,6 +21,8 @@ from tests.support.privacy.planted import number
 from tests.support.sample import ROOT, lean_sample, since_august, tree
 from tests.support.soak import with_soak
 
+pytestmark = pytest.mark.slow
+
 MKDOCS = (str(Path(sys.executable).with_name("mkdocs")),)
 LEDGER, PAGE = "content/qingxi/qingshi/finance/2026-09.csv", "qingshi/finance/2026-09/"
 SUMMARY = "购印泥和档案袋"
@@ -49,6 +51,7 @@ def mkdocs(county: Path, *words: str, village: str = "") -> subprocess.Completed
     )
 
 
+@pytest.mark.soak
 def test_the_hook_gives_the_pages_of_cunwu_build(county: Path, tmp_path: Path):
     other = since_august(lean_sample(tmp_path / "other", "finance", "projects", "tenders"))
     assert cunwu("build", "--root", other, "--workers", "1").returncode == 0
@@ -151,6 +154,7 @@ def comes_to_show(port: int, path: str, text: str) -> bool:
     return True
 
 
+@pytest.mark.soak
 def test_mkdocs_serve_shows_the_portal_and_follows_records_schemas_and_settings(county: Path, port: int):
     assert "示范县村（居）务公开" in fetch(port, "")[1]
     assert (county / "site-audit/index.html").is_file()

@@ -12,6 +12,7 @@ from generator._internal.site.templating.own_assets import PACKAGE_THEME
 READ = '([tables, text, today]) => cunwuQuestion(tables, "").readExactly(text, today)'
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("asked", "today", "start", "is_unsure"),
     [

@@ -18,6 +18,8 @@ from generator._internal.site.mkdocs.mkdocs_export import write_docs_tree
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from tests.support.pages.reading import links_in, words_in
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def exported(root: Path, settings: Settings, village: Site, tmp_path: Path) -> Path:
@@ -29,6 +31,7 @@ def exported(root: Path, settings: Settings, village: Site, tmp_path: Path) -> P
     return tmp_path / "site"
 
 
+@pytest.mark.soak
 def test_an_exported_site_reads_the_same_under_stock_mkdocs(
     exported: Path, shell: PageRenderer, village: Site
 ):

@@ -10,10 +10,13 @@ import pytest
 
 from generator import api
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.counties import written
 from tests.support.flags.registers import table
 from tests.support.git.recording import Records
 from tests.support.sample import lean_sample
+
+pytestmark = pytest.mark.slow
 
 FOLDER = "content/qingxi/qingshi"
 LINE = "承包租赁合同,2026,1,公开,报账员,监委会,2026-10-08,2026-10-09,2026-10-14,公开栏,"
@@ -46,7 +49,7 @@ def posted(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def root(posted: Path, tmp_path: Path) -> Path:
-    return shutil.copytree(posted, tmp_path / "county")
+    return copy_whole(posted, tmp_path / "county")
 
 
 def asked(root: Path):

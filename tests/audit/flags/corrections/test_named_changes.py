@@ -12,10 +12,13 @@ from generator import api
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.records.commitment_file import commitment_text
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.counties import written
 from tests.support.flags.registers import table
 from tests.support.git.recording import Records
 from tests.support.sample import lean_sample
+
+pytestmark = pytest.mark.slow
 
 FOLDER = "content/qingxi/qingshi"
 POSTED = ("承包租赁合同,2025", "承包租赁合同,2026", "补贴发放,2026Q3--farmland")
@@ -61,7 +64,7 @@ def posted(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def root(posted: Path, tmp_path: Path) -> Path:
-    return shutil.copytree(posted, tmp_path / "county")
+    return copy_whole(posted, tmp_path / "county")
 
 
 def asked(root: Path, name: str = "-correction") -> list[str]:
