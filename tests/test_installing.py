@@ -108,6 +108,7 @@ def packages_in(library: Path) -> set[str]:
     return {path.name.removesuffix(".dist-info") for path in library.glob("*.dist-info")}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("options", "file"), ways_to_install().items())
 def test_a_lock_is_installed_as_it_stands_whatever_is_newer(
     options: tuple[str, ...], file: str, tmp_path: Path, lines: dict[str, str]
@@ -249,6 +250,7 @@ def test_a_package_that_the_mirror_lacks_is_named_and_the_next_run_finishes(coun
     assert (done.returncode, installers(county)) == (0, ["uv"] * 4)
 
 
+@pytest.mark.soak
 def test_a_package_that_the_mirror_altered_is_refused_without_its_address(county: Path, mirror: str):
     package(county / "offer", "ink", "1.0", "Summary: altered")
 
@@ -344,6 +346,7 @@ def test_other_commits_and_other_contents_have_other_versions(tmp_path: Path):
     assert all(version.startswith("0.6.0+") for version in versions)
 
 
+@pytest.mark.soak
 def test_the_search_for_packages_does_not_follow_links_in_the_build_folder(tmp_path: Path):
     sources = committed_sources(tmp_path, "few")
     drives = sources.root / "build/wine/prefix/dosdevices"

@@ -52,6 +52,7 @@ def bundle(system_tools: None, script: ModuleType, tmp_path_factory: pytest.Temp
     return folder
 
 
+@pytest.mark.soak
 def test_the_bundle_holds_every_locked_package_as_windows_needs_it(bundle: Path):
     library = bundle / "lib"
     lock = (ROOT / "requirements" / "run.lock").read_text(encoding="utf-8").splitlines()
@@ -63,6 +64,7 @@ def test_the_bundle_holds_every_locked_package_as_windows_needs_it(bundle: Path)
     assert not list(library.rglob("*.so"))
 
 
+@pytest.mark.soak
 def test_the_bundle_reads_pictures_once_it_is_given_the_models(
     script: ModuleType, bundle: Path, tmp_path: Path
 ):
@@ -79,6 +81,7 @@ def test_the_bundle_reads_pictures_once_it_is_given_the_models(
         script.add_models(bundle, bundle / "python")
 
 
+@pytest.mark.soak
 def test_python_of_the_bundle_looks_nowhere_but_in_the_bundle(bundle: Path):
     text = (bundle / "python" / "python312._pth").read_text()
 
@@ -86,6 +89,7 @@ def test_python_of_the_bundle_looks_nowhere_but_in_the_bundle(bundle: Path):
     assert (bundle / "lib" / "generator/_internal/site/village/home.html.j2").is_file()
 
 
+@pytest.mark.soak
 def test_nothing_in_the_bundle_names_the_machine_that_made_it(bundle: Path):
     own = [*bundle.glob("lib/cunwu-*/*"), *bundle.glob("lib/generator/**/*")]
 
@@ -153,6 +157,7 @@ def test_the_county_has_no_changes_once_the_zip_has_dropped_the_executable_bits(
     assert county.git("-C", str(tmp_path / "office" / script.NAME / "county"), "status", "--porcelain") == ""
 
 
+@pytest.mark.soak
 def test_the_start_file_and_the_read_me_name_the_oldest_windows(script: ModuleType, bundle: Path):
     assert "Windows 10" in (bundle / script.START).read_text()
     assert "Windows 10" in (bundle / script.READ_ME).read_text("utf-8-sig")

@@ -14,9 +14,9 @@ from tests.bench.county import commit_history, write_county
 from tests.bench.ledgers import readme_ledgers
 from tests.bench.postings import correction
 from tests.bench.tables import village_files
-from tests.support.soak import with_soak
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.soak
+
 
 MONTH = "2026-05"
 SMALL = {"postings": 2, "rows": 10, "corrections": 2}
@@ -24,7 +24,7 @@ SMALL = {"postings": 2, "rows": 10, "corrections": 2}
 LARGE = {"postings": 150, "rows": 400, "corrections": 30}
 
 
-@pytest.mark.parametrize("measure", with_soak([village_counts, commit_counts], commit_counts))
+@pytest.mark.parametrize("measure", [village_counts, commit_counts])
 def test_no_count_is_more_than_three_percent_over_its_budget(
     tmp_path: Path, measure: Callable[[Path], dict[str, int]]
 ) -> None:
@@ -64,7 +64,6 @@ def calls(tmp_path_factory: pytest.TempPathFactory) -> dict[tuple[str, int], int
     return dict(zip(sizes, calls_by_village(county)[1:], strict=True))
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("name", LARGE)
 def test_twice_as_many_take_about_twice_the_calls_at_most(
     calls: dict[tuple[str, int], int], name: str

@@ -81,6 +81,7 @@ def test_a_county_of_the_same_parameters_is_only_put_right(county: Path) -> None
     assert changed.read_bytes() == text
 
 
+@pytest.mark.soak
 def test_every_other_village_of_a_mixed_county_has_a_commit_for_each_posting(tmp_path: Path) -> None:
     county = write_county(tmp_path, villages=2, is_mixed=True)
 

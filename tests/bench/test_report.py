@@ -53,6 +53,7 @@ def test_a_run_of_one_side_reports_that_side_alone() -> None:
     assert len(table(figures, runs=2).splitlines()) == 4
 
 
+@pytest.mark.soak
 def test_the_memory_of_a_child_process_is_measured(tmp_path: Path) -> None:
     child = "import time; held = bytearray(80_000_000); time.sleep(.5)"
     parent = f"import subprocess, sys; subprocess.run([sys.executable, '-c', {child!r}])"

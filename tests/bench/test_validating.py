@@ -25,6 +25,7 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
         yield write_county(tmp_path_factory.mktemp("county"), villages=2)
 
 
+@pytest.mark.soak
 def test_both_sides_read_every_row_of_the_county_and_find_nothing_wrong(county: Path, tmp_path: Path) -> None:
     tables = sorted(copy_tables(county, tmp_path / "right").glob("*/*.csv"))
 
@@ -33,6 +34,7 @@ def test_both_sides_read_every_row_of_the_county_and_find_nothing_wrong(county: 
         assert (rows, wrong) == (2 * ROWS_PER_VILLAGE, [])
 
 
+@pytest.mark.soak
 def test_both_sides_find_the_same_damaged_rows(county: Path, tmp_path: Path) -> None:
     tables = sorted(copy_tables(county, tmp_path / "wrong", is_damaged=True).glob("*/*.csv"))
 
@@ -42,6 +44,7 @@ def test_both_sides_find_the_same_damaged_rows(county: Path, tmp_path: Path) -> 
     assert len(found[0]) == 8
 
 
+@pytest.mark.soak
 def test_every_damage_is_found_by_both_sides(county: Path, tmp_path: Path) -> None:
     source = {item: next(county.glob(f"content*/*/*/{item}/*.csv")) for item in ("finance", "subsidy")}
     for number, (item, column, cell) in enumerate(DAMAGES):

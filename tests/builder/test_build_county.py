@@ -188,6 +188,7 @@ def test_a_village_that_cannot_be_drawn_keeps_its_former_pages_and_the_others_ar
     assert "补充说明" in (county / "site/zhuyuan/finance/2026-03/index.html").read_text(encoding="utf-8")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("workers", [1, 2])
 def test_a_broken_template_stops_the_build_with_its_name_and_leaves_no_half_village(tmp_path, workers):
     county = light_county(tmp_path / "county")

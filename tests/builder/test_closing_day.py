@@ -11,9 +11,8 @@ from generator.api import open_county
 from tests.support.counties import changed
 from tests.support.sample import lean_sample
 
-pytestmark = pytest.mark.slow
 
-
+@pytest.mark.soak
 def test_pages_call_a_village_dissolved_once_its_last_day_is_over(tmp_path: Path):
     root = lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/_township"))
     changed(root, "content/qingxi/qingshi/village.yaml", ("kind:", 'valid_to: "2026-10-22"\nkind:'))

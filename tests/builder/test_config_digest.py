@@ -30,6 +30,7 @@ def test_a_new_reviewer_rebuilds_no_village_and_any_other_setting_does(
     assert (config_digest(tmp_path) != before) is rebuilds
 
 
+@pytest.mark.soak
 @pytest.mark.slow
 def test_a_process_whose_code_has_changed_on_disk_builds_no_more(tmp_path: Path):
     county, program = lean_sample(tmp_path / "county", "finance"), tmp_path / "program"

@@ -107,6 +107,7 @@ def test_two_builds_make_the_same_bytes(root: Path, tmp_path: Path):
         assert (other / "site" / name).read_bytes() == (root / "site" / name).read_bytes()
 
 
+@pytest.mark.soak
 def test_a_county_that_does_not_ask_has_none_and_loses_those_it_had(tmp_path: Path):
     root = county(tmp_path, asks=True)
     changed(root, "site_config/county.yaml", ('downloads: "true"\n', ""))

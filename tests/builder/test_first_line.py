@@ -15,7 +15,6 @@ from generator._internal.model.publication_log import NAME as LOG
 from tests.support.build.furnished import WRITTEN, pages
 from tests.support.once import made_once
 from tests.support.publish.shown_county import AUGUST, LINE, LIST, PERSONS, REGISTER, ShownCounty
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -45,7 +44,8 @@ def rendered(county: ShownCounty, *, is_whole: bool = False) -> int:
     return count
 
 
-@pytest.mark.parametrize("is_whole", with_soak((False, True), True))
+@pytest.mark.soak
+@pytest.mark.parametrize("is_whole", (False, True))
 def test_the_build_after_the_first_publication_renders_no_village(county: ShownCounty, is_whole: bool):
     county.write(LIST, PERSONS)
     county.publish()

@@ -145,6 +145,7 @@ def test_after_random_edits_and_git_commands_the_pages_are_those_of_a_clean_buil
         require_clean_pages(records.root, tmp_path / "clean", steps)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("during", ["edit", "edit add amend"])
 def test_a_change_under_a_running_build_does_not_stick_once_it_is_undone(records, tmp_path, during):
     class Interfering:

@@ -136,6 +136,7 @@ def test_a_changed_word_is_on_the_pages_and_an_unchanged_catalogue_costs_nothing
     assert "ꌋ" in page and "ꋠ" not in page
 
 
+@pytest.mark.soak
 def test_a_language_that_is_taken_away_takes_its_pages_with_it(chinese: Path, tmp_path: Path):
     small = copy_whole(chinese, tmp_path / "county")
     before = tree(small / "site")

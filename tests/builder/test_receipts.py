@@ -71,6 +71,7 @@ def test_a_table_without_receipts_shows_no_such_column(sample_once):
     assert "票据" not in (sample_once / PAGE).read_text(encoding="utf-8")
 
 
+@pytest.mark.soak
 def test_those_of_a_period_stand_below_its_rows(county):
     attach(county, UploadedFile("a.pdf", paper(), "银行对账单"), key="")
     build(county)

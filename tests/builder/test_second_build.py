@@ -14,7 +14,7 @@ from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.build.furnished import WRITTEN, pages
 from tests.support.publish.shown_county import AUGUST, HEAD, VILLAGE, ShownCounty
 
-pytestmark = pytest.mark.usefixtures("system_tools")
+pytestmark = [pytest.mark.soak, pytest.mark.usefixtures("system_tools")]
 
 SEPTEMBER = f"{VILLAGE}/finance/2026-09.csv"
 ENTRY = "001,2026-09-03,记-002,购买树苗,村委会,银行,维修养护,,200.00,,\n"
@@ -61,7 +61,6 @@ def test_a_village_is_examined_once_and_rendered_twice_only_where_the_log_shows(
     push(county)
 
 
-@pytest.mark.soak
 def test_a_whole_build_repairs_a_page_although_only_the_log_has_grown(tmp_path: Path):
     county = ShownCounty(tmp_path)
     county.begin()

@@ -74,6 +74,7 @@ def test_the_audit_site_follows_answers_days_and_rows_and_the_public_side_knows_
     assert f"#{flag.id}-1".encode() not in b"".join(tree(root / "site-audit").values())
 
 
+@pytest.mark.soak
 def test_a_villages_page_shows_the_notes_that_its_cached_summary_only_counts(tmp_path: Path):
     root = small_county(tmp_path / "county")
     build(root)

@@ -60,6 +60,7 @@ def test_annotations_are_escaped_for_code_hosts(small):
     assert all(line.startswith("::") for line in done.stdout.splitlines())
 
 
+@pytest.mark.soak
 def test_paths_narrow_what_is_reported(county):
     plant_error(county)
 

@@ -139,6 +139,7 @@ def test_ledgers_without_an_owner_or_account_are_named_in_english(root: Path):
     assert not chinese_in(printed)
 
 
+@pytest.mark.soak
 def test_english_pages_have_english_titles_and_repeat_no_unit(root: Path):
     written(root, TABLE, "Well,Passed,Votes\nNorth,yes,3\n")
 

@@ -100,6 +100,7 @@ def test_a_fresh_county_needs_no_upgrade(installed: Path, demo: Path):
     assert "没有要改的" in done.stdout
 
 
+@pytest.mark.soak
 def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
     installed: Path, demo: Path, tmp_path: Path
 ):
@@ -141,6 +142,7 @@ def test_a_kept_file_is_not_called_up_to_date_after_the_upgrade(installed: Path,
     assert "程序没有变" not in report and "没有要改的" not in report
 
 
+@pytest.mark.soak
 def test_a_county_is_made_from_options(tmp_path: Path):
     words = ("--code", "500199", "--name", "某某县", "--township", "清溪镇=500199101")
 

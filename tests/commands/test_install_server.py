@@ -139,6 +139,7 @@ def test_a_push_to_another_village_is_refused_and_says_whose_it_is_not(hub: Hub)
     assert hub.release() == before
 
 
+@pytest.mark.soak
 def test_a_proposal_is_judged_and_not_published(hub: Hub):
     before = hub.release()
     changed(hub.clone.root, NOTICE, ("标题: ", "标题: 草稿 "))

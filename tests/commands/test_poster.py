@@ -82,9 +82,7 @@ def test_every_page_has_its_number_and_the_head_of_the_table(ledger: list[str]):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(
-    ("paper", "short_side"), [pytest.param("a4", 595, marks=pytest.mark.soak), ("a3", 842)]
-)
+@pytest.mark.parametrize(("paper", "short_side"), [("a4", 595), ("a3", 842)])
 def test_paper_is_what_was_asked_for_and_one_font_is_embedded(
     addressed: Path, tmp_path: Path, paper: str, short_side: int
 ):
@@ -126,6 +124,7 @@ def test_without_an_address_the_clerk_is_informed_once_that_there_is_no_code(sma
     assert "网址" not in "\n".join(texts_of(out / "qingshi-subsidy-2026Q3--elderly-a4.pdf"))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("arguments", [("2031-01",), ("2026-09", "--item", "nothing")])
 def test_nothing_to_print_is_a_question_wrongly_put(county: Path, tmp_path: Path, arguments: tuple[str, ...]):
     assert cunwu("poster", "qingshi", *arguments, "--out", tmp_path, "--root", county).returncode == 2

@@ -70,6 +70,7 @@ def test_a_broken_schema_is_reported_and_does_not_stop_the_commit(county: NewCou
     assert "Traceback" not in report
 
 
+@pytest.mark.soak
 def test_check_and_publishing_print_the_same_line_whatever_the_file_is_called(county: NewCounty):
     path = county.write(f"{VILLAGE}/finance/2026年8月收支.csv", LEDGER + CLOSING)
     county.commit()
@@ -195,6 +196,7 @@ def test_nothing_is_read_back_unless_the_privacy_scan_passes(county: NewCounty):
     assert "106,800" not in staged(county) + county.run("check", AUGUST, code=1)
 
 
+@pytest.mark.soak
 def test_five_records_are_read_back_and_the_others_counted(county: NewCounty):
     for day in range(11, 18):
         county.write(f"{VILLAGE}/election/2026-08-{day}.csv", TALLY)
@@ -229,6 +231,7 @@ def test_an_english_reading_keeps_the_words_that_the_file_must_have(county: NewC
     assert "finance,category,塘口钱," in report
 
 
+@pytest.mark.soak
 def test_readings_load_neither_templates_nor_mkdocs():
     code = (
         "import sys; from generator._internal.site.readings import main_figures, record_readings; "

@@ -7,10 +7,9 @@ import sys
 
 import pytest
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.soak
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     "verb",
     [

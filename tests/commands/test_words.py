@@ -49,6 +49,7 @@ def test_a_translation_stays_when_the_file_is_written_anew(small: Path):
     assert sheet.read_text(encoding="utf-8").count("ལོ་ཐོ།") == 1
 
 
+@pytest.mark.soak
 def test_a_language_of_the_package_lacks_nothing(county: Path):
     for language in ("en", "zh-Hant"):
         result = cunwu("words", language, "--missing", cwd=county)

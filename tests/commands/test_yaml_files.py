@@ -56,6 +56,7 @@ def test_carrying_changes_only_the_balances(root: Path):
     assert run(root, "carry", "xi") == before.replace("250.00", "240.00").replace("150.00", "140.00")
 
 
+@pytest.mark.soak
 def test_importing_the_same_rows_changes_nothing(root: Path):
     before = (root / FEBRUARY).read_text("utf-8")
 
@@ -87,6 +88,7 @@ def test_replacing_a_broken_file_writes_yaml(root: Path):
     assert run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace").startswith("- 序号: ")
 
 
+@pytest.mark.soak
 def test_a_yaml_table_can_be_imported(root: Path):
     before = (root / FEBRUARY).read_text("utf-8")
     written(root.parent, "new.yaml", before.replace("修三组路灯", "修四组路灯"))

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Page
 
-from tests.support.browser.addresses import KINDS, REPEATS
+from tests.support.browser.addresses import FURTHER_KINDS, KINDS
 from tests.support.browser.axe import bring_axe, violations
 from tests.support.browser.browsing import DESK, LARGE_TYPE, PHONE
 from tests.support.soak import in_turn
@@ -21,14 +21,6 @@ VIEWS = {
     "phone in the dark": (PHONE, "dark", False),
     "desk": (DESK, "light", False),
 }
-# Every run checks the home pages and a page of each subject; the soak checks the rest.
-FURTHER = [
-    url
-    for url in KINDS
-    if any(
-        part in url for part in ("dictionary/", "404", "county/", "/year/", "/topics/", "2026-05", "farmland")
-    )
-]
 
 
 @pytest.fixture(scope="module")
@@ -45,7 +37,7 @@ def line_of(violation: dict[str, Any]) -> str:
     )
 
 
-@pytest.mark.parametrize(("url", "view"), in_turn(KINDS, VIEWS, *REPEATS, *FURTHER))
+@pytest.mark.parametrize(("url", "view"), in_turn(KINDS, VIEWS, *FURTHER_KINDS))
 def test_axe_finds_nothing_on_a_page_of_any_kind_by_day_or_in_the_dark(
     page: Page, address: str, url: str, view: str
 ):

@@ -151,6 +151,7 @@ def test_a_history_that_was_retold_is_refused_for_the_version_that_it_hides(publ
     assert "[history-rewritten]" in done.output
 
 
+@pytest.mark.soak
 def test_the_commit_on_the_manifest_makes_the_site_anew_to_the_byte(published: Case, clone: Path):
     done = cunwu("reproduce", "HEAD", published.site, "--root", clone, "--workers", "1")
 

@@ -147,6 +147,7 @@ def test_one_tap_finds_the_corrected_entries_of_a_long_month(page: Page):
     expect(page.get_by_text("摘要写错")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_a_link_shows_a_row_that_is_folded_or_filtered_out(page: Page):
     visit(page, f"{SEPTEMBER}#r2")
     assert "n002" in seen(page)
@@ -221,6 +222,7 @@ def test_a_ledger_of_one_entity_is_filtered_by_account(page: Page):
     assert seen(page) == ["n004", "n005", "n006"]
 
 
+@pytest.mark.soak
 def test_a_narrow_bill_is_printed_large_and_its_marks_smaller(page: Page):
     visit(page, MIXED)
     page.emulate_media(media="print")
@@ -230,6 +232,7 @@ def test_a_narrow_bill_is_printed_large_and_its_marks_smaller(page: Page):
     assert row >= 12 > mark
 
 
+@pytest.mark.soak
 def test_moved_rows_are_printed_in_the_order_of_their_file(page: Page):
     page.goto("liuhe/points/2026/")
     rows = f"({SEEN})([...document.querySelectorAll('tr[id]')])"

@@ -104,6 +104,7 @@ def test_the_bill_has_one_total_and_counts_each_field_once(browser: Browser, add
         assert page.get_by_text("满80岁才能领").is_visible()
 
 
+@pytest.mark.soak
 def test_a_list_opens_with_its_rates_and_the_group_chosen_last_time(browser: Browser, address: str):
     with browser.new_context(viewport={"width": 360, "height": 700}, service_workers="block") as context:
         page = context.new_page()
@@ -119,6 +120,7 @@ def test_a_list_opens_with_its_rates_and_the_group_chosen_last_time(browser: Bro
         assert violations_of_whole(page) == []
 
 
+@pytest.mark.soak
 def test_an_area_is_read_in_mu_and_fen(calculator: Page):
     expected = {"一亩二分": "132", "八分": "88", "2亩3分": "253", "3亩5": "385", "十二亩半": "1,375"}
     expected |= {"一亩二分五": "137.50", "三分半": "38.50", "两亩三分半": "258.50"}
@@ -147,6 +149,7 @@ def test_typing_sends_nothing_and_the_result_is_accessible(calculator: Page):
     assert violations_of_whole(calculator) == []
 
 
+@pytest.mark.soak
 def test_the_county_s_table_calculates_too(browser: Browser, address: str):
     with browser.new_context(service_workers="block") as context:
         page = context.new_page()

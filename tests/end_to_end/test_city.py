@@ -16,6 +16,8 @@ from tests.support.browser.searching import ask, titles
 from tests.support.build.sample_site import build
 from tests.support.sample import lean_sample
 
+pytestmark = pytest.mark.soak
+
 MARKS = "石溪河东坪云竹泉凤高柏沙田园岭松槐龙虎新安和平"
 NAMES = [f"{one}{MARKS[(n + step) % len(MARKS)]}村" for step in range(1, 6) for n, one in enumerate(MARKS)]
 TOWNSHIPS = {"dongshan": "东山镇", "jinsha": "金沙乡", "shanjia": "单家镇"}
@@ -62,7 +64,6 @@ def search(browser: Browser, address: str) -> Iterator[Page]:
         yield page
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("query", "name"),
     [
@@ -111,7 +112,6 @@ def test_a_township_that_is_chosen_keeps_the_others_villages_away(phone: Page, a
     assert phone.get_by_text("请先选乡镇").is_visible()
 
 
-@pytest.mark.soak
 def test_names_that_could_not_be_read_are_read_with_the_next_letter(phone: Page, address: str):
     phone.goto(address + "search/")
     ask(phone, "bai")
@@ -124,7 +124,6 @@ def test_names_that_could_not_be_read_are_read_with_the_next_letter(phone: Page,
     assert "网络不通" not in phone.get_by_role("status").inner_text()
 
 
-@pytest.mark.soak
 def test_the_home_finds_townships_at_once_and_leads_on_to_villages(phone: Page, address: str):
     phone.goto(address)
     assert misfits(phone) == []
@@ -139,7 +138,6 @@ def test_the_home_finds_townships_at_once_and_leads_on_to_villages(phone: Page, 
     assert phone.get_by_role("heading", level=1).inner_text().startswith("凤高村")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("way", [["单家镇"], ["搜索", re.compile("^F ")]])
 def test_without_scripts_a_village_is_reached_tap_by_tap(
     browser: Browser, address: str, way: list[str | re.Pattern[str]]
@@ -153,7 +151,6 @@ def test_without_scripts_a_village_is_reached_tap_by_tap(
         assert page.get_by_role("heading", level=1).inner_text().startswith("凤高村")
 
 
-@pytest.mark.soak
 def test_pages_of_names_and_boards_fit_a_phone(phone: Page, city: Path, address: str):
     for url in ("search/", "search/b/"):
         phone.goto(address + url)

@@ -113,6 +113,7 @@ def test_no_name_on_a_list_is_in_the_english_index(site: Path):
     assert names and [name for name in names if name in index] == []
 
 
+@pytest.mark.soak
 def test_a_translated_term_finds_chinese_rows_beside_an_unknown_word(qingshi: Page):
     assert "路灯" in ask(qingshi, "Why are the street lights flickering?").first.inner_text()
 

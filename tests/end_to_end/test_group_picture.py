@@ -61,6 +61,7 @@ def own_address(page: Page) -> str:
     return str(page.locator("footer .cw-code p").first.text_content())
 
 
+@pytest.mark.soak
 def test_a_month_s_picture_has_the_balance_the_largest_payments_the_days_and_its_code(
     page: Page, address: str
 ):
@@ -89,6 +90,7 @@ def test_a_month_s_picture_has_the_balance_the_largest_payments_the_days_and_its
     assert page.evaluate("document.activeElement.textContent") == "发到群里"
 
 
+@pytest.mark.soak
 def test_every_kind_of_page_passes_on_its_own_answer(page: Page, address: str):
     for url, figure in (
         ("qingshi/year/2026/", "2026年"),
@@ -212,6 +214,7 @@ def test_the_heading_of_the_days_keeps_to_one_line_beside_their_number(page: Pag
     assert "从2026年12月27日起，记住这几天" in page.evaluate("drawn.map(one => one[0])")
 
 
+@pytest.mark.soak
 def test_a_meeting_s_resolution_is_passed_on_once(page: Page, address: str):
     page.goto(address + "qingshi/meeting/2026-06-26/")
     resolution = page.inner_text("[data-text]").rstrip("。")
@@ -220,6 +223,7 @@ def test_a_meeting_s_resolution_is_passed_on_once(page: Page, address: str):
     assert text.count(resolution) == 1 and "决议：" in text
 
 
+@pytest.mark.soak
 def test_without_scripts_neither_button_is_shown(browser: Browser, address: str):
     with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:
         page = context.new_page()

@@ -20,6 +20,8 @@ from tests.support.pages.parsing import Parsed
 from tests.support.sample import copy_sample, since_august, tree
 from tests.support.soak import in_turn
 
+pytestmark = pytest.mark.soak
+
 LANGUAGES = ("zh-Hans", "zh-Hant", "en", "ug")
 KINDS = (
     "",
@@ -144,7 +146,6 @@ def test_what_a_county_has_not_translated_is_reported_in_the_main_language(files
     assert "سۆز" in page
 
 
-@pytest.mark.soak
 def test_scripts_speak_the_language_of_the_page(site: Path, browser: Browser):
     with (
         hosted(site) as address,
@@ -161,7 +162,6 @@ def test_scripts_speak_the_language_of_the_page(site: Path, browser: Browser):
         assert [text for text in buttons if _HAN.search(text)] == []
 
 
-@pytest.mark.soak
 def test_a_question_in_english_gets_its_answer_and_english_days(site: Path, browser: Browser):
     with hosted(site) as address, browser.new_context(service_workers="block") as context:
         page = context.new_page()
@@ -171,7 +171,6 @@ def test_a_question_in_english_gets_its_answer_and_english_days(site: Path, brow
         assert "undefined" not in page.locator("[data-search-hits]").inner_text()
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("query", ["路灯", "financial", "财务收支"])
 def test_a_search_in_english_finds_records_and_titles_and_leads_to_english_pages(
     site: Path, browser: Browser, query: str
@@ -191,7 +190,6 @@ def test_a_search_in_english_finds_records_and_titles_and_leads_to_english_pages
         assert page.evaluate("link => link.href", link.element_handle()).startswith(f"{address}en/qingshi/")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("query", ["financial", "财务收支"])
 def test_the_county_is_searched_in_english_and_leads_to_english_pages(
     site: Path, browser: Browser, query: str
@@ -212,7 +210,6 @@ def test_the_county_is_searched_in_english_and_leads_to_english_pages(
         assert page.evaluate("link => link.href", link.element_handle()).startswith(f"{address}en/")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("url", "language"), in_turn(KINDS, ("zh-Hant", "en", "ug"), "", *KINDS[4:]))
 def test_pages_in_other_languages_fit_a_phone_and_pass_axe(
     site: Path, browser: Browser, url: str, language: str
@@ -233,7 +230,6 @@ def test_pages_in_other_languages_fit_a_phone_and_pass_axe(
         assert {violation["id"] for violation in violations(page)} <= {"landmark-unique"}
 
 
-@pytest.mark.soak
 def test_the_way_to_another_language_is_big_enough_and_needs_no_script(site: Path, browser: Browser):
     with (
         hosted(site) as address,
@@ -251,7 +247,6 @@ def test_the_way_to_another_language_is_big_enough_and_needs_no_script(site: Pat
         assert page.url == f"{address}en/qingshi/"
 
 
-@pytest.mark.soak
 def test_a_first_visit_keeps_its_own_language_for_reading_without_network(site: Path, browser: Browser):
     sent: list[tuple[str, int]] = []
     with browser.new_context() as context:
@@ -269,7 +264,6 @@ def test_a_first_visit_keeps_its_own_language_for_reading_without_network(site: 
     ] == []
 
 
-@pytest.mark.soak
 def test_a_village_is_found_within_its_township_by_their_latin_names(site: Path, browser: Browser):
     with hosted(site) as address, browser.new_context(service_workers="block") as context:
         page = context.new_page()

@@ -75,6 +75,7 @@ def test_the_sample_s_pages_take_its_own_day_for_today_whenever_they_are_opened(
     assert page.get_by_text("今天算作2026年10月20日").is_visible()
 
 
+@pytest.mark.soak
 def test_a_real_county_s_today_is_the_day_in_china_wherever_the_phone_is(opened: Callable[[datetime], Page]):
     page = opened(datetime(2026, 10, 26, 17, tzinfo=UTC))
 
@@ -101,6 +102,7 @@ def test_a_page_that_is_opened_too_late_shows_nobody_and_leads_on(opened: Callab
     assert page.locator("article nav a").count() > 0
 
 
+@pytest.mark.soak
 def test_a_page_asks_its_server_when_the_phone_s_clock_is_behind(opened: Callable[[datetime], Page]):
     page = opened(LAST_MINUTE - timedelta(days=300))
     page.route("**/*", lambda route: route.fulfill(status=410))

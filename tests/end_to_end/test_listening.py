@@ -21,6 +21,7 @@ def page(browser: Browser) -> Iterator[Page]:
         yield context.new_page()
 
 
+@pytest.mark.soak
 def test_a_month_is_read_as_its_answer_and_not_row_by_row(page: Page, address: str):
     page.goto(address + LEDGER)
     said = "".join(heard(page))

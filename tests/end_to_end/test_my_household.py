@@ -59,6 +59,7 @@ def republish(page: Page, url: str, old: str, new: str) -> None:
     page.route(f"**/{url}", serve)
 
 
+@pytest.mark.soak
 def test_nothing_is_stored_or_loaded_unless_the_reader_asks(page: Page):
     fill_in(page)
     page.goto(HOME)
@@ -134,6 +135,7 @@ def test_a_rate_with_a_warning_gives_no_estimate(page: Page):
     expect(page.locator(PAYMENTS)).to_have_text(["每月 50 元", "约 330 元"])
 
 
+@pytest.mark.soak
 def test_a_year_later_the_dividend_is_over_and_the_reader_is_older(page: Page):
     remember(page)
     republish(page, HOME, 'datetime="2026-10-20"', 'datetime="2027-10-20"')
@@ -142,6 +144,7 @@ def test_a_year_later_the_dividend_is_over_and_the_reader_is_older(page: Page):
     expect(page.locator(PAYMENTS)).to_have_text(["每月 100 元", "约 330 元"])
 
 
+@pytest.mark.soak
 def test_a_phone_that_refuses_storage_says_so_and_still_calculates(page: Page):
     errors = []
     page.on("pageerror", lambda error: errors.append(error.message))

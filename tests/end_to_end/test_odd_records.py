@@ -98,6 +98,7 @@ def test_the_width_check_notices_a_table_that_is_too_wide(phone: Page, address: 
     assert broken_figures(phone) == ["-1,234.56"]
 
 
+@pytest.mark.soak
 def test_a_first_period_is_compared_with_nothing(phone: Page, long_ledger: Page, address: str):
     pages = [long_ledger.locator(SAID).all_inner_texts()]
     for url in ("finance/2026-06/", "finance_summary/2026Q3/"):

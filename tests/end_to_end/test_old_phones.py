@@ -16,7 +16,6 @@ PHONE = {"width": 360, "height": 700}
 LEDGER, LIST = "qingshi/finance/2026-09/", "qingshi/subsidy/2026Q3--elderly/"
 FOLDED = (LEDGER, LIST, "qingshi/contracts/2026/")
 MAIN = ("", "qingshi/", "qingshi/search/#q=村里有多少钱", *FOLDED)
-FURTHER = [url for url in KINDS if url not in MAIN]
 FLEX_GAPS = """[...document.querySelectorAll("body *")].filter(box => {
   const style = getComputedStyle(box);
   return /flex/.test(style.display) && (parseFloat(style.rowGap) || parseFloat(style.columnGap));
@@ -36,7 +35,7 @@ def old(browser: Browser) -> Iterator[Page]:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("url", (*MAIN, *FURTHER))
+@pytest.mark.parametrize("url", dict.fromkeys((*MAIN, *KINDS)))
 def test_a_page_fits_and_no_flex_box_counts_on_a_gap(old: Page, address: str, url: str):
     old.goto(address + url, wait_until="networkidle" if "#" in url else "load")
     faults = set()
@@ -70,6 +69,7 @@ def test_the_row_that_the_address_names_is_open_until_it_is_tapped(old: Page, ad
     expect(voucher).to_have_css("width", "1px")
 
 
+@pytest.mark.soak
 def test_buttons_stand_apart_and_grow_with_their_words(old: Page, address: str):
     old.goto(address + LIST)
     buttons = old.locator("[data-group]")

@@ -99,6 +99,7 @@ def phone(shared_phone: Watch) -> Iterator[Watch]:
     shared_phone.page.evaluate("localStorage.clear()")
 
 
+@pytest.mark.soak
 def test_a_villager_finds_the_village_by_typing_and_the_month_by_tapping(phone: Watch):
     page = phone.open("")
     page.get_by_label("找我的村").fill("青石")
@@ -149,6 +150,7 @@ def test_a_page_of_each_kind_fits_phone_and_desk_in_ordinary_and_in_large_type(p
         page.evaluate(LARGE_TYPE)
 
 
+@pytest.mark.soak
 def test_the_audit_board_fits_too(browser: Browser, board: str):
     with browser.new_context(viewport=PHONE) as context:
         Watch(context, board).open("")
@@ -178,6 +180,7 @@ def test_the_closing_balance_is_on_the_first_screen_of_a_ledger(phone: Watch, vi
     assert phone.bottom_of("[data-answer] [data-role=closing]") <= PHONE["height"]
 
 
+@pytest.mark.soak
 def test_large_type_stays_on_from_page_to_page(phone: Watch):
     page = phone.open("")
     page.get_by_role("button", name="大字").click()
@@ -244,6 +247,7 @@ def test_a_page_is_read_aloud_in_order_answer_first(phone: Watch):
     assert headings[-2:] == ["有疑问，找谁问", "这一页有 2 条答复"]
 
 
+@pytest.mark.soak
 def test_things_to_tap_are_as_big_as_a_finger(phone: Watch):
     page = phone.open("qingshi/")
     for selector in (

@@ -71,6 +71,7 @@ def ledger_sum(sample: Path, months: str, column: str, word: str = "") -> str:
     return f"{total:,.2f}".removesuffix(".00")
 
 
+@pytest.mark.soak
 def test_nineteen_of_twenty_questions_have_their_page_among_the_first_three(village: Page):
     wanted = {question: folders for question, folders in QUESTIONS if folders}
     missed = {
@@ -648,6 +649,7 @@ def test_the_first_hit_says_what_its_day_and_its_money_are_and_holds_the_age_ask
     assert words in ask(village, question).first.inner_text()
 
 
+@pytest.mark.soak
 def test_a_row_s_day_keeps_its_year_beside_a_record_of_another(village: Page, address: str):
     rows = [["r", 0, ["2027-03-31\t榫卯", "2026-03-30\t榫卯"]]]
     index = {"pages": [["council/2026/", "2026年 议事", "", rows]], "more": 0, "name": "青石村"}

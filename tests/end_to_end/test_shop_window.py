@@ -10,6 +10,8 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.support.browser.browsing import PHONE, hosted
 
+pytestmark = pytest.mark.soak
+
 
 @pytest.fixture(scope="module")
 def address(sample: Path) -> Iterator[str]:
@@ -30,7 +32,6 @@ def test_the_largest_payment_of_september_has_a_receipt_that_loads(page: Page, a
     assert page.request.get(source).body().startswith(b"\xff\xd8")
 
 
-@pytest.mark.soak
 def test_a_village_that_comes_to_the_comparison_is_marked_at_its_own_figures(page: Page, address: str):
     page.goto(address + "qingshi/year/")
     page.get_by_role("link", name="和户数相近的村比").click()

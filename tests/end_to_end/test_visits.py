@@ -11,7 +11,6 @@ from playwright.sync_api import Browser, BrowserContext, Page
 
 from tests.support.browser.browsing import hosted, on_the_sample_s_day
 from tests.support.build.sample_site import copy_site
-from tests.support.soak import with_soak
 
 HOME = "qingshi/"
 TITLES = "qingshi/search/titles.json"
@@ -34,7 +33,6 @@ KINDS = (
     "qingshi/village_rules/2026/",
 )
 REMEMBERED = "Object.keys(localStorage).some(key => key.startsWith('cunwuSeen'))"
-HEAVIEST = {HOME, "qingshi/search/", "qingshi/finance/2026-09/"}
 
 
 @pytest.fixture
@@ -127,7 +125,8 @@ def test_a_reader_s_history_is_sent_nowhere(phone: BrowserContext, address: str)
     assert phone.cookies() == []
 
 
-@pytest.mark.parametrize("url", with_soak(KINDS, *set(KINDS) - HEAVIEST))
+@pytest.mark.soak
+@pytest.mark.parametrize("url", KINDS)
 def test_no_first_visit_is_heavy_and_every_next_page_is_light(browser: Browser, sample: Path, url: str):
     sent: list[tuple[str, int]] = []
     with hosted(sample / "site", sent) as address, browser.new_context() as context:

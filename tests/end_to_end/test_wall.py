@@ -18,6 +18,8 @@ from generator._internal.site.parts.number_text import day
 from tests.support.browser.browsing import DESK, PHONE, on_the_sample_s_day
 from tests.support.web import served_below
 
+pytestmark = pytest.mark.soak
+
 LEDGER = "qingshi/finance/2026-09/"
 LIST = "qingshi/subsidy/2026Q3--elderly/"
 
@@ -55,7 +57,6 @@ def as_read(text: str) -> str:
     return unicodedata.normalize("NFKC", text).translate(str.maketrans("⻘⻚⺠⻅⻋⻓", "青页民见车长"))
 
 
-@pytest.mark.soak
 def test_the_main_figure_and_the_village_s_name_are_printed_in_black(desk: Page, address: str):
     desk.goto(f"{address}qingshi/debts/2026Q3/")
     desk.emulate_media(media="print")
@@ -64,7 +65,6 @@ def test_the_main_figure_and_the_village_s_name_are_printed_in_black(desk: Page,
         assert desk.locator(part).evaluate("one => getComputedStyle(one).color") == "rgb(0, 0, 0)", part
 
 
-@pytest.mark.soak
 def test_a_ledger_is_printed_with_every_column_of_every_row(desk: Page, address: str, sample: Path):
     desk.goto(address + LEDGER)
     sheets = printed(desk)
@@ -79,7 +79,6 @@ def test_a_ledger_is_printed_with_every_column_of_every_row(desk: Page, address:
     ] == []
 
 
-@pytest.mark.soak
 def test_paper_has_the_address_and_the_hash_and_nothing_to_tap(desk: Page, address: str):
     desk.goto(address + LEDGER)
     desk.wait_for_function("window.cunwuCode")
@@ -94,7 +93,6 @@ def test_paper_has_the_address_and_the_hash_and_nothing_to_tap(desk: Page, addre
     assert desk.locator(".cw-code svg").is_visible()
 
 
-@pytest.mark.soak
 def test_paper_shows_what_the_screen_keeps_folded(desk: Page, address: str):
     desk.goto(address + "qingshi/finance/")
     # What each of the three accounts spent in twelve months, and what March took in.
@@ -106,7 +104,6 @@ def test_paper_shows_what_the_screen_keeps_folded(desk: Page, address: str):
     assert [paper.count(figure) for figure in folded] == [1] * 4
 
 
-@pytest.mark.soak
 def test_paper_is_black_on_white_even_in_the_dark(browser: Browser, address: str):
     with browser.new_context(viewport=DESK, color_scheme="dark", service_workers="block") as context:
         page = context.new_page()
@@ -162,7 +159,6 @@ def test_without_scripts_a_group_is_a_jump_and_the_panel_still_serves(browser: B
         assert page.get_by_label("问第几号").is_visible() is False
 
 
-@pytest.mark.soak
 def test_the_code_is_fetched_only_when_the_address_is_opened(phone: Page, address: str):
     asked: list[str] = []
     phone.on("request", lambda request: asked.append(request.url))
@@ -175,7 +171,6 @@ def test_the_code_is_fetched_only_when_the_address_is_opened(phone: Page, addres
     assert len([url for url in asked if "/qr." in url]) == 1
 
 
-@pytest.mark.soak
 def test_the_page_on_codes_says_how_a_true_address_begins(phone: Page, address: str):
     phone.goto(address + LEDGER)
     phone.get_by_text("本页网址和二维码").click()

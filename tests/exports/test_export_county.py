@@ -67,6 +67,7 @@ def test_money_is_exact_as_text_and_adds_up_in_fen(formats: Path):
     assert total == sum(Decimal(text or 0) for text in committed) * 100
 
 
+@pytest.mark.soak
 def test_the_data_package_is_valid_for_the_stock_validator(formats: Path):
     import frictionless
 
@@ -194,6 +195,7 @@ def test_without_pyarrow_parquet_is_one_clear_error_and_nothing_is_left(tmp_path
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.soak
 def test_parquet_keeps_decimals_exact(tmp_path: Path, formats: Path):
     from pyarrow import parquet
 

@@ -332,6 +332,7 @@ def test_an_erased_receipt_cannot_be_attached_again(tmp_path: Path):
     assert codes(attached(root, spot_in(root, ROW), offer())) == ["attach-erased"]
 
 
+@pytest.mark.soak
 def test_more_receipts_than_a_cell_holds_are_refused_and_none_is_stored(tmp_path: Path):
     root = county_with_store(tmp_path)
     offers = []

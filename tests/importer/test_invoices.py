@@ -254,6 +254,7 @@ def test_a_private_persons_invoice_is_one_question_and_never_shown(root: Path, t
     assert "113.00" in shown_text(root) and "田桂香" not in shown_text(root)
 
 
+@pytest.mark.soak
 def test_a_page_that_is_no_invoice_is_not_lost_to_an_excerpt(root: Path, tmp_path: Path):
     both = PdfWriter(clone_from=io.BytesIO(older_pdf()))
     both.append(io.BytesIO(paper(f"ID {OLD_ID}")))
@@ -264,6 +265,7 @@ def test_a_page_that_is_no_invoice_is_not_lost_to_an_excerpt(root: Path, tmp_pat
     assert refused.returncode == 1 and "private-citizen-id-15" in refused.stderr
 
 
+@pytest.mark.soak
 def test_a_red_invoice_changes_nothing_and_a_doubtful_one_is_pointed_out(root: Path, tmp_path: Path):
     red, *differing = written(
         tmp_path / "in", r_xml=invoice_xml(blue="N"), a_pdf=invoice_pdf(), a_xml=invoice_xml(total="20")

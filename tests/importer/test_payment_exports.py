@@ -266,6 +266,7 @@ def test_last_month_s_title_replaces_no_list_unless_the_period_is_given(county: 
     assert take(county, stale) == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("rows", "advice"),
     [

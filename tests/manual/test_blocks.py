@@ -109,6 +109,7 @@ def test_the_page_on_schemas_copies_a_built_in_file(tmp_path: Path):
     assert runnable("schemas")[0].text == copying.text
 
 
+@pytest.mark.soak
 @pytest.mark.slow
 @pytest.mark.parametrize("page", ["files", "files.en"])
 def test_the_example_of_a_yaml_ledger_is_read(tmp_path: Path, page: str):

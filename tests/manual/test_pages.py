@@ -106,6 +106,7 @@ def test_the_generated_parts_in_the_repository_are_current():
     assert done.stdout == "[]\n", "run: make docs"
 
 
+@pytest.mark.soak
 def test_the_manual_is_read_from_disk(manual: Path, pages: dict[str, Parsed], browser):
     links = {link for page in pages.values() for link in page.values("href") if not urlsplit(link).scheme}
     assert [link for link in links if urlsplit(link).path.endswith("/")] == []

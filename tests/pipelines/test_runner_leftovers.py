@@ -170,7 +170,7 @@ def runner(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator
         yield Runner(made, tmp_path, host)
 
 
-@pytest.mark.parametrize("name", HOSTS)
+@pytest.mark.parametrize("name", with_soak(HOSTS, "github"))
 def test_a_job_leaves_lists_only_in_what_the_host_serves(runner: Runner, name: str):
     # A pull request's check leaves this empty folder.
     (runner.private / "content").mkdir(parents=True)
@@ -241,6 +241,7 @@ def test_a_cancelled_gitea_job_cleans_up_without_its_later_steps(runner: Runner)
     assert runner.leftovers() == []
 
 
+@pytest.mark.soak
 def test_a_private_folder_that_the_job_did_not_clone_stays_and_is_reported(runner: Runner):
     runner.host.county.git(
         "clone", "--quiet", runner.host.folder / "ACCOUNT/county-private.git", runner.private

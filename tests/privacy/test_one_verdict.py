@@ -30,7 +30,15 @@ pytestmark = pytest.mark.slow
 SEED = 7
 TEXTS = judged_texts()
 EXPECTED = {one.text: one.verdict for one in TEXTS}
-FURTHER_CARRIERS = ("yaml", "mapping", "wrapped markdown", "plain text", "page", "folder name", "sheet name")
+FURTHER_CARRIERS = (
+    "yaml",
+    "mapping",
+    "wrapped markdown",
+    "plain text",
+    "page",
+    "folder name",
+    "sheet name",
+)
 
 
 def verdict_of(leaks: Iterable[Leak]) -> str:

@@ -18,6 +18,7 @@ def key(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AWS_DEFAULT_REGION", "oss")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("endpoint", "address"),
     [

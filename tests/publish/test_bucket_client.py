@@ -128,6 +128,7 @@ def test_pages_come_after_what_they_need_and_the_manifest_last(release: Path, st
     assert set(order[pages[-1] + 1 : -1]) == {"manifest.json", "disclosure-log.jsonl"}
 
 
+@pytest.mark.soak
 def test_a_service_that_fails_now_and_then_is_asked_again(release: Path, store: Store, failing: Any):
     front = failing(lambda command, path, number: 500 if number % 4 == 0 else 0)
 
@@ -191,6 +192,7 @@ def test_a_service_that_answers_slowly_is_waited_for(release: Path, store: Store
     assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
 
 
+@pytest.mark.soak
 def test_an_object_unchanged_by_the_manifest_is_not_read_again(release: Path, store: Store):
     write_manifest(release)
     put(release, store)

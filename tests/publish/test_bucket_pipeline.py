@@ -20,6 +20,8 @@ from tests.support.publish.buckets import Store, release_files
 from tests.support.publish.hooked_server import COUNTY, LISTED, HookedServer
 from tests.support.publish.shown_county import AUGUST
 
+pytestmark = pytest.mark.soak
+
 NAME = "赵德柱"
 SECRETS = {"AWS_ACCESS_KEY_ID": "made-up-id", "AWS_SECRET_ACCESS_KEY": "made-up-secret"}
 
@@ -102,7 +104,6 @@ class Pipeline(HookedServer):
         }
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("host", ["github", "gitea"])
 def test_the_bucket_equals_the_release_after_every_step(tmp_path: Path, store: Store, failing, host: str):
     front = failing(lambda method, path, count: 0)
@@ -139,7 +140,6 @@ def test_the_bucket_equals_the_release_after_every_step(tmp_path: Path, store: S
     assert NAME not in county.green_site()
 
 
-@pytest.mark.soak
 def test_wrong_keys_log_nothing_and_the_next_run_finishes_half_an_upload(
     tmp_path: Path, store: Store, failing
 ):

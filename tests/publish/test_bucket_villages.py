@@ -42,6 +42,7 @@ def county(tmp_path: Path) -> County:
     return County(tmp_path)
 
 
+@pytest.mark.soak
 def test_an_unchanged_village_is_neither_requested_nor_read(county: County, store: Store, failing: Any):
     assert brought(county.release(), store).put == 12
     county.villages["qingshi"]["qingshi/index.html"] += "新"

@@ -103,6 +103,7 @@ def test_an_unreadable_repository_is_reported_by_every_verb_that_needs_it_and_no
     assert (place.root / LOG).read_bytes() == log
 
 
+@pytest.mark.soak
 def test_damage_that_git_can_do_without_or_that_was_repaired_stops_nothing(place: Place):
     packed(place.repo)
     cut(place.repo, "objects/info/commit-graph")

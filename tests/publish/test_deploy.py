@@ -120,6 +120,7 @@ def test_a_draft_that_follows_the_main_branch_is_not_pushed_with_its_log(county)
     assert county.git("ls-remote", "origin") == before
 
 
+@pytest.mark.soak
 def test_a_pipeline_without_a_branch_pushes_its_log_and_says_so(county, capsys):
     county.correct()
     county.git("push", "--quiet", "origin", "main")
@@ -141,6 +142,7 @@ def test_the_main_branch_may_have_another_name_in_a_clone(county):
     assert county.is_logged()
 
 
+@pytest.mark.soak
 def test_the_audit_site_follows_the_public_page_and_cannot_keep_it_back(county, capsys):
     def is_audited() -> bool:
         return any("青石村" in page.read_text("utf-8") for page in corrections.rglob("*.html"))
@@ -206,6 +208,7 @@ def test_a_village_that_keeps_its_former_pages_fails_only_the_night(county, caps
     assert NEW in county.page(MONTH) and told(capsys) is Outcome.KEPT
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("place", "error", "expected"),
     [
@@ -241,6 +244,7 @@ def test_a_full_disk_leaves_the_site_until_there_is_room(county, capsys, tmp_pat
         county.must_catch_up()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("lock", "is_staged", "outcome"),
     [
@@ -299,6 +303,7 @@ def cut_served_log(county: Deployed) -> str:
     return whole
 
 
+@pytest.mark.soak
 def test_publish_whole_repairs_a_served_log_that_was_cut(county):
     whole = cut_served_log(county)
 

@@ -49,6 +49,7 @@ def test_an_older_release_gets_a_notice_and_loses_the_download_of_its_rows(tmp_p
     assert json.loads((release / PACKAGE).read_bytes()) == {"resources": [ledger]}
 
 
+@pytest.mark.soak
 @pytest.mark.slow
 def test_the_closed_page_of_each_language_is_the_one_that_a_later_build_makes(published: Path):
     root = published / "county"

@@ -154,6 +154,7 @@ def loose_object(repo: Repo, name: str) -> Path:
     return repo.root / ".git/objects" / digest[:2] / digest[2:]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", ["HEAD", "HEAD^{tree}", f"HEAD:{LEDGER}"], ids=["commit", "tree", "file"])
 def test_a_damaged_repository_is_reported_in_words_and_nothing_is_derived_from_it(place: Place, name: str):
     path = loose_object(place.repo, name)

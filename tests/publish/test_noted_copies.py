@@ -145,6 +145,7 @@ def test_a_copy_that_fails_is_named_and_stops_neither_the_site_nor_the_next_copy
     assert not branch_has_names(county)
 
 
+@pytest.mark.soak
 def test_a_deleted_branch_or_folder_is_reported_and_not_made_again(county, tmp_path):
     with ssh_server(tmp_path / "ssh") as (who, ssh):
         update(county, BRANCH, KnownMirror(machine=f"{who}:{tmp_path}/far", ssh=ssh))

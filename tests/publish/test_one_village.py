@@ -63,6 +63,7 @@ def logged(repo: Repo, target: Path, moment: datetime = NOW) -> LogFile:
     return log
 
 
+@pytest.mark.soak
 def test_a_publication_goes_online_without_opening_an_unchanged_table_or_another_village(
     once_published: Path, tmp_path: Path
 ):

@@ -326,6 +326,7 @@ def test_an_authorised_purge_explains_what_the_history_no_longer_holds(copy: Pat
     assert [code for _path, code in verified(copy)[1]] == ["purge-unproved", "history-rewritten"]
 
 
+@pytest.mark.soak
 def test_a_log_that_was_made_anew_is_distinguished_from_the_one_that_was_kept(copy: Path):
     root = copy / "county"
     (root / LOG).unlink()
@@ -388,9 +389,10 @@ main()"""
     assert [path.name for path in (copy / "new/current/xi").glob("index.*")] == ["index.html"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("told", "held_bytes"),
-    [("清单", 10**7), pytest.param("手机号", 10**7, marks=pytest.mark.soak), ("手机号", 0)],
+    [("清单", 10**7), ("手机号", 10**7), ("手机号", 0)],
 )
 def test_a_fault_in_one_of_many_villages_is_found_whichever_process_looks(
     copy: Path, monkeypatch: pytest.MonkeyPatch, told: str, held_bytes: int

@@ -92,6 +92,7 @@ def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: Engl
     assert "disclosure-log.jsonl" in report and "corrections/replaced.json" in report
 
 
+@pytest.mark.soak
 def test_an_unsigned_purge_is_accepted_only_from_before_the_first_signer(county: EnglishCounty):
     county.write(f"{VILLAGE}/finance/2026-10.csv", f"{OPENING}2026-10-06,Paid to {NAME},,300\n")
     publish(county)

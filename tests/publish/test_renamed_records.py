@@ -86,6 +86,7 @@ def test_an_error_under_a_new_name_leaves_the_published_version(county: ShownCou
     assert_proved(county)
 
 
+@pytest.mark.soak
 def test_of_two_files_for_a_period_the_published_one_stays_until_it_is_deleted(county: ShownCounty):
     county.git("mv", AUGUST, FREE)
     county.edit(FREE, "1000.00", "1100.00")

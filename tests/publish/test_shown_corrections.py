@@ -424,6 +424,7 @@ def test_a_revert_and_the_next_correction_in_one_publication_raise_no_alarm(coun
     assert county.told() == [(MONTH, "改动", "200.00"), (MONTH, "改动", "100.00")]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("first_day", "kinds"), [("2026-09-25", []), ("2026-09-10", ["登记改了"])])
 def test_a_posting_that_is_filled_in_later_is_reported_only_if_it_is_dated_back(
     county: ShownCounty, first_day: str, kinds: list[str]

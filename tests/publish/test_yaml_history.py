@@ -64,6 +64,7 @@ def test_deleting_the_csv_file_beside_a_different_yaml_file_is_a_correction(coun
     assert [money for _title, _kind, money in county.told()] == ["100.00"]
 
 
+@pytest.mark.soak
 def test_an_amount_is_corrected_during_and_after_a_conversion(county: ShownCounty):
     convert(county, LEDGER.replace("1000.00", "1100.00"))
     county.publish()

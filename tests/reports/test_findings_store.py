@@ -49,6 +49,7 @@ def test_findings_are_read_in_order_of_file_line_column_and_code_however_they_ca
     assert [file for file, _own in found.by_file()] == sorted({one.place.file for one in told})
 
 
+@pytest.mark.soak
 def test_a_hundred_thousand_findings_would_take_a_few_tens_of_megabytes():
     tracemalloc.start()
     found = FindingStore()

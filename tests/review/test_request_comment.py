@@ -177,6 +177,7 @@ def test_nothing_is_quoted_if_any_commit_fails_the_privacy_scan(county: Repo):
     assert "470" not in comment
 
 
+@pytest.mark.soak
 def test_small_edits_do_not_crowd_out_a_large_one(county: Repo):
     padding = "".join(f"2026-01-02,零星{number},,1\n" for number in range(60))
     changed(county.root, JANUARY, ("2026-01-05", f"{padding}2026-01-05"), ("18470", "13470"))
@@ -187,6 +188,7 @@ def test_small_edits_do_not_crowd_out_a_large_one(county: Repo):
     assert "还有 11 行没有列出" in comment
 
 
+@pytest.mark.soak
 def test_a_shallow_clone_says_that_it_cannot_show_the_changes(county: Repo, tmp_path: Path):
     changed(county.root, JANUARY, ("18470", "13470"))
     county.commit()

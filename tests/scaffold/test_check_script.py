@@ -105,6 +105,7 @@ def test_the_links_of_a_downloaded_preview_lead_to_pages_and_not_to_folders(coun
     assert [target for target in targets if target.is_dir()] == []
 
 
+@pytest.mark.soak
 def test_a_proposal_that_oversteps_fails_and_one_comment_says_both(county: Repo):
     changed(county.root, NOTICE, ("标题: ", "标题旁: "))
     written(county.root, "schemas/notes.md", "x\n")

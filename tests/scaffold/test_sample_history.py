@@ -91,6 +91,7 @@ def test_the_english_village_has_a_correction(replayed: Path):
     assert "支出 3200.00 → 2300.00" in cunwu("diff", "2026-10-18", "2026-10-20", cwd=replayed).stdout
 
 
+@pytest.mark.soak
 def test_stock_frictionless_accepts_the_english_village_s_data_package(replayed: Path, tmp_path: Path):
     site = draw(open_village(load_config(replayed), "willow"))
     write_repository_files(tmp_path, {file.path: file.content for file in site.files})
@@ -105,6 +106,7 @@ def test_a_diff_between_two_days_finds_the_latest_correction(replayed: Path):
     assert "支出 580.00 → 850.00" in cunwu("diff", "2026-10-15", "2026-10-17", cwd=replayed).stdout
 
 
+@pytest.mark.soak
 def test_the_user_s_git_settings_change_no_commit(
     replayed: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):

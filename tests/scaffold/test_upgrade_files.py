@@ -152,6 +152,7 @@ def test_the_unedited_pipelines_of_every_release_get_the_clean_up(release: str, 
     assert list(plan.pipelines_without_clean_up()) == []
 
 
+@pytest.mark.soak
 @pytest.mark.slow
 def test_an_edited_pipeline_is_reported_until_it_runs_the_clean_up(tmp_path: Path):
     root = unpack_county("1522c920f", tmp_path).root

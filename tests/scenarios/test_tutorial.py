@@ -13,6 +13,9 @@ from tests.support.receipts import photograph
 from tests.support.soak import with_soak
 from tests.support.wheel import copy_source, install_program
 
+# The fixtures that give the program.
+PROGRAMS = ("in_checkout", "installed", "installed_from_git")
+
 
 def texts(page: str, language: str) -> list[str]:
     return [block.text for block in blocks_of(page) if block.language == language]
@@ -23,8 +26,9 @@ def follow(reader: Reader, page: str) -> str:
     return "".join(reader.follow(block).stdout for block in blocks_of(page) if block.language == "sh")
 
 
-def test_the_tutorial_publishes_four_subjects_and_a_correction(tmp_path: Path):
-    reader = Reader(tmp_path)
+@pytest.mark.soak
+def test_the_chinese_tutorial_publishes_a_correction_that_an_auditor_finds(tmp_path: Path, installed: Path):
+    reader = Reader(tmp_path, program=installed)
     said = follow(reader, "tutorial")
 
     reading, shown = texts("tutorial", "text")
@@ -39,12 +43,6 @@ def test_the_tutorial_publishes_four_subjects_and_a_correction(tmp_path: Path):
         "subsidy/2026Q3--farmland": "张某甲",
     }.items():
         assert words in (tmp_path / "www/current/qingshi" / address / "index.html").read_text("utf-8")
-
-
-@pytest.mark.soak
-def test_an_auditor_finds_the_tutorial_s_correction(tmp_path: Path, installed: Path):
-    reader = Reader(tmp_path, program=installed)
-    follow(reader, "tutorial")
 
     audited = follow(reader, "auditors")
 
@@ -68,11 +66,13 @@ def installed_from_git(tmp_path: Path) -> Path:
     return install_program(tmp_path, f"git+{(tmp_path / 'source').as_uri()}")
 
 
-@pytest.mark.usefixtures("system_tools")
-@pytest.mark.parametrize(
-    "program", with_soak(["installed", "installed_from_git"], "installed_from_git"), ids=["wheel", "git"]
-)
-def test_the_english_tutorial_works_outside_the_checkout_without_chinese(
+@pytest.fixture
+def in_checkout() -> None:
+    """Stand for the checkout's own program, which needs no installation."""
+
+
+@pytest.mark.parametrize("program", with_soak(PROGRAMS, "installed", "installed_from_git"))
+def test_the_english_tutorial_publishes_four_subjects_and_a_correction_without_chinese(
     tmp_path: Path, request: pytest.FixtureRequest, program: str
 ):
     reader = Reader(tmp_path, program=request.getfixturevalue(program))

@@ -30,6 +30,8 @@ from tests.support.publish import walk_edits
 from tests.support.publish.hooked_server import COUNTY, LISTED, HookedServer
 from tests.support.publish.walk_edits import MISTAKES, SOUND, VILLAGES, Edit, Editor
 
+pytestmark = pytest.mark.soak
+
 # `WALK_SEEDS="7 8" pytest -m soak` walks other ways.
 _SEEDS = [int(seed) for seed in os.environ.get("WALK_SEEDS", "3 4 5").split()]
 _ROWS = re.compile(r'<table class="rows.*?</table>', re.DOTALL)
@@ -311,12 +313,10 @@ def walk(folder: Path, seed: int, rounds: int) -> None:
         step()
 
 
-@pytest.mark.soak
 def test_a_short_walk_changes_nothing_unseen_and_leaves_no_name(tmp_path: Path):
     walk(tmp_path, seed=0, rounds=1)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("seed", _SEEDS)
 def test_a_long_walk_changes_nothing_unseen_and_leaves_no_name(tmp_path: Path, seed: int):
     walk(tmp_path, seed, rounds=3)

@@ -42,6 +42,7 @@ def kinds(site: Site) -> list[Page]:
     return list(found.values())
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", ["", *MOST])
 def test_every_kind_of_page_is_filled_as_material_prints_it_whole(
     all_sites: dict[str, Site], shell: PageRenderer, slug: str

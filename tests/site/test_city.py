@@ -24,7 +24,6 @@ from tests.support.pages.drawing import draw_audit, file_at, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.summaries import made_up_summary, packed
 from tests.support.sample import AS_OF, ROOT
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -94,6 +93,7 @@ def targets(site: Site, url: str) -> set[str]:
     return {"" if normpath(way) == "." else f"{normpath(way)}/" for way in ways}
 
 
+@pytest.mark.soak
 def test_no_page_and_no_file_of_the_search_is_more_than_a_phone_should_load(city: City):
     pages = [*city.portal.pages, *city.board.pages]
     found = [file for file in city.portal.files if file.path.startswith("search/")]
@@ -106,6 +106,7 @@ def test_no_page_and_no_file_of_the_search_is_more_than_a_phone_should_load(city
     assert len(found) > len(city.townships)
 
 
+@pytest.mark.soak
 def test_every_village_is_four_taps_away_without_scripts(city: City):
     known = {page.url for page in city.portal.pages}
     reached, edge = {""}, {""}
@@ -127,6 +128,7 @@ def test_the_home_leads_to_each_township_below_its_letter_and_tells_two_of_one_n
     assert [entry.url for entry in city.portal.nav] == ["", "county/", "dictionary/", "search/"]
 
 
+@pytest.mark.soak
 def test_a_township_without_a_page_of_its_own_has_its_villages_on_the_home(city: City, config: Any):
     others = [s for s in city.summaries if s.slug != "t005"]
     portal = portal_site(config, city.townships, others, RENDERER)
@@ -166,7 +168,8 @@ def test_names_that_are_nothing_but_common_characters_have_a_file_too(config: An
     assert others == {summary.slug for summary in summaries if summary.name == "新村"}
 
 
-@pytest.mark.parametrize("villages", with_soak((340, VILLAGES), VILLAGES))
+@pytest.mark.soak
+@pytest.mark.parametrize("villages", (340, VILLAGES))
 def test_each_village_and_each_late_record_stands_on_one_page_of_the_boards(config: Any, villages: int):
     city = made(config, villages)
     rows = Counter(
@@ -223,6 +226,7 @@ def test_thousands_of_like_villages_are_columns_outside_and_all_named_on_the_boa
     assert named == {village.name: 1 for village in city.villages}
 
 
+@pytest.mark.soak
 def test_a_county_of_a_hundred_villages_has_them_all_on_one_page_and_one_more_is_split(config: Any):
     small, big = made(config, MAX_VILLAGES_ON_ONE_PAGE), made(config, MAX_VILLAGES_ON_ONE_PAGE + 1)
 

@@ -63,6 +63,7 @@ def test_the_kept_templates_are_those_that_were_released(tmp_path: Path):
     assert read_county_appearance(tmp_path).templates == ()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("names", COPIES, ids=lambda names: f"{names[0]}-{len(names)}")
 def test_unedited_copies_beside_a_custom_template_change_no_record(
     tmp_path: Path, village: VillageData, names: list[str]

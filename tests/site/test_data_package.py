@@ -15,7 +15,6 @@ import pytest
 from generator._internal.model.site import Site
 from tests.support.pages.drawing import SmallCounty, file_at, ledger
 from tests.support.pages.villages import VILLAGES
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -43,7 +42,8 @@ def verdict(package: Path) -> list[list[object]]:
     return report.flatten(["type", "title", "rowNumber", "fieldName", "note"])
 
 
-@pytest.mark.parametrize("village", with_soak(VILLAGES, "shiqiao", "zhuyuan", "hexin"))
+@pytest.mark.soak
+@pytest.mark.parametrize("village", VILLAGES)
 def test_stock_frictionless_passes_the_package_of_every_village_and_office(
     sites, village: str, tmp_path: Path
 ):

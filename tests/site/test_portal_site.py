@@ -50,6 +50,7 @@ def test_the_villagers_chapter_of_the_manual_is_one_tap_from_the_home(config):
     assert "大字" in " ".join(found.texts("li"))
 
 
+@pytest.mark.soak
 def test_the_villagers_chapter_is_read_in_the_portal_s_language_or_in_the_source_s(config):
     readings = reading_pages()
     for code, title in (("en", "How to read"), ("zh-Hant", "村民怎樣看"), ("bo", "村民怎样看")):

@@ -34,6 +34,7 @@ def replies_on(county: SmallCounty, *rows: str, page: str = "finance/2026-09/") 
     return [href for href in found.values("href") if "petitions/" in href]
 
 
+@pytest.mark.soak
 def test_every_item_and_period_page_says_its_reference_and_whom_to_call(books, sites):
     for name, book in books.items():
         pages = {page.url: page.content for page in sites[name].pages}

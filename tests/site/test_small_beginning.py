@@ -43,6 +43,7 @@ def test_a_county_that_chose_no_items_keeps_its_categories(county: Path):
     assert titles == list(config.settings.categories.values())
 
 
+@pytest.mark.soak
 def test_a_silent_village_of_such_a_county_is_asked_for_the_basic_items(county: Path, tmp_path: Path):
     root = copy_whole(county, tmp_path / "county")
     settings = root / "site_config/county.yaml"

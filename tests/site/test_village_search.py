@@ -205,6 +205,7 @@ def test_search_finds_only_the_title_of_a_held_back_table(county: SmallCounty):
     ]
 
 
+@pytest.mark.soak
 def test_a_ledger_of_six_thousand_rows_is_found_whole_in_files_that_a_phone_can_load(county: SmallCounty):
     rows, balance = ["1,期初结余,村委会,银行,期初,,,10000.00"], 10000
     for number in range(6000):

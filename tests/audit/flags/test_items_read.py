@@ -28,6 +28,7 @@ def honest(tmp_path_factory):
     return [honest_books(tmp_path_factory.mktemp("honest"), seed) for seed in range(3)]
 
 
+@pytest.mark.soak
 def test_withholding_one_item_of_an_honest_village_raises_no_flag_without_the_caveat(honest):
     bare = set()
     for books in honest:

@@ -63,6 +63,7 @@ def front(kind: str, folder: Path, desk_port: str) -> Iterator[Front]:
         yield Front(port, certificate, folder / kind)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("kind", ["nginx", "caddy"])
 def test_the_desk_learns_the_real_address_and_its_own_host_and_gets_a_large_file(kind: str, tmp_path: Path):
     with served(tmp_path, Echo) as address, front(kind, tmp_path, address.split(":")[2][:-1]) as server:
@@ -75,6 +76,7 @@ def test_the_desk_learns_the_real_address_and_its_own_host_and_gets_a_large_file
     assert (arrived["x-forwarded-for"], arrived["x-forwarded-proto"]) == (["127.0.0.1"], ["https"])
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("kind", ["nginx", "caddy"])
 def test_a_huge_file_and_a_stopped_desk_are_answered_in_chinese_and_no_log_has_an_invitation(
     kind: str, tmp_path: Path

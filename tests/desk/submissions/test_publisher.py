@@ -163,6 +163,7 @@ def test_a_server_that_cannot_judge_is_tried_again_and_nothing_is_taken_back(cou
     assert county.settle() == "" and county.is_in_step()
 
 
+@pytest.mark.soak
 def test_a_publication_that_failed_is_said_and_asked_for_again_after_a_restart(county: Publishing):
     asked = county.folder / "asked"
     county.hook("post-receive", "echo '没有发布，网站保持原样：/srv/county.git' >&2")
@@ -448,6 +449,7 @@ def test_a_revert_that_is_taken_back_waits_again_and_then_brings_the_list_back(c
     assert (county.submission(landed.name).state, on_server(county.lists, LIST_NAME)) == ("undone", before)
 
 
+@pytest.mark.soak
 def test_a_purge_returns_a_request_that_it_never_saw_without_its_words(county: Publishing):
     county.push_by_hand(NEIGHBOUR, with_value(county.desk.read(NEIGHBOUR)))
     landed = approved(county, county.desk.table(MICRO))
@@ -486,6 +488,7 @@ def test_a_submission_stays_here_while_approvals_keep_coming_but_not_for_ever(co
     assert handed.name in county.server.git("branch")
 
 
+@pytest.mark.soak
 def test_a_submission_is_sent_once_the_approvals_pause(county: Publishing):
     approved(county)
     handed = county.desk.hand_in(county.desk.table(MICRO))

@@ -89,6 +89,7 @@ def test_a_signed_off_submission_stands_on_main_signed_and_in_the_folder(county:
     assert county.office.submissions() == [landed]
 
 
+@pytest.mark.soak
 def test_the_register_reads_as_well_after_a_landing_as_before(county: DeskCounty):
     package_reader, village = PackageReader(load_config(county.root)), county.villages()["qingxi/qingshi"]
     before = package_reader.read_package(village)
@@ -102,6 +103,7 @@ def test_the_register_reads_as_well_after_a_landing_as_before(county: DeskCounty
     assert after_it.findings == before.findings
 
 
+@pytest.mark.soak
 def test_several_villages_go_in_with_one_press_and_need_a_reviewer_for_all_of_them(county: DeskCounty):
     local, township = county.enrol(), county.enrol("qingxi", role="乡镇经管站")
     handed = county.hand_in(county.table(), county.table(ZHUYUAN))
@@ -284,6 +286,7 @@ def test_the_same_sheet_twice_is_reported_and_kept_once(county: DeskCounty):
         county.hand_in(county.table(MICRO, county.read(MICRO), register={}))
 
 
+@pytest.mark.soak
 def test_a_sheet_drawn_up_against_an_older_table_clashes_unless_it_goes_over_it(county: DeskCounty):
     reviewer = county.enrol()
     stale = county.table(content=county.read(FINANCE) + b"\n")
@@ -332,6 +335,7 @@ def test_uncommitted_work_in_the_same_file_is_never_written_over(county: DeskCou
     assert county.repo.git("rev-parse", "main") == head
 
 
+@pytest.mark.soak
 def test_uncommitted_work_in_other_files_stays_as_it_is(county: DeskCounty):
     reviewer, handed = county.enrol(), county.hand_in()
     county.repo.write(MICRO, b"work")
@@ -385,6 +389,7 @@ def test_undo_takes_out_its_own_line_of_the_register_alone(county: DeskCounty):
     assert [line.split(",")[1] for line in lines] == ["2026-08"]
 
 
+@pytest.mark.soak
 def test_an_english_register_stays_english_through_a_landing_and_its_undoing(county: DeskCounty):
     before = empty_register(load_config(county.root).catalogue.register.schema, "en")
     (county.root / REGISTER).write_bytes(before)
@@ -458,6 +463,7 @@ def test_a_path_that_is_no_place_of_a_table_is_refused(county: DeskCounty, shown
         county.office.hand_in(NewSubmission((astray,), CLERK), MORNING)
 
 
+@pytest.mark.soak
 def test_a_confirmed_layout_lands_with_its_table(county: DeskCounty):
     reviewer = county.enrol()
     path = county.root / "mappings" / "qingxi" / "qingshi.yaml"
@@ -502,6 +508,7 @@ def test_the_service_reports_that_git_is_missing(county: DeskCounty, monkeypatch
         SubmissionService(county.root, county.home).hand_in(NewSubmission((table,), CLERK), MORNING)
 
 
+@pytest.mark.soak
 def test_a_clone_that_turns_line_ends_keeps_the_very_bytes(tmp_path: Path):
     county = new_county(tmp_path)
     county.repo.git("config", "core.autocrlf", "true")
@@ -532,6 +539,7 @@ def test_another_git_at_work_is_no_crash(county: DeskCounty):
     assert county.sign_off(handed.name, reviewer).state is SubmissionStatus.LANDED
 
 
+@pytest.mark.soak
 def test_two_desks_in_one_folder_land_at_the_same_time(county: DeskCounty):
     reviewer = county.enrol()
     names = [county.hand_in(county.table(shown)).name for shown in (FINANCE, MICRO)]

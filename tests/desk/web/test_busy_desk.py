@@ -26,6 +26,7 @@ pytestmark = pytest.mark.slow
 TECHNICAL = re.compile("git|仓库|分支|电脑|cunwu |site_config|/dev/|/tmp/")
 
 
+@pytest.mark.soak
 def test_a_returned_submission_stays_listed_however_busy_other_villages_are(tmp_path: Path):
     county = new_county(tmp_path)
     handed = county.hand_in()

@@ -124,6 +124,7 @@ def test_a_month_that_followed_a_revert_can_be_posted(desk: Desk, county: Path):
     assert re.search(",2026-11,2,.*2026-11-23,2026-12-15,村部", last_line(county))
 
 
+@pytest.mark.soak
 def test_a_draft_of_what_is_published_is_no_task(desk: Desk):
     clerk = desk.person("clerk")
     hand_in(clerk, clerk.put_in("账.csv", ledger()))

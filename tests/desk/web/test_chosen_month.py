@@ -63,6 +63,7 @@ def test_entries_of_another_month_are_not_filed_under_the_line(clerk):
     assert sound_tables(clerk, page) == []
 
 
+@pytest.mark.soak
 def test_the_answer_overrules_last_months_title_and_the_reviewer_is_told(clerk):
     page = clerk.put_in("账.csv", ledger(title=OLD_TITLE), period="2026年10月")
 

@@ -149,6 +149,7 @@ def test_a_flag_that_goes_after_the_question_stays_listed_until_it_is_closed_wit
     assert "多付的已退回" in clerk.get("/flags/of/qingshi").text
 
 
+@pytest.mark.soak
 def test_a_flag_that_was_answered_and_closed_after_its_fix_opens_when_the_fix_is_undone(
     clerk: Clerk, county: Path
 ):

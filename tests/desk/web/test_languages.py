@@ -112,6 +112,7 @@ def test_what_is_committed_does_not_depend_on_the_language(tmp_path):
     assert histories[1] == histories[0]
 
 
+@pytest.mark.soak
 def test_two_people_at_once_each_see_their_own_language(county, tmp_path):
     configure(county, "languages: [zh-Hans, en]")
     desk = Desk(county, tmp_path / "home")

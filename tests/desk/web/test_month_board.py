@@ -80,6 +80,7 @@ def test_a_day_that_no_rule_sets_is_never_called_overdue(county: Path, tmp_path:
     assert "逾期" not in page.text
 
 
+@pytest.mark.soak
 def test_a_draft_is_shown_from_what_its_last_import_found(desk: Desk, county: Path, tmp_path: Path):
     clerk = desk.person("clerk")
     draft = work_of(clerk.put_in("账.csv", ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE)))
@@ -122,6 +123,7 @@ def test_one_village_has_a_list_by_turn_and_several_have_a_table(desk: Desk):
     assert "<table" in desk.person("township", "qingxi").get("/").html
 
 
+@pytest.mark.soak
 def test_a_returned_table_stays_on_the_board_until_it_is_dismissed(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     hand_in(clerk, clerk.put_in("账.csv", ledger()))
@@ -254,6 +256,7 @@ def test_telephone_numbers_are_called_public_only_once_the_served_page_has_them(
     assert (heading(page), "https://cunwu.example/qingshi/" in page.text) == ("已经公开", True)
 
 
+@pytest.mark.soak
 @in_county(lean_git_county)
 def test_a_village_is_checked_before_anybody_opens_the_board(desk: Desk):
     start_warm_up(desk.context).join()
@@ -262,6 +265,7 @@ def test_a_village_is_checked_before_anybody_opens_the_board(desk: Desk):
     assert village is not None and ("finance", "2026-09") in desk.context.statuses.last(village)
 
 
+@pytest.mark.soak
 @in_county(lean_git_county)
 def test_a_returned_nil_declaration_can_be_made_again(desk: Desk):
     clerk, supervisor = desk.person("clerk", ZHUYUAN), desk.person("supervisor", ZHUYUAN)

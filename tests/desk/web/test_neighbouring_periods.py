@@ -82,6 +82,7 @@ def test_an_opening_that_differs_across_a_gap_is_shown_to_both_and_bars_a_nil_be
     assert clerk.post("/nil", NIL | {"told": refused.field("told")}).status == 409
 
 
+@pytest.mark.soak
 def test_a_table_in_place_of_a_nil_is_a_correction_with_a_public_reason(december, desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     clerk.post("/nil", NIL)

@@ -26,6 +26,7 @@ def with_settings(county: Path, name: str, lines: str) -> str:
     return git(county, "rev-parse", "main").strip()
 
 
+@pytest.mark.soak
 def test_a_new_village_passes_the_servers_rules_and_its_people_are_invited_at_once(desk, county):
     start = with_settings(county, "people.yaml", "keepers: [{name: admin, role: 县管理员}]\n")
     administrator = desk.person("administrator")
@@ -56,6 +57,7 @@ def test_a_new_village_keeps_off_the_address_of_a_page_of_the_county(desk, count
     assert "slug: qingxi-yangliu" in git(county, "show", "main")
 
 
+@pytest.mark.soak
 def test_a_village_owes_nothing_before_its_first_month(desk):
     administrator = desk.person("administrator")
     administrator.post("/villages", YANGLIU)

@@ -254,6 +254,7 @@ def test_a_submission_with_personal_data_is_not_taken_from_a_bundle(
     assert township.office.submissions() == []
 
 
+@pytest.mark.soak
 def test_a_private_repository_travels_in_a_bundle_of_its_own(tmp_path: Path):
     from tests.support.desk.lists import NEW, apart, brought
 

@@ -31,6 +31,7 @@ def submitted(desk: Desk) -> list[str]:
     return [table[2].decode() for one in office.waiting() for table in office.tables_of(one.name)]
 
 
+@pytest.mark.soak
 def test_a_village_without_a_file_is_not_submitted_with_the_others(desk, accountant):
     page = drop(accountant, FIRST.statement(), FIRST.ledger())
     assert f"{READING} 相符 接得上 已对平" in page.text
@@ -69,6 +70,7 @@ def test_a_ledger_that_does_not_continue_last_month_waits_until_it_is_replaced(a
     assert (questions(page), f"{READING} 相符 接得上" in page.text) == ([], True)
 
 
+@pytest.mark.soak
 def test_of_two_files_for_one_village_one_is_chosen_and_the_other_kept(desk, accountant):
     drop(accountant, replace(FIRST, repairs=FIRST.repairs + 100).ledger())
     desk.wait(minutes=5)
@@ -81,6 +83,7 @@ def test_of_two_files_for_one_village_one_is_chosen_and_the_other_kept(desk, acc
     assert "旧草稿" in accountant.get("/?tab=others").text
 
 
+@pytest.mark.soak
 def test_a_file_that_is_dropped_again_is_one_draft(accountant):
     drop(accountant, FIRST.ledger())
 
@@ -89,6 +92,7 @@ def test_a_file_that_is_dropped_again_is_one_draft(accountant):
     assert (questions(page), "提交这 2 个村" in page.text) == ([], True)
 
 
+@pytest.mark.soak
 def test_a_file_that_was_set_aside_can_be_dropped_again(desk, accountant):
     drop(accountant, FIRST.ledger())
     desk.wait(minutes=5)
@@ -106,6 +110,7 @@ def new_desk(desk: Desk) -> Desk:
     return Desk(root, desk.context.home)
 
 
+@pytest.mark.soak
 def test_a_new_county_submits_last_months_ledgers_from_this_months_board(new_desk):
     accountant = new_desk.person("township", "qingxi")
     page = drop(accountant, FIRST.ledger(), SECOND.ledger(), month="2026-11")
@@ -116,6 +121,7 @@ def test_a_new_county_submits_last_months_ledgers_from_this_months_board(new_des
     assert "month=2026-10" in accountant.get("/").html
 
 
+@pytest.mark.soak
 def test_nothing_to_report_is_not_offered_before_the_county_began(new_desk):
     page = drop(new_desk.person("township", "qingxi"), FIRST.ledger())
 
@@ -164,6 +170,7 @@ def test_a_file_that_names_no_village_is_placed_by_one_answer(accountant, files,
     assert f"{READING} 相符 接得上 已对平" in page.text
 
 
+@pytest.mark.soak
 def test_a_statement_waits_for_its_ledger(accountant):
     page = drop(accountant, FIRST.statement())
     assert (questions(page), "提交这" in page.text) == (["只有银行对账单，这个月的账呢？"], False)
@@ -269,6 +276,7 @@ def test_one_workbook_of_two_villages_submits_only_the_sound_one(desk, accountan
     assert (len(submitted(desk)), len(questions(page)), "差 1.00" in page.text) == (1, 1, True)
 
 
+@pytest.mark.soak
 def test_a_file_chosen_on_a_row_takes_that_rows_village(accountant):
     name, content = replace(FIRST, name="").ledger()
 

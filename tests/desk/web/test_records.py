@@ -88,6 +88,7 @@ def test_after_approval_the_auditor_alone_keeps_payee_change_and_original(county
         ]
 
 
+@pytest.mark.soak
 def test_a_question_about_a_spot_check_is_answered_and_closed_as_a_flag(desk: Desk, county: Path):
     commit_october(county, "09,买打印纸,3687")
     clerk, auditor = desk.person("clerk"), desk.person("auditor")
@@ -120,6 +121,7 @@ def test_a_question_follows_its_row_through_corrections_and_passes_to_no_other(d
     assert "发票呢" in auditor.get(asked).text
 
 
+@pytest.mark.soak
 def test_a_question_follows_its_row_in_a_sheet_that_was_committed_as_typed(desk: Desk, county: Path):
     def commit(*rows: str) -> None:
         (county / TARGET).write_text(

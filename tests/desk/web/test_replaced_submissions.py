@@ -75,6 +75,7 @@ def test_money_that_opens_in_another_account_gets_no_tick(desk: Desk):
     assert ("上期结余接得上" in text, "不完全一样" in text) == (False, True)
 
 
+@pytest.mark.soak
 def test_advice_to_the_reviewer_is_not_among_what_villagers_will_see(desk: Desk):
     clerk = desk.person("clerk")
     form = {"seen": clerk.get("/contacts/qingshi").field("seen"), "title.0": "村委会", "phone.0": "12345"}

@@ -121,6 +121,7 @@ def test_only_the_village_s_supervisor_signs_and_a_request_opens_no_rows(village
     assert (neighbour.get(asked).status, village.clerk.get(f"{asked}/rows").status) == (403, 404)
 
 
+@pytest.mark.soak
 def test_without_a_register_published_is_done_and_a_village_without_tables_is_not(
     county: Path, tmp_path: Path
 ):

@@ -110,6 +110,7 @@ def test_the_reviewer_gets_the_reading_of_each_account_to_compare_with_its_passb
     assert "村委会 现金：650.40 + 进账 0 − 出账 0 + 内部转账 800 = 1,450.40" in text
 
 
+@pytest.mark.soak
 def test_the_largest_payment_and_one_without_a_receipt_are_pointed_out_and_can_be_ticked(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     digger = "004,2026-10-12,记-003,付挖机台班费,村集体,银行,工程建设,,800.00,613903.18,"

@@ -59,6 +59,7 @@ def test_a_replaced_nil_return_cannot_be_passed_and_is_never_called_the_same(des
     assert "这一份登记的是「本期无」" in supervisor.post(nil, APPROVE).text
 
 
+@pytest.mark.soak
 def test_a_nil_return_does_not_make_a_draft_with_money_an_old_one(desk: Desk):
     clerk = desk.person("clerk")
     clerk.put_in("账.csv", ledger())

@@ -12,7 +12,8 @@ from tests.support.desk.accounts import PASSWORD
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, git, hand_in, ledger, waiting, work_of
 from tests.support.desk.rows import VILLAGE, register_county, rows_of, send
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.soak
+
 
 SIGNED = {"passphrase": PASSWORD}
 OTHER = "003,2026-10-20,记-009,付招待费,村集体,银行,维修养护,,1500.00,614403.18,"
@@ -68,7 +69,6 @@ def test_an_unnumbered_project_in_a_sheet_does_not_get_it_either(desk, county):
     assert rows_of(county, "projects")[-1]["项目号"] == "2026-06"
 
 
-@pytest.mark.soak
 def test_a_cited_number_that_the_clerk_types_is_pointed_out_and_so_is_its_revert(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     reminded = send(clerk, clerk.get(PROJECTS), PROJECT | {"项目号": "2026-05"})
@@ -85,7 +85,6 @@ def test_a_cited_number_that_the_clerk_types_is_pointed_out_and_so_is_its_revert
     assert re.search("第 2026-05 号没有了，而.*首次付款.*同意撤回", supervisor.get(waiting(supervisor)).text)
 
 
-@pytest.mark.soak
 def test_a_later_correction_does_not_give_out_the_number_of_a_questioned_last_row(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     for rows in ((EXPENSE,), (), (OTHER,)):
@@ -94,7 +93,6 @@ def test_a_later_correction_does_not_give_out_the_number_of_a_questioned_last_ro
     assert [row["序号"] for row in rows_of(county, "finance", "2026-10")] == ["001", "002", "004"]
 
 
-@pytest.mark.soak
 def test_a_ledger_that_returns_after_a_revert_needs_a_reason_and_leaves_the_questioned_number_alone(
     desk, county
 ):
@@ -118,7 +116,6 @@ def test_a_ledger_that_returns_after_a_revert_needs_a_reason_and_leaves_the_ques
     assert rows_of(county, "finance", "2026-10")[-1]["序号"] == "004"
 
 
-@pytest.mark.soak
 def test_both_are_told_that_a_correction_ends_a_request_for_a_posting(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     address = passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))

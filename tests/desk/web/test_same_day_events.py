@@ -43,6 +43,7 @@ def test_a_returned_notice_outlasts_another_of_its_day_and_goes_beside_it(desk: 
     assert ("第 2 份" in home, "金额应为50元" in home) == (True, False)
 
 
+@pytest.mark.soak
 def test_a_draft_outlasts_another_of_its_day_and_both_can_be_kept(desk: Desk):
     clerk = desk.person("clerk")
     water, power = notice(clerk, WATER), notice(clerk, POWER)

@@ -138,6 +138,7 @@ def test_a_subsidy_shows_the_names_on_its_list_and_then_cannot_be_removed(admini
     assert "已经有 1 份名单" in refusal(send(administrator, "subsidies", {"subsidies": "", "act": "save"}))
 
 
+@pytest.mark.soak
 def test_a_column_that_tables_have_stays_unshown(administrator, county):
     add_column(county, "手续费", "1.50")
 

@@ -81,6 +81,7 @@ def test_returned_rows_stay_on_their_authors_board_whatever_the_other_does(desk:
     assert ["请写清楚" in one.board().text for one in (clerk, township)] == [False, False]
 
 
+@pytest.mark.soak
 def test_a_clerk_gets_back_her_sheet_that_the_township_withdrew(desk: Desk):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     name = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward[-16:]
@@ -93,6 +94,7 @@ def test_a_clerk_gets_back_her_sheet_that_the_township_withdrew(desk: Desk):
     assert "账.csv" in clerk.follow(clerk.post(f"/submissions/{name}/take-up")).text
 
 
+@pytest.mark.soak
 def test_a_draft_that_changed_after_its_preview_is_shown_again_with_the_change(desk: Desk):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     work = work_of(clerk.put_in("账.csv", ledger()))
@@ -107,6 +109,7 @@ def test_a_draft_that_changed_after_its_preview_is_shown_again_with_the_change(d
     assert clerk.post(f"{work}/submit", {"version": page.field("version")}).status == 302
 
 
+@pytest.mark.soak
 def test_an_abandoned_draft_is_not_the_next_thing_once_its_month_is_published(desk: Desk):
     clerk = desk.person("clerk")
     abandoned = work_of(clerk.put_in("旧的.csv", ledger()))

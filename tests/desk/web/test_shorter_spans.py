@@ -28,6 +28,7 @@ def said_of(code: str) -> str:
     return SHEETS[code].message.rpartition("}")[2]
 
 
+@pytest.mark.soak
 def test_the_desk_asks_about_two_months_and_never_calls_the_next_one_published(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     page = clerk.put_in("名单.csv", LIST.format("10-11月").encode(), period="2026Q4")

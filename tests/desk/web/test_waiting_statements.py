@@ -65,6 +65,7 @@ def reviewers_page(desk: Desk) -> str:
     return supervisor.get(address).text
 
 
+@pytest.mark.soak
 def test_the_reviewer_is_told_that_the_bank_agrees(desk, accountant):
     press(accountant, drop(accountant, BOOKS.ledger(), BOOKS.statement()), "提交这 1 个村")
 
@@ -108,6 +109,7 @@ def test_one_answer_reconciles_a_ledger_without_accounts(undivided, desk, accoun
     assert (county / MARKS).exists()
 
 
+@pytest.mark.soak
 def test_the_statement_of_a_ledger_that_includes_cash_holds_up_no_month(undivided, desk, accountant):
     page = drop(accountant, undivided, replace(BOOKS, opening=BOOKS.opening - 500).statement())
     assert "账没分账户" in page.text
@@ -149,6 +151,7 @@ def test_the_accountant_of_another_village_cannot_see_or_discard_a_statement(des
     assert ([answer.status for answer in answers], questions(neighbour.get("/"))) == ([403, 403], [])
 
 
+@pytest.mark.soak
 def test_a_statement_is_filed_at_the_next_start_if_the_desk_stopped_after_approval(desk, accountant, county):
     press(accountant, drop(accountant, BOOKS.ledger(), BOOKS.statement()), "提交这 1 个村")
     desk.person("supervisor", "qingxi")

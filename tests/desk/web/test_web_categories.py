@@ -28,6 +28,7 @@ pytestmark = pytest.mark.slow
 SUMMARY = "付护林员10月工资"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("way", "category"), [("cell", "公益事业"), ("form", "其他支出")])
 def test_a_category_is_confirmed_in_its_cell_or_in_the_form(tmp_path: Path, way: str, category: str):
     county = git_county(tmp_path / "county")
@@ -52,6 +53,7 @@ def test_a_category_is_confirmed_in_its_cell_or_in_the_form(tmp_path: Path, way:
     assert "看不出是哪一类" not in page.text
 
 
+@pytest.mark.soak
 def test_an_own_word_for_a_loan_is_mapped_once_and_shown_to_the_reviewer(tmp_path: Path):
     county = git_county(tmp_path / "county")
     clerk = Clerk(county, tmp_path / "home")

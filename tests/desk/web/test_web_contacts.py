@@ -54,6 +54,7 @@ def test_a_number_is_public_once_the_villages_supervisor_has_signed(desk, county
     assert "gpgsig" in git(county, "cat-file", "commit", "HEAD")
 
 
+@pytest.mark.soak
 def test_a_second_change_replaces_the_waiting_one_and_can_be_reverted(clerk, county):
     before = (county / FILE).read_bytes()
     reviewer = enrolled(clerk) and clerk.context.office.reviewers()[0].name

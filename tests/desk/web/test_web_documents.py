@@ -102,6 +102,7 @@ def test_a_correction_keeps_the_name_and_format_of_its_file(
     assert sorted(path.parent.iterdir()) == files
 
 
+@pytest.mark.soak
 def test_a_missing_value_is_reported_at_its_field_and_the_rest_is_kept(clerk: Clerk):
     page = filled(clerk, begun(clerk, "notice"), {"标题": "停水"})
 
@@ -112,6 +113,7 @@ def test_a_missing_value_is_reported_at_its_field_and_the_rest_is_kept(clerk: Cl
     assert shown_fields(clerk.get(page.onward))["标题"] == "停水"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("place", ["baiyun/shiqiao/election/2026-04-25", "qingxi/qingshi/roster/2026"])
 def test_a_public_document_opens_in_its_form_and_comes_back_unchanged(clerk: Clerk, place: str):
     _township, village, item, stem = place.split("/")
@@ -122,6 +124,7 @@ def test_a_public_document_opens_in_its_form_and_comes_back_unchanged(clerk: Cle
     assert "和已经公开的一样" in page.text
 
 
+@pytest.mark.soak
 def test_no_document_of_the_sample_is_changed_by_being_kept_again():
     catalogue = load_config(chinese_sample()).catalogue
     assert len(DOCUMENTS) > 30
@@ -132,6 +135,7 @@ def test_no_document_of_the_sample_is_changed_by_being_kept_again():
         assert fields_of(item, document_text(item, tidy_fields(item, fields)).content) == fields, path
 
 
+@pytest.mark.soak
 def test_every_document_item_is_offered_with_a_field_for_each_column(clerk: Clerk):
     home = clerk.get("/").html
     documents = [
@@ -160,6 +164,7 @@ def test_a_form_that_was_open_in_two_windows_overwrites_nothing(clerk: Clerk):
     assert shown_fields(clerk.get(work_of(page)))["标题"] == "冬季用火安全提醒"
 
 
+@pytest.mark.soak
 def test_two_notices_of_one_day_are_two(clerk: Clerk):
     hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE))
     hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE | {"标题": "停水"}))
@@ -353,6 +358,7 @@ def test_a_text_that_cannot_be_read_is_reported_and_the_form_keeps_what_was_type
     assert shown_fields(page)["标题"] == NOTICE["标题"]
 
 
+@pytest.mark.soak
 def test_a_document_that_was_returned_opens_in_its_form_again(clerk: Clerk):
     hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE))
     enrolled(clerk)

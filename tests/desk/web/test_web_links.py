@@ -53,6 +53,7 @@ def test_what_was_not_offered_is_refused(clerk: Clerk, entry: str, link: str):
     assert clerk.post("/links/qingshi", {"entry": entry, "link": link}).status == 422
 
 
+@pytest.mark.soak
 def test_minutes_pick_their_thing_and_the_record_that_they_change(clerk: Clerk):
     page = clerk.follow(
         clerk.post("/documents", {"village": "qingshi", "item": "meeting", "stem": "2026-03-28"})
@@ -63,6 +64,7 @@ def test_minutes_pick_their_thing_and_the_record_that_they_change(clerk: Clerk):
     assert 'value="meeting/2026-03-28"' not in page.html
 
 
+@pytest.mark.soak
 def test_one_answer_at_upload_settles_the_project_and_its_meeting(clerk: Clerk, county: Path):
     (county / TARGET).unlink()
     (county / "content/qingxi/qingshi/projects/2026.csv").write_text(

@@ -157,6 +157,7 @@ def test_our_own_balances_do_not_prove_a_table_that_is_taken_up_again(clerk: Cle
     assert "已核对" not in page.text
 
 
+@pytest.mark.soak
 def test_a_doubtful_row_is_answered_with_one_click_and_the_answer_can_be_taken_back(clerk: Clerk):
     page = put_in(clerk, *DOUBTED)
     assert "有 1 个问题要答" in page.text
@@ -177,6 +178,7 @@ def test_any_row_can_be_left_out_and_the_reviewer_is_informed_its_place_only(cle
     assert "修水渠" not in review
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("said", ["99=合计", "4=别的", "ZZ4=合计", "=合计"])
 def test_an_answer_about_no_row_of_the_sheet_is_refused(clerk: Clerk, said: str):
     assert answer(clerk, put_in(clerk), "rows", answer=said).status in (400, 422)
@@ -192,6 +194,7 @@ def test_one_choice_says_whose_debit_is_meant(clerk: Clerk):
     assert "进账 1 笔 1,200.00" in give(clerk, page, act="skip").text
 
 
+@pytest.mark.soak
 def test_whose_debit_is_meant_is_not_asked_again_next_month(clerk: Clerk):
     enrolled(clerk)
     heading = "日期,摘要,主体,账户,借方,贷方"

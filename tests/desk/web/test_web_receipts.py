@@ -104,6 +104,7 @@ def test_a_photograph_is_kept_cleaned_and_shown(clerk: Clerk, county: Path):
     assert git(county, "status", "--porcelain") == ""
 
 
+@pytest.mark.soak
 def test_a_reviewer_is_not_asked_to_look_at_a_picture_that_is_not_there(clerk: Clerk, county: Path):
     page = clerk.put_in("账.csv", ledger())
     attach(clerk, work_of(page))
@@ -140,6 +141,7 @@ def test_from_the_photograph_to_the_public_page(clerk: Clerk, county: Path):
     assert (county / "site/qingshi/receipts" / digest[:2] / f"{digest}.jpg").is_file()
 
 
+@pytest.mark.soak
 def test_fixing_the_sheet_afterwards_keeps_the_receipts(clerk: Clerk, county: Path):
     page = clerk.put_in("账.csv", ledger(OPENING, INCOME.replace("收鱼塘承包费", "收鱼塘"), EXPENSE))
     work = work_of(page)
@@ -155,6 +157,7 @@ def test_fixing_the_sheet_afterwards_keeps_the_receipts(clerk: Clerk, county: Pa
     assert row_in(county, TARGET, "003").endswith(f"sha256:{digest}")
 
 
+@pytest.mark.soak
 def test_a_receipt_of_a_row_that_says_something_else_now_is_pointed_out(clerk: Clerk):
     work = work_of(clerk.put_in("账.csv", ledger()))
     attach(clerk, work)
@@ -175,6 +178,7 @@ def leave_out(clerk: Clerk, work: str, row: str) -> Page:
     return clerk.follow(clerk.post(f"{work}/rows", form))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("number", ["003", "004"])
 def test_a_receipt_follows_its_row_when_an_earlier_one_is_left_out(clerk: Clerk, number: str):
     rows = [
@@ -197,6 +201,7 @@ def test_a_receipt_follows_its_row_when_an_earlier_one_is_left_out(clerk: Clerk,
     assert f"{summary} · 1200.00 序号 {now} 票据 1 张" in clerk.get(f"{work}/receipts").text
 
 
+@pytest.mark.soak
 def test_a_receipts_warning_stands_under_its_own_row_in_a_ledger_of_two_sheets(clerk: Clerk):
     cash = (
         OPENING.replace("银行", "现金").replace("612903.18", "5000.00"),
@@ -218,6 +223,7 @@ def test_a_receipts_warning_stands_under_its_own_row_in_a_ledger_of_two_sheets(c
     assert note.startswith(f"sheet-receipts-moved [{int(number)}] ")
 
 
+@pytest.mark.soak
 def test_a_receipt_whose_row_is_gone_goes_with_it_and_that_is_reported(clerk: Clerk):
     work = work_of(clerk.put_in("账.csv", ledger()))
     attach(clerk, work)
@@ -277,6 +283,7 @@ def test_a_public_table_gains_receipts_freely_and_loses_them_by_a_correction(cle
     assert "要写为什么更正" in refused.text
 
 
+@pytest.mark.soak
 def test_two_clerks_who_attach_at_once_both_keep_theirs(clerk: Clerk):
     work = work_of(clerk.put_in("账.csv", ledger()))
     other = clerk.beside()
@@ -288,6 +295,7 @@ def test_two_clerks_who_attach_at_once_both_keep_theirs(clerk: Clerk):
     assert len(kept(clerk.get(f"{work}/receipts?key_=002"))) == 1
 
 
+@pytest.mark.soak
 def test_a_page_that_was_open_before_a_receipt_came_can_still_be_saved(clerk: Clerk):
     opened = clerk.put_in("账.csv", ledger())
     work = work_of(opened)
@@ -340,6 +348,7 @@ def test_a_number_that_the_clerk_covered_in_her_pdf_is_not_stored(clerk: Clerk):
     assert page.extract_text().split() == ["tel"]
 
 
+@pytest.mark.soak
 def test_several_are_attached_with_one_press_and_a_paper_is_handed_out_as_a_file(clerk: Clerk):
     work = work_of(clerk.put_in("账.csv", ledger()))
     files = (("照片.jpg", PICTURE, "现场照片"), ("发票.pdf", paper(), "发票"))

@@ -183,6 +183,7 @@ def test_a_month_is_asked_about_its_three_largest_guesses_and_no_more(clerk: Cle
     assert "还有 3 处" in page.text
 
 
+@pytest.mark.soak
 def test_a_published_payment_is_linked_by_uploading_its_sheet_again(with_projects: Path, tmp_path: Path):
     clerk = Clerk(with_projects, tmp_path / "home")
     rows = (OPENING, *ROWS, ROAD, total("2000.00"))

@@ -111,6 +111,7 @@ def test_a_row_joins_those_that_wait_and_one_submission_is_left(clerk, county):
     ]
 
 
+@pytest.mark.soak
 def test_a_row_waits_for_a_spreadsheet_of_the_same_table_and_is_kept(clerk, county):
     sheet = (county / VILLAGE / "petitions/2026.csv").read_bytes().replace("四盏".encode(), "五盏".encode())
     hand_in(

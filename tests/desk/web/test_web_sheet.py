@@ -68,6 +68,7 @@ def test_an_edited_cell_is_checked_anew_and_stays_marked_with_what_was_there(cle
     assert "3000" in page.text
 
 
+@pytest.mark.soak
 def test_a_fixed_cell_can_be_put_back(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
     page = clerk.mend(page, {"H4": "3000"})
@@ -94,6 +95,7 @@ def test_a_cell_that_nobody_touched_is_not_fixed(clerk: Clerk):
     assert clerk.context.uploads.load(work_of(page)[-16:]).edits == {}
 
 
+@pytest.mark.soak
 def test_the_title_may_be_fixed_too(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger(title="某某表"))
     assert "看不出这是哪个村的表" in page.text

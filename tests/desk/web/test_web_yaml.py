@@ -10,8 +10,6 @@ from tests.support.desk.clerks import Clerk, enrolled, git, hand_in, reviewed, w
 from tests.support.desk.rows import VILLAGE, register_year, send
 from tests.support.yaml_tables import converted
 
-pytestmark = pytest.mark.slow
-
 QUESTION = {"渠道": "微信", "类别": "财务", "承办": "村委会", "结果": "办理中", "受理日": "2026-11-19"}
 
 
@@ -26,6 +24,7 @@ def county(tmp_path: Path) -> Path:
     return root
 
 
+@pytest.mark.soak
 def test_rows_from_the_form_are_appended_to_the_yaml_file(clerk: Clerk, county: Path):
     folder = county / VILLAGE / "petitions"
     before = (folder / "2026.yaml").read_text("utf-8")

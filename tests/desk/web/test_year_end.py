@@ -67,12 +67,14 @@ def test_a_statement_that_contradicts_december_says_by_how_much(desk: Desk, coun
     assert "待更正 还没交 还没交 比 12 月的结余少 540.00 元 去更正" in year_end(desk)
 
 
+@pytest.mark.soak
 def test_another_month_has_no_year_end(desk: Desk):
     page = desk.person("township", "qingxi").get("/?month=2027-01&tab=year-end")
 
     assert (page.status, "year-end" in page.html) == (200, False)
 
 
+@pytest.mark.soak
 def test_one_message_says_who_reviews_and_who_submits_what(desk: Desk):
     clerk = desk.person("clerk", PLACE)
     hand_in(clerk, clerk.put_in("收益表.csv", RESULT))

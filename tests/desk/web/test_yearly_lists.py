@@ -28,6 +28,7 @@ def test_a_list_titled_with_a_year_is_asked_for_its_period_and_may_be_of_the_who
     assert "新的一期" in page.text
 
 
+@pytest.mark.soak
 def test_a_yearly_subsidy_is_handed_in_and_approved_under_its_year(clerk: Clerk, county: Path):
     enrolled(clerk)
     page = clerk.put_in("名单.csv", f"青石村2025年耕地地力保护补贴发放名单{_ROWS}".encode())

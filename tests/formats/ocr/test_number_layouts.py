@@ -93,6 +93,7 @@ def test_an_invoice_s_number_is_an_account_only_where_it_is_called_one(text: str
     assert [hit.kind for hit in detect(text)] == kinds
 
 
+@pytest.mark.soak
 def test_a_number_goes_on_below_the_rule_of_a_form():
     sheet = printed([[f"联系电话：{PHONE[:5]}"], [PHONE[5:]]], (500,), height=90)
 

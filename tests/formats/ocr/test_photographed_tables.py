@@ -108,6 +108,7 @@ def test_a_day_that_cannot_be_seen_is_asked_about_and_not_taken_from_above(root:
     assert "picture-faint" in dict(asked(imported(root, jpeg(page))))
 
 
+@pytest.mark.soak
 def test_several_photographs_make_one_table(root: Path):
     rows = ledger_rows(Random(8), 6)
     pages = [jpeg(ledger_page(part)) for part in (rows[:3], rows[3:])]

@@ -53,6 +53,7 @@ def test_a_code_is_what_segno_draws(page: Page, addresses: list[str], monkeypatc
     assert {len(rows) for rows in found} == {4 * version + 17 for version in range(1, 11)}
 
 
+@pytest.mark.soak
 def test_a_full_code_is_what_an_untouched_segno_draws(page: Page):
     for length in (14, 26, 42, 62, 84, 106, 122, 152, 180):
         address = "a" * length

@@ -33,6 +33,7 @@ def test_a_character_without_a_font_is_reported():
     assert pdf_of(document("<p>公开 𬱖䶮</p>")).missing == ""
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_nothing_is_fetched(tmp_path):
     picture = tmp_path / "secret.svg"
     picture.write_text('<svg xmlns="http://www.w3.org/2000/svg"><text>密</text></svg>', encoding="utf-8")

@@ -36,6 +36,17 @@ KINDS = (
     "qingshi/notice/2026-08-03--water/",
     "zhuyuan/finance/",
 )
-# These come from the same templates as another page of the list.
-REPEATS = ("county/", "hexin/", "qingshi/topics/rules/", "zhuyuan/finance/", "qingshi/year/2026/payments/")
-PER_TEMPLATE = with_soak(KINDS, *REPEATS)
+# Every run checks the home pages and a page of each subject. The soak checks the other kinds too.
+_MAIN = (
+    "",
+    "qingxi/",
+    "qingshi/",
+    "qingshi/finance/2026-09/",
+    "qingshi/year/",
+    "qingshi/subsidy/2026Q3--elderly/",
+    "qingshi/election/2026-04-18/",
+    "qingshi/village_rules/2026/",
+    "qingshi/notice/2026-08-03--water/",
+)
+FURTHER_KINDS = tuple(url for url in KINDS if url not in _MAIN)
+PER_TEMPLATE = with_soak(KINDS, *FURTHER_KINDS)
