@@ -35,7 +35,10 @@ def draft_of(config: CountyConfig, *entries: Mapping[str, str], foot: Footer = F
     (village,) = (village for village in walk_county(config).villages if village.slug == "xi")
     (item,) = (item for item in config.catalogue.latest() if item.name == "finance")
     blank = {column.name: "" for column in item.schema.fields}
-    records = tuple(Record(blank | dict(entry), row, 0, None) for row, entry in enumerate(entries, start=3))
+    records = tuple(
+        Record(blank | dict(entry), item.schema.ledger_columns, row, 0, None)
+        for row, entry in enumerate(entries, start=3)
+    )
     return ParsedTable("Sheet1", item, village, Period.parse("2026-08"), "", records, ({},), foot)
 
 

@@ -13,6 +13,7 @@ from generator._internal.checks.arithmetic.balances import PeriodBalance, Runnin
 from generator._internal.diff.text_table import ZERO, TextTable, cell_number
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.running_balance import computed_balances, implied_opening
 
 Series = tuple[str, ...]
 
@@ -98,24 +99,30 @@ def _ledger(
     if indexes is None:
         return None
     income, expense, balance = indexes[len(by) :]
-    opening: dict[Series, Decimal] = {}
-    last: dict[Series, Decimal] = {}
-    flows: dict[Series, Decimal] = {}
-    following = set()
-    cells = {}
-    column = str(roles[2])
+    rows_by_series: dict[Series, list[tuple[Sequence[str], int]]] = {}
     for row, line in zip(table.rows(), table.lines, strict=True):
         series = tuple(row[index] for index in indexes[: len(by)])
-        moved = cell_number(row[income]) - cell_number(row[expense])
-        flows[series] = flows.get(series, ZERO) + moved
-        stated = cell_number(row[balance]) if row[balance] else last.get(series, ZERO) + moved
-        if series not in last or stated == last[series] + moved:
-            following.add((column, line))
-        if row[balance] and series not in opening:
-            opening[series] = stated - flows[series]
-            cells[series] = column, line
-        last[series] = stated
-    return replace(_balance_summary(item, by, column, opening, last, following), stated=cells)
+        rows_by_series.setdefault(series, []).append((row, line))
+
+    column = item.schema.ledger_columns.balance
+    opening: dict[Series, Decimal] = {}
+    closing: dict[Series, Decimal] = {}
+    following = set()
+    cells = {}
+    for series, rows in rows_by_series.items():
+        lines = [line for _row, line in rows]
+        net_amounts = [cell_number(row[income]) - cell_number(row[expense]) for row, _line in rows]
+        stated = [cell_number(row[balance]) if row[balance] else None for row, _line in rows]
+        computed = computed_balances(net_amounts, stated, ZERO)
+        for line, own, expected in zip(lines, stated, computed, strict=True):
+            if line == lines[0] or own in (None, expected):
+                following.add((column, line))
+        if (implied := implied_opening(net_amounts, stated)) is not None:
+            opening[series] = implied
+            cells[series] = column, next(line for row, line in rows if row[balance])
+        last = computed[-1] if stated[-1] is None else stated[-1]
+        closing[series] = ZERO if last is None else last
+    return replace(_balance_summary(item, by, column, opening, closing, following), stated=cells)
 
 
 def _statement(

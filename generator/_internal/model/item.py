@@ -182,6 +182,17 @@ class RowRules(NamedTuple):
     label_field: Field | None = None
 
 
+class LedgerColumns(NamedTuple):
+    """The names of the columns with a ledger's roles; "" for a role that the schema lacks."""
+
+    category: str
+    income: str
+    expense: str
+    balance: str
+    # The columns that name a row's book: its owner and its account.
+    book: tuple[str, ...]
+
+
 class RowSummary(NamedTuple):
     """What a schema states under ``row``.
 
@@ -246,6 +257,7 @@ class TableSchema:
     book_fields: tuple[Field, ...] = field(init=False, repr=False, compare=False)
     # The unit of the fields that hold foreign money, or "".
     currency: str = field(init=False, repr=False, compare=False)
+    ledger_columns: LedgerColumns = field(init=False, repr=False, compare=False)
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
@@ -256,6 +268,14 @@ class TableSchema:
         named = {field.name: field for field in self.fields if field.names_books}
         book_fields = tuple(named[name] for name in self.rows.accounts or () if name in named)
         object.__setattr__(self, "book_fields", book_fields)
+        ledger_columns = LedgerColumns(
+            category=by_role.get("category", ""),
+            income=by_role.get("income", ""),
+            expense=by_role.get("expense", ""),
+            balance=by_role.get("balance", ""),
+            book=self.rows.accounts or (),
+        )
+        object.__setattr__(self, "ledger_columns", ledger_columns)
         currencies = [field.unit for field in self.fields if field.is_foreign_money]
         object.__setattr__(self, "currency", currencies[0] if currencies else "")
 

@@ -47,11 +47,12 @@ from generator._internal.tables.heading.header_rows import BY_CAPTION
 from generator._internal.tables.heading.split_tables import SheetTable, has_own_heading, row_texts
 from generator._internal.tables.layouts.ledger_order import put_in_order
 from generator._internal.tables.read_table import read_table
+from generator._internal.tables.row_data.book_balances import by_account, fill_balances
 from generator._internal.tables.row_data.claim import Claim
 from generator._internal.tables.row_data.row_answers import RowAnswers
 from generator._internal.tables.row_data.row_records import Record
 from generator._internal.tables.schema_roles import is_ledger, ledger_sides
-from generator._internal.tables.sums.ledger_claims import LedgerClaims, amount_in, by_account, fill_balances
+from generator._internal.tables.sums.ledger_claims import LedgerClaims
 from generator._internal.tables.table_reading import TableReading
 
 
@@ -197,11 +198,11 @@ def _check_claims(readings: Sequence[TableReading], records: Sequence[Record]) -
     opening = next((one.rows.opening for one in readings if one.rows.opening is not None), None)
     reading = readings[0]
     schema = reading.schema
-    balance = reading.schema.name_of("balance") or ""
-    if len(by_account(records, schema)) == 1 and not any(record.cells[balance] for record in records):
+    balance = schema.ledger_columns.balance
+    if len(by_account(records)) == 1 and all(record.balance is None for record in records):
         _enter_balance(records, claims, opening, schema)
     copies = [replace(record, cells=dict(record.cells)) for record in records]
-    unknown = [rows for rows in by_account(copies, schema).values() if not fill_balances(rows, schema, None)]
+    unknown = [rows for rows in by_account(copies).values() if not fill_balances(rows, schema, None)]
     for rows in unknown:
         fill_balances(rows, schema, Decimal(0))
     ledger = LedgerClaims(copies, claims, schema, opening, {})
@@ -221,8 +222,8 @@ def _enter_balance(
 
     The checks can then compare that balance with the previous period.
     """
-    income, expense, balance = (schema.name_of(role) or "" for role in ("income", "expense", "balance"))
-    flows = [amount_in(record, income) - amount_in(record, expense) for record in records]
+    balance = schema.ledger_columns.balance
+    flows = [record.net_amount for record in records]
     # 本月结余 (this month's balance) can also mean income minus expenses for the month. That figure does not
     # reveal the opening balance.
     closings = (

@@ -22,6 +22,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
+from generator._internal.model.running_balance import computed_balances
 from generator._internal.model.table import OF_WHICH, ZERO, Table, known_sum
 
 Key = tuple[Any, ...]
@@ -131,17 +132,19 @@ def series_columns(item: DisclosureItem) -> tuple[str, ...]:
 
 def _derive_ledger(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
     """Compute each row's balance: the account's previous balance, plus income, minus expense."""
-    name_of = item.schema.name_of
-    balance = name_of("balance") or ""
-    income, expense = (table.amounts(name_of(role) or "") for role in ("income", "expense"))
-    stated = table.column(balance)
-    found = Amounts()
-    last: dict[Key, Decimal | None] = dict(opened)
+    columns = item.schema.ledger_columns
+    income = table.amounts(columns.income)
+    expense = table.amounts(columns.expense)
+    stated = table.column(columns.balance)
+    rows_by_series: dict[Key, list[int]] = {}
     for row, series in enumerate(table.keys(series_columns(item))):
-        before = last.get(series)
-        derived = None if before is None else before + income[row] - expense[row]
-        found[balance, row] = derived
-        last[series] = derived if stated[row] is None else stated[row]
+        rows_by_series.setdefault(series, []).append(row)
+    found: Amounts = dict.fromkeys((columns.balance, row) for row in range(len(table)))
+    for series, rows in rows_by_series.items():
+        net_amounts = [income[row] - expense[row] for row in rows]
+        computed = computed_balances(net_amounts, [stated[row] for row in rows], opened.get(series))
+        for row, amount in zip(rows, computed, strict=True):
+            found[columns.balance, row] = amount
     return found
 
 

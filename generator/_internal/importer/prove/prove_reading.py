@@ -14,7 +14,6 @@ from decimal import Decimal
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import Grid, SeenCell, cell_name
 from generator._internal.formats.cells.header_names import is_serial
-from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
@@ -81,8 +80,7 @@ class _OcrProof:
         accounts: dict[tuple[str, ...], list[int]] = {}
         for index, record in enumerate(self._draft.records):
             if self._amount(index, balance) is not None:
-                series = tuple(record.cells[name] for name in series_columns(self._draft.item))
-                accounts.setdefault(series, []).append(index)
+                accounts.setdefault(record.book, []).append(index)
         for rows in accounts.values():
             yield from self._follow(rows, income, expense, balance)
 

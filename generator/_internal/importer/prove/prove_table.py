@@ -26,7 +26,7 @@ from generator._internal.tables.cell_findings import FindingFactory
 from generator._internal.tables.row_data.claim import wrong_counts
 from generator._internal.tables.row_data.row_records import Record
 from generator._internal.tables.schema_roles import added_up, ledger_sides, money_names
-from generator._internal.tables.sums.ledger_claims import LedgerClaims, amount_in
+from generator._internal.tables.sums.ledger_claims import LedgerClaims
 
 _ZERO = Decimal(0)
 
@@ -49,7 +49,7 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
             draft, findings=(*draft.findings, *wrong_counts(draft.claims, len(draft.records)))
         ), _list_verdict(draft)
     if not all(record.cells[balance] for record in draft.records):
-        entries = {side: [one for one in draft.records if amount_in(one, side)] for side in sides}
+        entries = {side: [one for one in draft.records if one.amount(side)] for side in sides}
         return draft, TableVerdict(tuple(_sums((side,), own, side) for side, own in entries.items() if own))
     ledger = _LedgerProof(draft, closings(draft.village, draft.item, draft.period))
     findings = [finding for claim in draft.claims for finding in ledger.check(claim)]
@@ -74,7 +74,7 @@ def _guessed_sums(draft: ParsedTable, sides: tuple[str, str]) -> tuple[tuple[str
         if kind not in record.inferred or record.is_opening:
             continue
         if record.cells[kind] != draft.item.schema.field_named(kind).default:
-            sums[record.cells[kind]] += amount_in(record, sides[0]) + amount_in(record, sides[1])
+            sums[record.cells[kind]] += record.amount(sides[0]) + record.amount(sides[1])
     return tuple(sorted(sums.items(), key=lambda entry: -entry[1]))
 
 
@@ -128,11 +128,11 @@ def _sums(
     names: Sequence[str], records: Sequence[Record], main: str, others: Sequence[str] = ()
 ) -> TableSums:
     """Return the sum of the column ``main``, proved if the sheet's totals cover every row with money."""
-    with_money = [record for record in records if any(amount_in(record, name) for name in (main, *others))]
+    with_money = [record for record in records if any(record.amount(name) for name in (main, *others))]
     is_summed = bool(with_money) and all(record.is_summed for record in with_money)
     return TableSums(
         tuple(filter(None, names)),
-        sum((amount_in(record, main) for record in records), _ZERO),
+        sum((record.amount(main) for record in records), _ZERO),
         incomes=len(records),
         witnesses=(Witness.TOTALS,) if is_summed else (),
         counts=_("Row"),
@@ -149,7 +149,7 @@ class _LedgerProof(LedgerClaims):
     def tallies(self) -> Iterator[TableSums]:
         """Yield the sums of each account, with what proves all its entries."""
         for series, records in self._accounts.items():
-            income, expense = ([a for r in records if (a := amount_in(r, side))] for side in self._sides)
+            income, expense = ([a for r in records if (a := r.amount(side))] for side in self._sides)
             witnesses = self._witnesses(series)
             has_unconfirmed_opening = bool(witnesses) and not self._is_opening_proved(series)
             yield TableSums(
@@ -169,7 +169,7 @@ class _LedgerProof(LedgerClaims):
     def _transfers(self, records: Sequence[Record]) -> tuple[Decimal, Decimal]:
         kinds = self._draft.item.rules(RunningBalance)[0].transfers
         moved = [r for r in records if any(r.meaning(name) in words for name, words in kinds.items())]
-        income, expense = (sum((amount_in(r, side) for r in moved), _ZERO) for side in self._sides)
+        income, expense = (sum((r.amount(side) for r in moved), _ZERO) for side in self._sides)
         return income, expense
 
     def _is_opening_proved(self, series: Series) -> bool:
@@ -185,7 +185,7 @@ class _LedgerProof(LedgerClaims):
         by_balance = []
         by_totals = []
         for index, record in enumerate(records):
-            sides = [side for side in self._sides if amount_in(record, side)]
+            sides = [side for side in self._sides if record.amount(side)]
             if sides:
                 by_balance.append(first < index <= last)
                 by_totals.append(record.is_summed or all((series, side) in self._summed for side in sides))

@@ -18,8 +18,8 @@ from generator._internal.subjects.finance.books import Book, book_in, book_named
 from generator._internal.subjects.finance.repeated_books import BookFigures, may_be_one_book, repeats
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.columns.bank_exports import is_bank_export
+from generator._internal.tables.row_data.book_balances import by_account
 from generator._internal.tables.schema_roles import ledger_sides
-from generator._internal.tables.sums.ledger_claims import amount_in, by_account
 
 
 def without_statements(
@@ -67,9 +67,9 @@ def _books(draft: ParsedTable) -> list[BookFigures]:
     income, expense = ledger_sides(schema) or ("", "")
     day, balance = (schema.name_of(role) or "" for role in ("date", "balance"))
     books = []
-    for series, records in by_account(draft.records, schema).items():
-        flows = [(one.cells.get(day), amount_in(one, income) - amount_in(one, expense)) for one in records]
-        opening = amount_in(records[0], balance) - flows[0][1] if records[0].cells[balance] else None
+    for series, records in by_account(draft.records).items():
+        flows = [(one.cells.get(day), one.amount(income) - one.amount(expense)) for one in records]
+        opening = records[0].amount(balance) - flows[0][1] if records[0].cells[balance] else None
         books.append(BookFigures(book_in(fields, series), opening, Counter(one for one in flows if one[1])))
     return books
 
@@ -98,7 +98,7 @@ def _payments(draft: ParsedTable) -> Counter[Decimal]:
     """Count a ledger's signed amounts. Dates are ignored, because clerks often book a payment days later."""
     income, expense = ledger_sides(draft.item.schema) or ("", "")
     entries = (record for record in draft.records if not record.is_opening)
-    amounts = (amount_in(record, income) - amount_in(record, expense) for record in entries)
+    amounts = (record.amount(income) - record.amount(expense) for record in entries)
     return Counter(filter(None, amounts))
 
 

@@ -238,7 +238,7 @@ def _ask_about_signs(
     if signed is None or label is None or signed.has_opening:
         return []
     if earlier is not None:
-        received, _paid = totals_of(reading.records, reading.schema)
+        received, _paid = totals_of(reading.records)
         if not received or heading_set(signed.headings) in (heading_set(one.headings) for one in earlier):
             return []
     if village and context.knows_signs(village, reading.item.name, signed.headings):

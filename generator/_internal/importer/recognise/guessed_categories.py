@@ -9,7 +9,6 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.model.finding import Finding
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.row_data.row_records import Record
-from generator._internal.tables.sums.ledger_claims import amount_in
 
 UNCONFIRMED_INCOME = "sheet-income-unconfirmed"
 _GUESSES = ("sheet-category-guessed", "sheet-category-unsure")
@@ -38,7 +37,7 @@ def without_guessed_income(draft: ParsedTable) -> ParsedTable:
     for note, record in _guesses(draft).items():
         unknown = schema.field_named(category).default
         guess = record.cells[category]
-        is_money_in = side_of(record, draft) == "income"
+        is_money_in = side_of(record) == "income"
         if unknown and is_money_in and guess not in (unknown, *set_apart(draft.item)):
             facts = {**note.finding.facts, "value": unknown, "likely": guess}
             questions[note] = replace(
@@ -55,7 +54,7 @@ def without_guessed_income(draft: ParsedTable) -> ParsedTable:
 def _guesses(draft: ParsedTable) -> dict[CellFinding, Record]:
     """Return each note on a guessed category, with the row that it is about."""
     # Income and expense side by side share their line numbers, so the side is part of a row's position.
-    records = {(one.file, one.sheet, one.row + 1, side_of(one, draft)): one for one in draft.records}
+    records = {(one.file, one.sheet, one.row + 1, side_of(one)): one for one in draft.records}
     found = {}
     for note in draft.findings:
         finding = note.finding
@@ -66,7 +65,6 @@ def _guesses(draft: ParsedTable) -> dict[CellFinding, Record]:
     return found
 
 
-def side_of(record: Record, draft: ParsedTable) -> str:
+def side_of(record: Record) -> str:
     """Return whether a ledger row is on the "income" or the "expense" side."""
-    income = draft.item.schema.name_of("income")
-    return "income" if income and amount_in(record, income) else "expense"
+    return "income" if record.income else "expense"

@@ -31,9 +31,9 @@ from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.tables.answers import Series
 from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.row_data.book_balances import by_account, fill_balances
 from generator._internal.tables.row_data.row_records import Record
 from generator._internal.tables.schema_roles import opening_words
-from generator._internal.tables.sums.ledger_claims import by_account, fill_balances
 
 
 def joined_tables(
@@ -130,7 +130,7 @@ def filled_sides(draft: ParsedTable) -> set[str]:
     """Return which of the income and expense columns have amounts."""
     schema = draft.item.schema
     names = [name for role in ("income", "expense") if (name := schema.name_of(role))]
-    return {name for name in names for record in draft.records if Decimal(record.cells[name] or 0)}
+    return {name for name in names for record in draft.records if record.amount(name)}
 
 
 def _are_consecutive(first: ParsedTable, second: ParsedTable) -> bool:
@@ -184,10 +184,9 @@ def _continue_unnamed_books(draft: ParsedTable, last: Mapping[Series, Decimal]) 
     fields = schema.book_fields
     if not fields or draft.opening is not None:
         return
-    balance = schema.name_of("balance") or ""
-    accounts = by_account(draft.records, schema)
+    accounts = by_account(draft.records)
     for series, records in accounts.items():
-        if series in last or any(record.cells[balance] for record in records):
+        if series in last or any(record.balance is not None for record in records):
             continue
         kinds = {field.name: field.standard_name(records[0].cells[field.name]) for field in fields}
         if tuple(kinds.values()) in last.keys() - accounts.keys():
@@ -208,7 +207,7 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
     draft = _sorted_by_date(draft, balance)
     last = closings(draft.village, item, draft.period)
     _continue_unnamed_books(draft, last)
-    accounts = by_account(draft.records, schema)
+    accounts = by_account(draft.records)
     if any(not name for series in accounts for name in series):
         return draft  # the clerk is asked for the account, which may give the opening balance
     states_balance = draft.opening is not None or any(r.cells[balance.name] for r in draft.records)

@@ -34,15 +34,9 @@ def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings)
 
     def after(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
         balances = dict(closings(village, item, period))
-        balance = item.schema.name_of("balance")
         for _file, draft in found:
-            key = (draft.village, draft.item.name, draft.period)
-            if balance is None or key != (village, item.name, period):
-                continue
-            for record in draft.records:
-                if record.cells[balance]:
-                    series = tuple(record.cells[name] for name in series_columns(item))
-                    balances[series] = Decimal(record.cells[balance])
+            if (draft.village, draft.item.name, draft.period) == (village, item.name, period):
+                balances |= _last_balances(draft)
         return balances
 
     return after
@@ -52,20 +46,19 @@ def closings_of(finished: Sequence[ParsedTable], closings: Closings) -> Closings
     """Return a lookup like ``closings`` that prefers a table of this import for the period just before."""
 
     def latest(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
-        balance = item.schema.name_of("balance") or ""
-        names = series_columns(item)
-        found = {
-            tuple(record.cells[name] for name in names): Decimal(record.cells[balance])
-            for draft in finished
-            if names
-            and (draft.village, draft.item.name) == (village, item.name)
-            and (period.start - draft.period.end).days == 1
-            for record in draft.records
-            if record.cells.get(balance)
-        }
+        found: dict[Series, Decimal] = {}
+        for draft in finished:
+            is_same_ledger = (draft.village, draft.item.name) == (village, item.name)
+            if series_columns(item) and is_same_ledger and (period.start - draft.period.end).days == 1:
+                found |= _last_balances(draft)
         return found or closings(village, item, period)
 
     return latest
+
+
+def _last_balances(draft: ParsedTable) -> dict[Series, Decimal]:
+    """Return the last balance of each book of ``draft`` that has one."""
+    return {record.book: record.balance for record in draft.records if record.balance is not None}
 
 
 def period_before(period: Period) -> Period:

@@ -15,7 +15,6 @@ from generator._internal.model.resource import Package
 from generator._internal.records.village_mappings import records_read_with
 from generator._internal.tables.columns.mapped_direction import contradicts, without_direction
 from generator._internal.tables.columns.mapped_headings import matching
-from generator._internal.tables.sums.ledger_claims import amount_in
 
 
 def with_direction_questions(
@@ -47,7 +46,7 @@ def _shows_side(side: str, file: str, months: Sequence[ParsedTable], context: Im
     lead = schema.name_of("lead") or ""
     column = schema.name_of(side) or ""
     entries = [record for draft in months for record in draft.records if not record.is_opening]
-    texts = [record.cells[lead] for record in entries if amount_in(record, column) > 0]
+    texts = [record.cells[lead] for record in entries if record.amount(column) > 0]
     likely = likely_side(texts, schema, context.descriptions(first.village, first.item.name))
     is_signed = not texts or (side == "income" and len(texts) < len(entries))
     return likely == side or (is_signed and not likely)

@@ -122,7 +122,7 @@ def _with_imported_totals(proposal: Proposal, found: RecognisedWorkbook) -> Prop
     if any(one.finding.place.column == proposal.schema.name_of("lead") for one in _errors(found)):
         return replace(proposal, totals=None)  # a row whose description is unreadable may pass for a total
     records = [record for draft in found.drafts for record in draft.records]
-    return replace(proposal, totals=totals_of(records, proposal.schema))
+    return replace(proposal, totals=totals_of(records))
 
 
 def _with_mapping(sheet: SheetContext, mapping: ColumnMapping) -> SheetContext:

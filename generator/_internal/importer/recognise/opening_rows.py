@@ -54,6 +54,7 @@ def _brought_forward(source: Record, draft: ParsedTable) -> Record:
         cells[column.name] = source.cells[column.name] if is_kept else by_role.get(column.role, "")
     return Record(
         cells,
+        source.ledger_columns,
         source.row,
         source.block,
         source.village,

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from decimal import Decimal
 
 from generator._internal.checks.arithmetic.ledger_transfers import transfer_categories
 from generator._internal.checks.arithmetic.transfer_pairs import Half, hints_at_transfer, pair_transfers
@@ -16,7 +15,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.row_data.row_records import Record
 
-_ROLES = ("category", "account", "date", "lead", "income", "expense")
+_ROLES = ("category", "account", "date", "lead")
 
 
 def with_paired_transfers(file: str, draft: ParsedTable) -> ParsedTable:
@@ -66,19 +65,16 @@ class _DraftEntries:
 
     def _halves(self) -> Iterator[tuple[Half, Record]]:
         item = self._draft.item
-        category, account, day, summary, income, expense = (
-            item.schema.name_of(role) or "" for role in _ROLES
-        )
+        category, account, day, summary = (item.schema.name_of(role) or "" for role in _ROLES)
         for record in self._draft.records:
             cells = record.cells
             is_called = record.meaning(category) in self._transfers
-            flow = Decimal(cells[income] or 0) - Decimal(cells[expense] or 0)
-            if flow and (is_called or category in record.inferred):
+            if record.net_amount and (is_called or category in record.inferred):
                 half = Half(
                     day=date.fromisoformat(cells[day]) if cells[day] else None,
                     owner=tuple(cells[name] for name in series_columns(item) if name != account),
                     account=cells[account],
-                    flow=flow,
+                    flow=record.net_amount,
                     is_called=is_called,
                     is_hinted=hints_at_transfer(cells[summary]),
                     is_unexplained=self._guess(record) is not None,

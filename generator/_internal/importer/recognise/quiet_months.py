@@ -18,14 +18,14 @@ from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.opening_rows import with_opening_rows
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.model.item import TableSchema
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package
+from generator._internal.model.table import ZERO
 from generator._internal.model.village import Village
 from generator._internal.subjects.finance.ledger_file import LedgerFile
 from generator._internal.tables.answers import Series
+from generator._internal.tables.row_data.book_balances import by_account, fill_balances
 from generator._internal.tables.row_data.row_records import Record
-from generator._internal.tables.sums.ledger_claims import amount_in, by_account, fill_balances
 
 
 class _Account(NamedTuple):
@@ -108,7 +108,7 @@ def _completed(
     everyone = [account for one in beside for account in one.accounts.values()]
     overlapping = [one for one in others if any(map(one.period.overlaps, months))]
     # This table alone does not give the balance of an account that also has rows in another table.
-    shared = {series for one in overlapping for series in by_account(one.records, one.item.schema)}
+    shared = {series for one in overlapping for series in by_account(one.records)}
     declared = [one.period for one in overlapping if one.says_nothing]
     declared += [read_stem(line.stem)[0] for line in nil_lines(package, table.first.item.name)]
     blank = replace(table.first, records=(), claims=(), skipped=(), opening=None)
@@ -130,28 +130,27 @@ def _completed(
 def _accounts(drafts: Sequence[ParsedTable]) -> dict[Series, _Account]:
     """Return a table's accounts; none unless each has a balance, and its balances follow from its rows."""
     schema = drafts[0].item.schema
-    balance = schema.name_of("balance") or ""
     rows: dict[Series, list[tuple[Period, Record]]] = {}
     for draft in drafts:
-        for series, records in by_account(draft.records, schema).items():
+        for series, records in by_account(draft.records).items():
             copies = (replace(record, cells=dict(record.cells)) for record in records)
             rows.setdefault(series, []).extend((draft.period, record) for record in copies)
     opening = drafts[0].opening if len(rows) == 1 else None
     accounts = {}
     for series, own in rows.items():
         stated = [] if opening is None else [drafts[0].period]
-        stated += [month for month, record in own if record.cells.get(balance)]
+        stated += [month for month, record in own if record.balance is not None]
         records = [record for _month, record in own]
         if not stated or not fill_balances(records, schema, opening):
             return {}
-        if any(amount_in(one, balance) != _balance_before(after, schema) for one, after in pairwise(records)):
+        if any(one.balance != after.balance_before for one, after in pairwise(records)):
             return {}
         accounts[series] = _Account(
             first_month=own[0][0],
             last_rows=dict(own),
             stated=stated,
-            opening=_balance_before(records[0], schema),
-            closing=amount_in(records[-1], balance),
+            opening=records[0].balance_before or ZERO,
+            closing=records[-1].balance or ZERO,
             has_opening_row=records[0].is_opening,
         )
     total = sum(account.closing for account in accounts.values())
@@ -160,11 +159,6 @@ def _accounts(drafts: Sequence[ParsedTable]) -> dict[Series, _Account]:
             series: one._replace(stated=[*one.stated, drafts[-1].period]) for series, one in accounts.items()
         }
     return accounts
-
-
-def _balance_before(record: Record, schema: TableSchema) -> Decimal:
-    income, expense, balance = (schema.name_of(role) or "" for role in ("income", "expense", "balance"))
-    return amount_in(record, balance) - amount_in(record, income) + amount_in(record, expense)
 
 
 def _is_idle(account: _Account, everyone: Sequence[_Account], month: Period) -> bool:

@@ -189,7 +189,7 @@ def _rows_to_mark(draft: ParsedTable) -> set[int]:
     books = set()
     rows = set()
     for row, record in enumerate(draft.records):
-        book = tuple(record.cells[name] for name in schema.rows.accounts or ())
+        book = record.book
         may_open = (
             book not in books
             and record.cells[income]

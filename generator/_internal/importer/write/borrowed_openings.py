@@ -5,7 +5,7 @@ from __future__ import annotations
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.import_results import ImportedTable, ImportReport
-from generator._internal.importer.recognise.last_balances import period_before, series_columns
+from generator._internal.importer.recognise.last_balances import period_before
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.model.finding import Finding, Place
@@ -38,7 +38,7 @@ def _inherits_opening(draft: ParsedTable) -> bool:
     opened = {(claim.file, claim.sheet) for claim in draft.claims if claim.role is Role.OPENING}
     stated: dict[tuple[str, ...], bool] = {}
     for record in draft.records:
-        account = tuple(record.cells[name] for name in series_columns(draft.item))
+        account = record.book
         stated[account] = stated.get(account) or record.has_balance or (record.file, record.sheet) in opened
     return not all(stated.values())
 

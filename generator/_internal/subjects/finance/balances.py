@@ -12,6 +12,7 @@ from typing import Any, ClassVar, Self
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
+from generator._internal.model.running_balance import filled_balances
 from generator._internal.model.table import ZERO, Table
 
 # A series identifies one account: it is a row's values in the ``by`` columns of a check.
@@ -186,13 +187,10 @@ def _filled_balances(
         return stated
     balance = list(stated)
     for rows in series.values():
-        first = next((row for row in rows if stated[row] is not None), None)
-        if first is None:
-            continue
-        last = stated[first] - sum(income[row] - expense[row] for row in rows if row <= first)
-        for row in rows:
-            last = last + income[row] - expense[row] if stated[row] is None else stated[row]
-            balance[row] = last
+        net_amounts = [income[row] - expense[row] for row in rows]
+        filled = filled_balances(net_amounts, [stated[row] for row in rows])
+        for row, amount in zip(rows, filled, strict=True):
+            balance[row] = amount
     return balance
 
 

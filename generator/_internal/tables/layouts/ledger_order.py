@@ -16,9 +16,9 @@ from generator._internal.model.period import Period
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory
 from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.heading.header_rows import BY_CAPTION
+from generator._internal.tables.row_data.book_balances import fill_balances
 from generator._internal.tables.row_data.row_records import Record, TableRows
 from generator._internal.tables.schema_roles import account_columns
-from generator._internal.tables.sums.ledger_claims import amount_in, fill_balances
 from generator._internal.tables.table_reading import TableReading
 
 # How many days a date may precede that of the row above before it is reported. The lower limit applies if the
@@ -77,10 +77,7 @@ def _derive_earlier_balances(reading: TableRows, opening: Record, *, schema: Tab
         above[-1].cells[day] = ""
     is_read = not any(one.finding.is_error for one in reading.findings)
     if is_read and reading.opening is None and fill_balances(above, schema, None):
-        balance, income, expense = (
-            amount_in(above[0], schema.name_of(role) or "") for role in ("balance", "income", "expense")
-        )
-        reading.opening = balance - income + expense
+        reading.opening = above[0].balance_before
 
 
 def _clear_unordered_numbers(records: list[Record], serial: str) -> None:
@@ -107,15 +104,11 @@ def days_turning_back(reading: TableReading) -> Iterator[CellFinding]:
     entries = [record for record in reading.records if record.cells.get(day) and not record.is_opening]
     if _runs_back_over_years([entry.cells[day] for entry in entries]):
         return
-    names = account_columns(schema)
     side_changes = sum(
         bool(first.cells.get(income)) != bool(other.cells.get(income)) for first, other in pairwise(entries)
     )
     for first, other in pairwise(entries):
-        if (first.block, [first.cells[name] for name in names]) != (
-            other.block,
-            [other.cells[name] for name in names],
-        ):
+        if (first.block, first.book) != (other.block, other.book):
             continue
         before, after = (date.fromisoformat(record.cells[day]) for record in (first, other))
         is_run = other.has_balance or bool(first.cells.get(income)) == bool(other.cells.get(income))

@@ -115,11 +115,4 @@ def _unproved_entries(reading: TableReading) -> set[int]:
         return set()
     if any(one.role in _PROOFS for one in reading.rows.skipped):
         return set()
-    income, expense, balance = (
-        reading.schema.name_of(role) or "" for role in ("income", "expense", "balance")
-    )
-    return {
-        record.row
-        for record in reading.records
-        if record.cells.get(income) != record.cells.get(expense) and not record.cells.get(balance)
-    }
+    return {record.row for record in reading.records if record.net_amount and record.balance is None}

@@ -33,7 +33,6 @@ from generator._internal.tables.proposals.column_kinds import ledger_columns
 from generator._internal.tables.read_table import read_table
 from generator._internal.tables.row_data.row_records import Record
 from generator._internal.tables.schema_roles import ledger_sides
-from generator._internal.tables.sums.ledger_claims import amount_in
 from generator._internal.tables.table_reading import TableReading
 
 PROPOSED = "mapping-proposed"
@@ -231,7 +230,7 @@ def _is_mostly_refunds(reading: TableReading, sides: tuple[str, str]) -> bool:
     """Return whether a side's negative amounts outweigh or outnumber its positive ones."""
     entries = [record for record in reading.records if not record.is_opening]
     for side in sides:
-        amounts = [amount for record in entries if (amount := amount_in(record, side))]
+        amounts = [amount for record in entries if (amount := record.amount(side))]
         if sum(amounts) < 0 or 2 * sum(amount < 0 for amount in amounts) > len(amounts):
             return True
     return False
@@ -251,12 +250,12 @@ def _totals(reading: TableReading, sides: tuple[str, str]) -> tuple[Decimal, Dec
     is_described = all(record.is_opening or any(map(record.cells.get, texts)) for record in reading.records)
     if not is_described and reading.schema.field_named(texts[0]).is_required:
         return None
-    return totals_of(reading.records, reading.schema)
+    return totals_of(reading.records)
 
 
-def totals_of(records: Sequence[Record], schema: TableSchema) -> tuple[Decimal, Decimal]:
+def totals_of(records: Sequence[Record]) -> tuple[Decimal, Decimal]:
     """Return the money in and the money out of a ledger's entries."""
     entries = [record for record in records if not record.is_opening]
-    sides = ledger_sides(schema) or ()
-    received, paid = (sum((amount_in(record, side) for record in entries), ZERO) for side in sides)
+    received = sum((record.income for record in entries), ZERO)
+    paid = sum((record.expense for record in entries), ZERO)
     return received, paid

@@ -21,7 +21,7 @@ from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.cells.units import measure_in
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
-from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.item import Field, LedgerColumns, TableSchema
 from generator._internal.model.period import Period
 from generator._internal.model.table import WrittenAccount
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells, SkippedKind
@@ -42,6 +42,8 @@ from generator._internal.tables.spellings import spell
 class Record:
     """One record: its cells by column, its row in the sheet, and its village if the row names one.
 
+    Cells are edited in place, so the typed properties of a ledger's row read them again on every use.
+
     - ``added`` names the virtual columns for fields that the sheet lacks, by index.
     - ``is_summed`` means that a verified total includes the record.
     - ``has_balance`` means that the sheet states the balance, so it is not a derived balance.
@@ -50,6 +52,7 @@ class Record:
     """
 
     cells: dict[str, str]
+    ledger_columns: LedgerColumns
     row: int
     block: int
     village: str = ""
@@ -79,6 +82,47 @@ class Record:
     def meaning(self, name: str) -> str:
         """Return the standard value that the cell in column ``name`` counts as, or else the cell itself."""
         return self.standards.get(name) or self.cells[name]
+
+    def amount(self, name: str) -> Decimal:
+        """Return the number in the column ``name``. An empty cell counts as zero."""
+        return Decimal(self.cells.get(name) or 0)
+
+    @property
+    def book(self) -> tuple[str, ...]:
+        """Return the cells that name the row's book."""
+        return tuple(self.cells[name] for name in self.ledger_columns.book)
+
+    @property
+    def category(self) -> str:
+        """Return the row's category as written; "" if it has none."""
+        return self.cells.get(self.ledger_columns.category, "")
+
+    @property
+    def income(self) -> Decimal:
+        """Return the row's money in."""
+        return self.amount(self.ledger_columns.income)
+
+    @property
+    def expense(self) -> Decimal:
+        """Return the row's money out."""
+        return self.amount(self.ledger_columns.expense)
+
+    @property
+    def net_amount(self) -> Decimal:
+        """Return the row's money in minus its money out."""
+        return self.income - self.expense
+
+    @property
+    def balance(self) -> Decimal | None:
+        """Return the balance after the row; None if its cell is empty."""
+        text = self.cells.get(self.ledger_columns.balance)
+        return Decimal(text) if text else None
+
+    @property
+    def balance_before(self) -> Decimal | None:
+        """Return the balance before the row; None if its own balance is empty."""
+        balance = self.balance
+        return None if balance is None else balance - self.net_amount
 
 
 @frozen
@@ -207,7 +251,9 @@ def parse_record(
         position = context.filled.get((row, block.village_column), (row, block.village_column))
         village = context.grid.rows[position[0]][position[1]].text
     added = {c.index: c.field.name for c in block.columns if c.index in context.added}
-    return Record(cells, row, number, village, context.reporter.file, context.reporter.sheet, added), month
+    reporter = context.reporter
+    ledger_columns = context.schema.ledger_columns
+    return Record(cells, ledger_columns, row, number, village, reporter.file, reporter.sheet, added), month
 
 
 def _put_on_side(context: ReadContext, block: TableBlock, cells: dict[str, str], row: int) -> None:

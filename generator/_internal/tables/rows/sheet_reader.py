@@ -256,7 +256,7 @@ def check_counts(
 def _check_entries(context: ReadContext, row: int, sides: tuple[str, str], answers: RowAnswers) -> None:
     for column, side, stated in stated_entries(context.grid.rows[row]):
         name = sides[side == "支出"]
-        counted = sum(bool(Decimal(record.cells[name] or 0)) for record in context.reading.records)
+        counted = sum(bool(record.amount(name)) for record in context.reading.records)
         # A count of 0 is not reported, because the income or expense rows may be in another table.
         if counted and counted != stated and answers.of_cell(row, column) is not Role.OTHER:
             context.report("sheet-entries", row, column, side=side, stated=str(stated), counted=str(counted))

@@ -5,63 +5,22 @@ A *claim* is such a figure, and a *series* the key of one account.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.row_words import Role, may_combine_accounts
 from generator._internal.model.item import TableSchema
 from generator._internal.tables.answers import Series
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory, answer_address
+from generator._internal.tables.row_data.book_balances import by_account
 from generator._internal.tables.row_data.claim import Claim
 from generator._internal.tables.row_data.figure_line import GROSS, NET
 from generator._internal.tables.row_data.row_records import Record
-from generator._internal.tables.schema_roles import account_columns, ledger_sides, opening_words
+from generator._internal.tables.schema_roles import account_columns, ledger_sides
 from generator._internal.tables.sums.likely_typo import with_likely_row
 
 _ZERO = Decimal(0)
-_ROLES = ("income", "expense", "balance")
-
-
-def amount_in(record: Record, name: str) -> Decimal:
-    """Return a record's number in the column ``name``, an empty cell counting as zero."""
-    return Decimal(record.cells[name] or 0)
-
-
-def by_account(records: Iterable[Record], schema: TableSchema) -> dict[Series, list[Record]]:
-    """Return the records of each account."""
-    accounts: dict[Series, list[Record]] = {}
-    names = account_columns(schema)
-    for record in records:
-        accounts.setdefault(tuple(map(record.cells.__getitem__, names)), []).append(record)
-    return accounts
-
-
-def fill_balances(records: Sequence[Record], schema: TableSchema, before: Decimal | None) -> bool:
-    """Fill in the empty balance cells of one account's ``records``, in place.
-
-    They are computed from the first stated balance, or else from the opening balance ``before``. If there is
-    neither, change nothing and return False.
-    """
-    income, expense, balance = (schema.field_named(schema.name_of(role) or "") for role in _ROLES)
-    kind = schema.name_of("category") or ""
-    first = records[0].cells
-    if first.get(kind) in opening_words(schema) and not first[balance.name] and before is not None:
-        first[balance.name] = written(before, balance) or ""
-    net_amounts = [amount_in(r, income.name) - amount_in(r, expense.name) for r in records]
-    first_stated = next((index for index, record in enumerate(records) if record.cells[balance.name]), None)
-    if first_stated is not None:
-        before = Decimal(records[first_stated].cells[balance.name]) - sum(
-            net_amounts[: first_stated + 1], _ZERO
-        )
-    if before is None:
-        return False
-    for record, net_amount in zip(records, net_amounts, strict=True):
-        stated = record.cells[balance.name]
-        before = Decimal(stated) if stated else before + net_amount
-        record.cells[balance.name] = stated or written(before, balance) or ""
-    return True
 
 
 class LedgerClaims:
@@ -86,7 +45,7 @@ class LedgerClaims:
         self._sides = sides
         self._balance = schema.name_of("balance") or ""
         names = account_columns(schema)
-        self._accounts = by_account(records, schema)
+        self._accounts = by_account(records)
         self._account_names = {
             str(word) for name in names for word in schema.field_named(name).constraints.get("enum", ())
         }
@@ -102,21 +61,17 @@ class LedgerClaims:
         """Return whether each account's closing balance is in its last row, or in a claim checked so far."""
         return all(series in self._closed or rows[-1].has_balance for series, rows in self._accounts.items())
 
-    def _flow(self, record: Record) -> Decimal:
-        return amount_in(record, self._sides[0]) - amount_in(record, self._sides[1])
-
     def _opening_balance(self, series: Series) -> Decimal:
-        first = self._accounts[series][0]
-        return amount_in(first, self._balance) - self._flow(first)
+        return self._accounts[series][0].balance_before or _ZERO
 
     def _closing_balance(self, series: Series) -> Decimal:
-        return amount_in(self._accounts[series][-1], self._balance)
+        return self._accounts[series][-1].balance or _ZERO
 
     def _sum(self, series: Series, field: str) -> Decimal:
         signs = {NET: (1, -1), GROSS: (1, 1)}.get(field) or tuple(int(field == side) for side in self._sides)
         return sum(
             (
-                sign * amount_in(r, side)
+                sign * r.amount(side)
                 for sign, side in zip(signs, self._sides, strict=True)
                 for r in self._accounts[series]
             ),
@@ -184,11 +139,11 @@ class LedgerClaims:
         if claim.after is not None:
             records = [record for record in records if record.row <= claim.after] or records
         if claim.field in self._sides:
-            amounts = [(record.row, amount_in(record, claim.field)) for record in records]
+            amounts = [(record.row, record.amount(claim.field)) for record in records]
             code = "sheet-total"
             opening = _ZERO
         else:
-            amounts = [(record.row, self._flow(record)) for record in records]
+            amounts = [(record.row, record.net_amount) for record in records]
             code = "sheet-total-balance"
             opening = opening if claim.role is not Role.TOTAL else _ZERO
         counted = opening + sum((amount for _row, amount in amounts), _ZERO)
@@ -203,7 +158,7 @@ class LedgerClaims:
 
     def _is_near(self, claim: Claim, scope: Sequence[Series]) -> bool:
         """Return whether a number is within 10% of the closing balance or a total, and equals no row."""
-        if any(abs(self._flow(record)) == claim.amount for record in self._records):
+        if any(abs(record.net_amount) == claim.amount for record in self._records):
             return False
         sums = [sum((self._sum(series, field) for series in scope), _ZERO) for field in (*self._sides, NET)]
         sums.append(sum(map(self._closing_balance, scope), _ZERO))
@@ -253,9 +208,9 @@ class LedgerClaims:
             if claim.after is not None
             else ()
         )
-        if any(r.row in adjacent_rows and amount_in(r, self._balance) == claim.amount for r in sheet_records):
+        if any(r.row in adjacent_rows and r.balance == claim.amount for r in sheet_records):
             return True
         if claim.after is None and sheet_records and claim.row < min(r.row for r in sheet_records):
-            return claim.amount == amount_in(sheet_records[0], self._balance) - self._flow(sheet_records[0])
-        stated = [amount_in(r, self._balance) for r in sheet_records if r.has_balance]
+            return claim.amount == sheet_records[0].balance_before
+        stated = [r.balance or _ZERO for r in sheet_records if r.has_balance]
         return len(stated) > 1 and claim.amount == sum(stated)

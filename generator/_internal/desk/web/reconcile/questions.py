@@ -206,7 +206,7 @@ def _is_possible_loan(table: ImportedTable, record: Record, summary: str) -> boo
     """Return whether an uncategorised entry reads like a loan or deposit. Pages call it money in or out."""
     item = table.draft.item
     column = item.schema.field_named(item.schema.name_of("category") or "")
-    keywords = item.suggested.get(side_of(record, table.draft), {})
+    keywords = item.suggested.get(side_of(record), {})
     is_uncategorised = record.cells[column.name] == column.default
     return is_uncategorised and bool(recognise_category(summary, keywords, item.natures))
 

@@ -300,7 +300,7 @@ def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, 
         is_here = (record.file, record.sheet) == (tab.file, tab.sheet)
         # The checks, which doubt own words, do not quote them.
         is_own = table.draft.item.schema.field_named(category).is_own(record.cells[category])
-        guess = (None, None) if is_own else (record.cells[category], side_of(record, table.draft))
+        guess = (None, None) if is_own else (record.cells[category], side_of(record))
         if is_here and (key := (record.row + 1, *guess)) in guesses:
             summary = record.cells[lead]
             for offer in (offer for offer in table.links if offer.is_accepted and offer.is_of(record)):

@@ -137,7 +137,7 @@ class _Gaps:
             self.fill_saved_defaults()
         self.fill_series()
         self.fill_saved_defaults()
-        if account is not None and is_assumed and not is_one_book(self.reading, item):
+        if account is not None and is_assumed and not is_one_book(self.reading):
             self.apply_named_accounts(account, plan)
         if not self.around.names_books:
             self.fill_unnamed_book()
@@ -163,7 +163,7 @@ class _Gaps:
     def fill_unnamed_book(self) -> None:
         """Fill in the schema's default for the entity or the account that nothing names."""
         names = series_columns(self.item)
-        books = {tuple(record.cells[name] for name in names) for record in self.reading.records}
+        books = {record.book for record in self.reading.records}
         if _count_openings(self.reading.records, self.item) > len(books):
             return
         for at, name in enumerate(names):
@@ -320,30 +320,17 @@ def _groups_in(names: Iterable[str]) -> set[str]:
 
 
 def _count_openings(records: Sequence[Record], item: DisclosureItem) -> int:
-    kind = item.schema.name_of("category")
-    return sum(bool(kind) and record.cells[kind or ""] in opening_words(item.schema) for record in records)
+    return sum(record.category in opening_words(item.schema) for record in records)
 
 
 def _opening_amount(records: Sequence[Record], item: DisclosureItem) -> Decimal | None:
     """Return the opening balance of a table, or None where the table states none."""
-    schema = item.schema
-    balance = schema.name_of("balance")
-    kind = schema.name_of("category")
-    income = schema.name_of("income")
-    expense = schema.name_of("expense")
-    if balance is None or income is None or expense is None:
-        return None
-    openings = [r for r in records if kind and r.cells[kind] in opening_words(item.schema)]
-    first = openings[0] if openings else records[0]
-    if openings and not first.cells[balance]:
-        return _amount(first, income) or None
-    if not first.cells[balance]:
-        return None
-    return _amount(first, balance) - _amount(first, income) + _amount(first, expense)
-
-
-def _amount(record: Record, name: str) -> Decimal:
-    return Decimal(record.cells[name] or 0)
+    openings = [record for record in records if record.category in opening_words(item.schema)]
+    if not openings:
+        return records[0].balance_before
+    if openings[0].balance is None:
+        return openings[0].income or None
+    return openings[0].balance_before
 
 
 def account_words(column: Field, spellings: Mapping[tuple[str, str], str]) -> dict[str, str]:
@@ -352,10 +339,9 @@ def account_words(column: Field, spellings: Mapping[tuple[str, str], str]) -> di
     return words | {spelling: word for (name, spelling), word in spellings.items() if name == column.name}
 
 
-def is_one_book(reading: TableRows, item: DisclosureItem) -> bool:
+def is_one_book(reading: TableRows) -> bool:
     """Return whether balances tie all entries to one account, whatever the means of payment."""
-    balance = item.schema.name_of("balance") or ""
-    return any(record.cells.get(balance) for record in reading.records if not record.is_opening) or any(
+    return any(record.balance is not None for record in reading.records if not record.is_opening) or any(
         claim.role is Role.CLOSING for claim in reading.claims
     )
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from decimal import Decimal
 from string import digits
 
 from generator._internal.formats.cells.grid import Grid, column_name
@@ -75,7 +74,7 @@ def repeats(draft: ParsedTable, stored: Resource) -> bool:
     person, amount = map(draft.item.schema.name_of, ("person", "amount"))
     if person is None or amount is None:
         return False
-    paid = [(record.cells[person], Decimal(record.cells[amount] or 0)) for record in draft.records]
+    paid = [(record.cells[person], record.amount(amount)) for record in draft.records]
     if stored.is_forgotten and stored.commitment:
         return stored.commitment.totals.get(amount) == sum(money for _person, money in paid)
     shared = set(paid) & set(zip(stored.table.column(person), stored.table.column(amount), strict=True))
