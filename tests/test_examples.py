@@ -48,6 +48,7 @@ def test_every_code_has_exactly_one_home():
     # tests/checks/test_big_mistakes.py, tests/publish/test_shown_mistakes.py
     of_mistakes = ["period-dates", "period-early", "period-split", "unit-doubt", "row-no-money"]
     of_mistakes += ["account-no-money", "sub-account-cut", "sub-account-name"]  # tests/checks/test_chart.py
+    of_mistakes += ["book-doubt"]  # tests/checks/test_shortened_groups.py
     of_mistakes += ["row-swallowed", "amount-split"]
     of_mistakes += ["candidate-or-margin"]  # tests/records/test_tallies.py
     # tests/checks/test_named_books.py

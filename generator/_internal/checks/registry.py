@@ -34,6 +34,7 @@ from generator._internal.checks.arithmetic import (
     repeated_balances,
     repeated_totals,
     row_arithmetic,
+    shortened_groups,
     sides,
     stray_totals,
     totals,
@@ -99,6 +100,7 @@ LEDGER_CHECKS: Checks[[Resource, Sequence[Resource]]] = (
     wrong_periods.continues_a_later_period,
     wrong_periods.continues_the_same_period,
     wrong_scale.implausible_scale,
+    shortened_groups.unproved_whole_name,
     repeated_balances.receipt_is_first_balance,
     year_end_rows.rows_without_money,
 )

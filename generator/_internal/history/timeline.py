@@ -13,7 +13,7 @@ from generator._internal.git.git_log import Commit, FileChange
 from generator._internal.git.queries import LastCommits, known_folder_of
 from generator._internal.git.trailers import NO_TRAILERS, Trailers
 from generator._internal.model.frozen import frozen
-from generator._internal.records.stored_files import book_key, record_key
+from generator._internal.records.stored_files import possible_paths, record_key
 
 # A renamed file counts as the same file from this similarity on, in percent.
 _SAME_FILE = 90
@@ -92,9 +92,8 @@ class Timeline:
         folder = path.rpartition("/")[0]
         key = record_key(path)
         beside = (other for other in self.by_path if other.startswith(folder))
-        return next(
-            (self.by_path[other] for other in beside if key in (record_key(other), book_key(other))), ()
-        )
+        spellings = (other for other in beside if key in map(record_key, possible_paths(other)))
+        return self.by_path.get(next(spellings, ""), ())
 
     @property
     def digest(self) -> str:

@@ -30,6 +30,7 @@ from generator._internal.importer.recognise.list_directions import mappings_to_s
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.quiet_months import with_quiet_months
 from generator._internal.importer.recognise.shared_answers import with_shared_answers
+from generator._internal.importer.recognise.stored_groups import with_stored_groups
 from generator._internal.importer.sheet_words import reword_findings
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.keep_parties import keep_parties
@@ -63,6 +64,7 @@ def import_tables(
     drafts = _leave_out_statements(parsed.drafts, report)
     drafts = with_direction_questions(drafts, run.context)
     drafts = list(with_shared_answers(drafts))
+    drafts = with_stored_groups(drafts, run.stored_package)
     drafts = with_quiet_months(drafts, run.full_package)
     joined = joined_tables(
         drafts, run.context.closings, lambda finished: carried_over(finished, run.full_package)

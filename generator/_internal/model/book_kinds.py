@@ -82,13 +82,22 @@ def group_number(name: str) -> int | None:
     return 10 * int(tens or 1) + int(ones.strip("十") or 0) if ten else int(tens)
 
 
+@lru_cache(maxsize=1_024)
+def short_group_name(name: str) -> str:
+    """Return a group's name without the place before its number: 三组 for 东三组; "" if it has no place."""
+    match = re.fullmatch(rf"\D+?(第?{NUMERAL}(?:村民|居民)?小?组)", name)
+    return match[1] if match and group_number(name) is None else ""
+
+
 def owner_rank(name: str) -> tuple[bool, int]:
     """Return a sort key that puts the village's own bodies first, and then its groups by number."""
     return owner_kind(name) is OwnerKind.GROUP, group_number(name) or 0
 
 
 def owner_identity(name: str) -> str:
-    """Return what all spellings of an owner's name have in common: a group's number, or another's kind."""
+    """Return what all spellings of a name have in common: a group's place and number, or an owner's kind."""
+    if short_name := short_group_name(name):
+        return f"{name.removesuffix(short_name)}{group_number(short_name)}"
     if owner_kind(name) is OwnerKind.GROUP:
         return str(group_number(name) or name)
     return standard_name("entity", name) or name

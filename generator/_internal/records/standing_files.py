@@ -21,6 +21,7 @@ from generator._internal.records.stored_files import (
     canonical_path,
     format_of,
     record_key,
+    short_book_path,
     stored_files,
 )
 
@@ -57,7 +58,7 @@ def further_books(folder: Path, names: Sequence[str]) -> dict[str, str]:
         return {}
     periods: dict[str, dict[str, str]] = {}
     for name in names:
-        periods.setdefault(record_key(name), {})[name] = book_path(prefix + name).removeprefix(prefix)
+        periods.setdefault(record_key(name), {})[name] = _book_file(folder / name).name
     found: dict[str, str] = {}
     for files in periods.values():
         books = {name: book for name, book in files.items() if book != canonical_path(name)}
@@ -94,8 +95,9 @@ def logged_path(root: Path, path: str) -> str:
     canonical = canonical_path(path)
     if canonical == path or not book_in_name(path):
         return canonical
-    if _is_online(root / book_path(path)):
-        return book_path(path)
+    book = _book_file(root / path)
+    if _is_online(book):
+        return book.relative_to(root).as_posix()
     return logged_paths(root, [path, *_of_period(root, canonical)])[path]
 
 
@@ -151,6 +153,15 @@ def standing_file(twins: Iterable[Path], usual_format: str = "csv") -> Path:
     return min(twins, key=rank)
 
 
+def _book_file(path: Path) -> Path:
+    """Return the ``book_path`` of a file. A page that version 0.6 published keeps its address."""
+    book = Path(book_path(path.as_posix()))
+    short_book = Path(short_book_path(path.as_posix()))
+    if short_book != book and _once_held(path, _online_digest(short_book)):
+        return short_book
+    return book
+
+
 def _is_online(path: Path) -> bool:
     """Return whether the table with the canonical ``path`` is online, in either format."""
     others = (path.with_suffix(f".{suffix}") for suffix in TABLE_FORMATS)
@@ -164,7 +175,10 @@ def _online_digest(path: Path) -> str:
 
 def _was_published(path: Path) -> bool:
     """Return whether the file holds, or once held, the version that is online."""
-    digest = _online_digest(Path(book_path(path.as_posix()))) or _online_digest(path)
+    return _once_held(path, _online_digest(_book_file(path)) or _online_digest(path))
+
+
+def _once_held(path: Path, digest: str) -> bool:
     if not digest:
         return False
     content = read_bytes(str(path), "")

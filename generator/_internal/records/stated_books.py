@@ -2,22 +2,26 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 from generator._internal.model.item import Field
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.records.shown_files import ShownFiles
-from generator._internal.records.stored_files import book_in_name
+from generator._internal.records.stored_files import book_in_name, with_short_group
 
 # The values of ``READER_EDITION`` that knew only the standard words. The first releases logged no edition.
 _STANDARD_EDITIONS = ("", "1", "2")
+# The value of ``READER_EDITION`` that read 东三组 in a file's name as 三组.
+_SHORT_EDITION = "3"
 
 
 def with_stated_books(ledger: Resource, shown: ShownFiles) -> Resource:
     """Return ``ledger`` with the names of its books as they are to be published.
 
     A file that version 0.5 published keeps the standard words that it was published with, until it is edited.
+    A ledger that version 0.6 published keeps its group's short name even then, because later ones rely on it.
     """
     table = ledger.table
     fields = table.schema.book_fields
@@ -31,14 +35,19 @@ def with_stated_books(ledger: Resource, shown: ShownFiles) -> Resource:
             for field in fields
         }
         return replace(ledger, table=table.with_words(standard))
+    if shown.was_read_by(ledger.unique_path, _SHORT_EDITION):
+        return _with_book(ledger, with_short_group(book_in_name(ledger.path)))
     return with_book_in_name(ledger)
 
 
 def with_book_in_name(ledger: Resource) -> Resource:
     """Return ``ledger`` with the owner and account in its file's name, where no column states them."""
+    return _with_book(ledger, book_in_name(ledger.path, ledger.village.name))
+
+
+def _with_book(ledger: Resource, in_name: Mapping[str, str]) -> Resource:
     table = ledger.table
     fields = table.schema.book_fields
-    in_name = book_in_name(ledger.path)
     if not fields or not in_name:
         return ledger
     stated = {

@@ -21,6 +21,7 @@ from generator._internal.model.book_kinds import (
     account_kind,
     group_number,
     owner_kind,
+    short_group_name,
 )
 from generator._internal.model.item import FORMATS, TABLE_FORMATS
 from generator._internal.model.period import read_stem, stem_of
@@ -97,14 +98,19 @@ def _read_name(name: str) -> tuple[str, str]:
     return period.text if period else "", suffix
 
 
-def book_in_name(path: str) -> Mapping[str, str]:
-    """Return the "entity" and the "account" that the name of a ledger's file states, if any."""
+def book_in_name(path: str, village: str = "") -> Mapping[str, str]:
+    """Return the "entity" and the "account" that the name of a ledger's file states, if any.
+
+    ``village`` is the name of the ledger's village, which is not a part of a group's name.
+    """
     folder, _slash, name = path.rpartition("/")
-    return _read_book(name) if folder.rpartition("/")[2] == _LEDGER_FOLDER else {}
+    # Only a group's name can depend on the village. Other names are cached once for all villages.
+    village = village if "组" in name else ""
+    return _read_book(name, village) if folder.rpartition("/")[2] == _LEDGER_FOLDER else {}
 
 
 @lru_cache(maxsize=4_096)
-def _read_book(name: str) -> Mapping[str, str]:
+def _read_book(name: str, village: str) -> Mapping[str, str]:
     stem, suffix = _read_name(name)
     if not stem or name == stem + suffix or format_of(name) not in TABLE_FORMATS:
         return {}
@@ -112,7 +118,18 @@ def _read_book(name: str) -> Mapping[str, str]:
 
     if names_a_statement(name):
         return {}
-    return {role: found for role in ("entity", "account") if (found := name_in_titles(role, [name]))}
+    names = {role: name_in_titles(role, [name], village) for role in ("entity", "account")}
+    return {role: found for role, found in names.items() if found}
+
+
+def with_short_group(names: Mapping[str, str]) -> Mapping[str, str]:
+    """Return the result of ``book_in_name`` as version 0.6 read it, which knew 东三组 only as 三组."""
+    whole_name = names.get("entity", "")
+    short_name = short_group_name(whole_name)
+    # Version 0.6 found no group at all in a name such as 永和三组, so there is no short name to keep.
+    if not short_name or whole_name.endswith(f"和{short_name}"):
+        return names
+    return {**names, "entity": short_name}
 
 
 def book_path(path: str) -> str:
@@ -120,8 +137,17 @@ def book_path(path: str) -> str:
 
     For a file that names no book, or has a slug already, this is its ``canonical_path``.
     """
+    return _path_of_book(path, book_in_name(path))
+
+
+def short_book_path(path: str) -> str:
+    """Return the ``book_path`` that version 0.6 gave a file, which differs for a group such as 东三组."""
+    return _path_of_book(path, with_short_group(book_in_name(path)))
+
+
+def _path_of_book(path: str, names: Mapping[str, str]) -> str:
     canonical = canonical_path(path)
-    if canonical == path or "--" in record_stem(path) or not (names := book_in_name(path)):
+    if not names or canonical == path or "--" in record_stem(path):
         return canonical
     stem, dot, suffix = canonical.rpartition(".")
     return f"{stem}--{BOOK_SLUG}{'-'.join(starmap(_in_ascii, names.items()))}{dot}{suffix}"
@@ -137,7 +163,7 @@ def _in_ascii(role: str, name: str) -> str:
 
 def possible_paths(path: str) -> tuple[str, ...]:
     """Return the canonical paths under which a file may be published, depending on the files beside it."""
-    return tuple(dict.fromkeys((canonical_path(path), book_path(path))))
+    return tuple(dict.fromkeys((canonical_path(path), book_path(path), short_book_path(path))))
 
 
 def book_key(path: str) -> str:

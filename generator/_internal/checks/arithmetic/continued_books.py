@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 
-from generator._internal.model.book_kinds import AccountKind, account_kind, standard_name
+from generator._internal.model.book_kinds import AccountKind, account_kind, short_group_name, standard_name
 from generator._internal.model.table import known_sum
 from generator._internal.subjects.finance.balances import Series
 
@@ -56,7 +56,7 @@ def _wider_words(name: str) -> tuple[str, ...]:
     account = account_kind(name)
     # A fixed deposit may have been counted as money in the bank.
     account = AccountKind.BANK if account is AccountKind.DEPOSIT else account
-    return name, standard_name("entity", name), account.value
+    return name, short_group_name(name), standard_name("entity", name), account.value
 
 
 def is_refiled(closings: _Balances, openings: _Balances, unnamed: Sequence[str]) -> bool:

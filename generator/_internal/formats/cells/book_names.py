@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from generator._internal.formats.cells.group_titles import numbered_groups
 from generator._internal.formats.cells.normalise_label import listed_word, normalise_label
 from generator._internal.formats.cells.row_words import names_only_a_balance, names_only_a_sum
-from generator._internal.model.book_kinds import NUMERAL, standard_name
+from generator._internal.model.book_kinds import standard_name
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -22,12 +23,7 @@ _NUMBER = lazy_regex(
 # Only these words are taken from a title or a file's name, because its other words may name a person.
 _IN_TITLES = {
     "entity": (
-        # A range (1-3组), a count (共3组) and a longer word (组长) name no group.
-        lazy_regex(
-            rf"(?<![~—、,至到和及共等第])(?:(?<![一二三四五六七八九十])第?[一二三四五六七八九十]{{1,3}}"
-            rf"|第{NUMERAL}|(?<![0-9])(?<![0-9]-)[0-9]{{1,2}})(?:村民|居民)?小?组(?![织长级成])"
-            r"|(?i:group[-_]?[0-9]{1,2}(?![0-9]))"
-        ),
+        lazy_regex("(?i:group[-_]?[0-9]{1,2}(?![0-9]))"),
         lazy_regex(
             r"(?:^|(?<=[\W\d_月度村]))(?!工作)[^\W\da-zA-Z_年月份度村小各分全本共至到和及]{2,3}组(?![织长级成])"
         ),
@@ -83,9 +79,20 @@ def names_a_statement(title: str) -> bool:
     return _STATEMENT.search(normalise_label(title)) is not None
 
 
-def name_in_titles(role: str, titles: Iterable[str]) -> str:
-    """Return the most specific "entity" or "account" that ``titles`` name; "" for none or several."""
-    labels = [normalise_label(_SPACE_AFTER_ASCII.sub("_", title)) for title in titles]
+def title_label(title: str) -> str:
+    """Return a title in the normalised form in which names are looked for."""
+    return normalise_label(_SPACE_AFTER_ASCII.sub("_", title))
+
+
+def name_in_titles(role: str, titles: Iterable[str], village: str = "") -> str:
+    """Return the most specific "entity" or "account" that ``titles`` name; "" for none or several.
+
+    ``village`` is the name of the table's village, which is not a part of a group's name.
+    """
+    labels = list(map(title_label, titles))
+    for label in labels if role == "entity" else ():
+        if groups := numbered_groups(label, village):
+            return groups.pop() if len(groups) == 1 else ""
     for pattern in _IN_TITLES[role]:
         for label in labels:
             names = {_spelt(role, name) for name in pattern.findall(label)}

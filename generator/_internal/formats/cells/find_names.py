@@ -133,6 +133,11 @@ def find_names(text: str, fact_spans: Sequence[Span] = ()) -> list[Span]:
     return sorted({*accepted, *_listed_with(text, accepted, used)})
 
 
+def has_clear_surname(name: str) -> bool:
+    """Return whether ``name`` begins with a surname that seldom begins any other word."""
+    return name[:1] in _CLEAR_SURNAMES
+
+
 def doubtful_among(text: str, names: Sequence[Span], fact_spans: Sequence[Span]) -> frozenset[Span]:
     """Return the ``names`` that are ordinary words too, and nowhere in the text stand as only names do."""
     starts = {start for start, _end in fact_spans}

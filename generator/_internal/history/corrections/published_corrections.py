@@ -75,6 +75,7 @@ from generator._internal.records.stored_files import (
     canonical_path,
     format_of,
     record_key,
+    short_book_path,
 )
 
 # The published versions of each record, by record name such as "finance/2026-03.csv".
@@ -285,8 +286,8 @@ def _former_names(
         return
 
     def named(path: str) -> str:
-        book = record_of(book_path(path))
-        return book if book in logged or book in present else record_of(path)
+        books = (record_of(book_path(path)), record_of(short_book_path(path)))
+        return next((book for book in books if book in logged or book in present), record_of(path))
 
     names = {record_key(record): record for record in present}
     for path, versions in timeline.by_path.items():

@@ -194,6 +194,7 @@ def draft_table(
         defaults,
         answers.confirmed.constants,
         names_books,
+        village.name if village else "",
     )
     table_rows.findings += settle_row_rates(reading)
     fill_gaps(table_rows, plan, item, surroundings, answers.spellings, heading, reporter)
@@ -362,12 +363,12 @@ def _own_names_in_titles(plan: ColumnPlan, answers: Answers, settled: Container[
     """
     labelled = {name for values in plan.label_values.values() for name in values}
     signed = [title for title in answers.titles[1:] if _NAMES_A_BOOK.search(normalise_label(title))]
+    texts = (*answers.titles[:1], *signed, *answers.names)
+    village = answers.village.name if answers.village else ""
     found = {}
     for column in plan.added.values():
         if column.names_books and column.name not in labelled and column.name not in settled:
-            name = own_name(
-                name_in_titles(column.role, (*answers.titles[:1], *signed, *answers.names)), column
-            )
+            name = own_name(name_in_titles(column.role, texts, village), column)
             if name and (column.role == "account" or owner_kind(name) is OwnerKind.GROUP):
                 found[column.name] = name
     return found

@@ -546,6 +546,15 @@ RECORDS: dict[str, Wording] = {
         "warning",
         example="finance/2026-02.csv | why=这次还删改了文字或票据，可能是要去掉姓名",
     ),
+    "book-doubt": Wording(
+        N_(
+            "It is unclear whether “{name}” is the group that earlier ledgers call “{short_name}”: it opens with {opening}, but “{short_name}” closed {period} with {closing}"
+        ),
+        N_(
+            "If it is the same group, correct the balance, or write “{name}” as the entity in the earlier ledgers. If it is another group, submit this period's ledger of “{short_name}” with it; an “Opening balance” row is enough"
+        ),
+        example="finance/2026-02.csv 第 2 行 | closing=250.00 | name=东三组 | opening=900.00 | period=2026年1月 | short_name=三组",
+    ),
     "book-unnamed": Wording(
         N_(
             "The previous period has several ledgers ({books}), and it is unclear which one this table continues"

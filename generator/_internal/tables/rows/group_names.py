@@ -5,9 +5,11 @@ A group is a villagers' group (村民小组), the subdivision of a village.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
+from generator._internal.formats.cells.book_names import title_label
 from generator._internal.formats.cells.grid import Cell
+from generator._internal.formats.cells.group_titles import numbered_groups
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.model.item import TableSchema
 from generator._internal.system.lazy_regex import lazy_regex
@@ -17,19 +19,18 @@ _GROUP_NAME = lazy_regex(
     r"(?:第?[一二三四五六七八九十0-9]{1,3}|[\u3400-\u9fff]{1,4})(?:村民小组|居民小组|小组|组|社|队|屯|湾|院落)"
 )
 OF_A_GROUP = "组级集体"
-_NUMBERED = "第?[一二三四五六七八九十0-9]{1,3}(?:村民)?小?组"
-_ANY_GROUP = lazy_regex(_NUMBERED)
-# Matches one numbered villagers' group, but not the end of a range ("groups 1-3"), a count ("3 groups in
-# all") or a longer word such as 组长 (group leader).
-_ONE_GROUP = lazy_regex(f"(?<![-~—、,至到和及共等第一二三四五六七八九十0-9]){_NUMBERED}(?![织长级成])")
+_ANY_GROUP = lazy_regex("第?[一二三四五六七八九十0-9]{1,3}(?:村民)?小?组")
 
 
-def group_in_titles(texts: Sequence[str]) -> str:
-    """Return the villagers' group named by the first text that mentions any, or "" if it names several."""
-    for text in texts:
-        named = set(_ANY_GROUP.findall(text))
-        if named:
-            return named.pop() if len(named) == 1 and set(_ONE_GROUP.findall(text)) == named else ""
+def group_in_titles(texts: Sequence[str], village: str = "", schemes: Collection[str] = ()) -> str:
+    """Return the villagers' group named by the first text that mentions any, or "" if it names several.
+
+    The names of the list's ``village`` and of its possible ``schemes`` are not part of a group's name.
+    """
+    for label in map(title_label, texts):
+        if mentions := set(_ANY_GROUP.findall(label)):
+            groups = numbered_groups(label, village, schemes)
+            return groups.pop() if len(mentions) == len(groups) == 1 else ""
     return ""
 
 

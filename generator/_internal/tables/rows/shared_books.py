@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.model.book_kinds import group_number
+from generator._internal.model.book_kinds import OwnerKind, owner_identity, owner_kind
 from generator._internal.model.item import Field
 from generator._internal.model.table import ZERO, Table
 
@@ -132,7 +132,7 @@ def _may_mean(field: Field, name: str, other: str) -> bool:
     kind = field.standard_name(name)
     if field.role == "entity":
         # 一组 and 二组 are of one kind, and still two owners.
-        is_respelt = group_number(name) is not None and group_number(name) == group_number(other)
+        is_respelt = owner_kind(name) is OwnerKind.GROUP and owner_identity(name) == owner_identity(other)
         return is_respelt or (kind == field.standard_name(other) and kind in (name, other))
     return name != field.default and kind in ("", field.standard_name(other))
 

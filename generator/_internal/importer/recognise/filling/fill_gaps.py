@@ -65,6 +65,7 @@ class Surroundings:
     usual: Mapping[str, str] = field(default_factory=dict)
     given: Container[str] = ()
     names_books: bool = True
+    village_name: str = ""
 
 
 def value_from_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
@@ -146,7 +147,10 @@ class _Gaps:
         """Fill the empty group column of a list of persons with the villagers' group in the titles."""
         schema = self.item.schema
         group = schema.name_of("group") if schema.name_of("person") else None
-        if group and self._is_empty(group) and (word := group_in_titles(self.around.texts)):
+        if not group or not self._is_empty(group):
+            return
+        schemes = (self.item.title, *self.item.called, *self.item.schemes.values())
+        if word := group_in_titles(self.around.texts, self.around.village_name, schemes):
             self.fill(self.reading.records, group, word, _("Title"))
 
     def still_missing(self) -> list[str]:
@@ -311,7 +315,8 @@ class _Gaps:
 
     def _titled(self, column: Field) -> str:
         word = value_from_titles(column, self.around.texts, self.spellings)
-        name = name_in_titles(column.role, self.around.texts) if column.names_books else ""
+        around = self.around
+        name = name_in_titles(column.role, around.texts, around.village_name) if column.names_books else ""
         return name if column.role == "entity" and word in ("", column.standard_name(name)) and name else word
 
 
