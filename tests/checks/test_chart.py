@@ -57,6 +57,14 @@ def test_every_name_in_the_published_list_of_accounts_is_in_the_chart():
     assert [read_title(name) for name in names] == [(name, ()) for name in names]
 
 
+def test_the_chart_and_the_published_list_agree_on_former_names():
+    pairs = [(former, one.name) for one in sample_config().codes.accounts for former in one.formerly]
+    differing = {former for former, name in pairs if getattr(read_title(former), "account", "") != name}
+
+    # The chart keeps this former account apart, because it gives a narrower category than its successor.
+    assert differing == {"发包及上交收入"}
+
+
 @HEADINGS
 @pytest.mark.parametrize(
     ("row", "expected"),
@@ -71,6 +79,7 @@ def test_every_name_in_the_published_list_of_accounts_is_in_the_chart():
         (f"内部往来覃某庚,{CAME}", "内部往来 往来款 passing"),
         (f"应收款/覃某庚/水电费,{WENT}", "应收款-水电费 往来款 passing"),
         (f"短期借款,{WENT}", "短期借款 归还借款 passing"),
+        (f"长期应付款覃某庚,{CAME}", "长期应付款 借入款 passing"),
     ],
 )
 def test_an_account_and_its_side_decide_what_money_is(heading: str, row: str, expected: str):

@@ -146,6 +146,40 @@ def test_hook_and_server_stop_a_filled_column_of_private_persons(tmp_path, item,
     )
 
 
+REGISTER = "日期,摘要,科目,借方,贷方\n2026-10-08,还款,{},300,\n,,银行存款,,300\n"
+REGISTER_PATH = "content/dong/xi/finance/2026-10.csv"
+
+
+@pytest.mark.parametrize(
+    ("account", "is_refused"),
+    [("内部往来-何秀英", True), ("应付款何秀英", True), ("管理费用-卫生费", False), ("应付款-杨家湾", False)],
+)
+def test_hook_and_server_stop_a_new_voucher_register_that_names_a_person(tmp_path, account, is_refused):
+    repo = county(tmp_path)
+    repo.write(REGISTER_PATH, REGISTER.format(account))
+    repo.git("add", "--all")
+    staged = [(leak.kind, leak.line, leak.column) for leak in scan_staged(repo.root)]
+    repo.commit()
+    repo.git("checkout", "--quiet", "--detach")
+    repo.git("branch", "--force", "main", "HEAD~1")
+    pushed = [
+        (leak.kind, leak.line, leak.column) for leak in scan_range(repo.root, "main..HEAD", is_push=True)
+    ]
+
+    assert staged == pushed == [(PARTY_COLUMN, 2, "科目")] * is_refused
+
+
+def test_a_name_that_a_voucher_register_already_had_does_not_block_its_correction(tmp_path: Path):
+    repo = county(tmp_path)
+    text = REGISTER.format("内部往来-何秀英")
+    repo.write(REGISTER_PATH, text)
+    repo.commit()
+    repo.write(REGISTER_PATH, text.replace("300", "400"))
+    repo.git("add", "--all")
+
+    assert list(scan_staged(repo.root)) == list(scan_history(repo.root)) == []
+
+
 def test_the_hook_names_the_row_of_a_person_among_totals(tmp_path: Path):
     repo = county(tmp_path)
     repo.write("content/dong/xi/subsidy/2026.csv", "汇总表\n补贴项目,户数,金额\n稻谷补贴,9,70\n张大山,1,50\n")

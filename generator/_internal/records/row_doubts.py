@@ -16,8 +16,10 @@ OF_A_COLUMN = ("date-ambiguous", "number-ambiguous", "days-missing")
 BESIDE_THE_ROWS = ("total-wrong", "header-personal")
 # The codes of errors about commas and quotation marks that change the cells of a valid CSV file.
 PUNCTUATION = ("row-swallowed", "amount-split")
+# The codes of errors about what kind of table a file is. Any other finding may only follow from them.
+_OF_THE_LAYOUT = ("sheet-vouchers",)
 # The codes of errors with which a table can still be read. On a published table, they become notes.
-MISTAKES = (*PUNCTUATION, "currency-other")
+MISTAKES = (*PUNCTUATION, *_OF_THE_LAYOUT, "currency-other")
 NOTE = "shown-error"
 _DOUBTFUL_TOTALS = ("total-suspected", "total-unlabelled")
 _ABOVE_A_LIMIT = ("columns-too-many", "rows-too-many", "file-too-large", "markup-too-much")
@@ -103,6 +105,8 @@ def limit_notes(findings: Sequence[Finding]) -> list[Finding]:
 
 def with_mistakes(findings: Sequence[Finding], mistakes: Sequence[Finding]) -> list[Finding]:
     """Add ``mistakes`` to ``findings``, and drop the question of what a mistaken row is."""
+    if causes := [mistake for mistake in mistakes if mistake.code in _OF_THE_LAYOUT]:
+        return causes
     lines = {mistake.place.line for mistake in mistakes}
     kept = [one for one in findings if one.code != "row-doubt" or one.place.line not in lines]
     return [*kept, *mistakes]

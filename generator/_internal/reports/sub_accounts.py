@@ -36,7 +36,6 @@ def _cut_sub_accounts(ledger: Resource) -> dict[int, list[str]]:
 
 
 def _holds_name(word: str) -> bool:
-    from generator._internal.formats.cells.find_names import find_names
-    from generator._internal.privacy.detectors.person_names import named_persons
+    from generator._internal.privacy.detectors.account_names import names_person
 
-    return bool(find_names(word) or named_persons(word))
+    return names_person(word)

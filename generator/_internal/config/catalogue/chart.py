@@ -88,11 +88,11 @@ CHART: Mapping[str, ChartAccount] = {
     "待处理财产损溢": ChartAccount(),
     # Liabilities
     "短期借款": ChartAccount(_BORROWED, _REPAID),
-    "应付款": ChartAccount(_UNSETTLED, _UNSETTLED, ("应付账款", "其他应付款", "长期应付款")),
+    "应付款": ChartAccount(_UNSETTLED, _UNSETTLED, ("应付账款", "其他应付款")),
     "应付工资": ChartAccount(None, Meaning(Effect.SPENT, "", ("干部报酬", "误工补贴", "环境卫生"))),
     "应付劳务费": ChartAccount(None, Meaning(Effect.SPENT, "", _WORKS)),
     "应交税费": ChartAccount(None, _TAX, ("应交税金",)),
-    "长期借款及应付款": ChartAccount(_BORROWED, _REPAID, ("长期借款",)),
+    "长期借款及应付款": ChartAccount(_BORROWED, _REPAID, ("长期借款", "长期应付款")),
     "一事一议资金": ChartAccount(_EARMARKED, _EARMARKED),
     "专项应付款": ChartAccount(_EARMARKED, _EARMARKED),
     # Equity and costs. What members pay in as capital is not income, and no category describes it.
@@ -139,6 +139,11 @@ SUB_ACCOUNTS: Mapping[str, str] = {
 }
 
 _PRESENT_NAMES = {name: present for present, one in CHART.items() for name in (present, *one.other_names)}
+# The accounts whose sub-accounts are debtors or creditors.
+_KEPT_BY_PERSON = (
+    *(name for name, present in _PRESENT_NAMES.items() if CHART[present].income is _UNSETTLED),
+    "长期应付款",
+)
 _WORD = re.compile(r"[^\W\d_]+")
 
 
@@ -176,9 +181,9 @@ def read_title(text: str) -> AccountTitle | None:
     first, *rest = words
     if first in _PRESENT_NAMES:
         return AccountTitle(first, tuple(rest))
-    # These accounts are kept by debtor or creditor, whose name may follow without a separator.
-    for name, present in _PRESENT_NAMES.items():
-        if CHART[present].income is _UNSETTLED and first.startswith(name):
+    # The name of a debtor or creditor may follow the account without a separator.
+    for name in _KEPT_BY_PERSON:
+        if first.startswith(name):
             return AccountTitle(name, (first.removeprefix(name), *rest))
     return None
 
@@ -194,7 +199,8 @@ def resembles_account(word: str) -> bool:
 
 def is_kept_by_person(text: str) -> bool:
     """Return whether a cell names an account whose sub-accounts are debtors or creditors."""
-    return meaning_of(text, "income") is _UNSETTLED
+    title = read_title(text)
+    return title is not None and title.name in _KEPT_BY_PERSON
 
 
 def meaning_of(text: str, side: str) -> Meaning | None:

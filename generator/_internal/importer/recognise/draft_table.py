@@ -293,12 +293,13 @@ def _category_sources(
     """Return what the categories of a table's entries can be inferred from."""
     item = reading.item
     answers = context.answers(village, item.name)
+    sources = CategorySources(
+        reading.filled, reading.table, answers, other_accounts=reading.plan.other_accounts
+    )
     if village is None:
-        return CategorySources(reading.filled, reading.table, answers)
-    return CategorySources(
-        reading.filled,
-        reading.table,
-        answers,
+        return sources
+    return replace(
+        sources,
         is_unclassified=period is not None and context.is_unclassified(village, item, period),
         published=lambda day: context.published(village, item.name).get(day, ()),
         words=lambda: context.words(village),

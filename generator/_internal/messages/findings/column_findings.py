@@ -154,13 +154,11 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         example="表.xlsx 第 3 行",
     ),
     "sheet-vouchers": Wording(
+        N_("The cash and bank entries of this voucher register cannot be determined, because {reason}"),
         N_(
-            "This is a voucher list, in which each amount appears as both a debit and a credit, so cash and bank movements cannot be determined from it"
+            "Correct the register, or export the cash book (“现金日记账”) and the bank book (“银行存款日记账”) from the accounting program and use those"
         ),
-        N_(
-            "Export the cash book (“现金日记账”) and the bank book (“银行存款日记账”) from the accounting program, and import those"
-        ),
-        example="表.xlsx 第 3 行",
+        example="表.xlsx 第 3 行 | reason=从这一行开始的凭证借贷不平，相差 100.00",
     ),
     "sheet-category-sums": Wording(
         N_(

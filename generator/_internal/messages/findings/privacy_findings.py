@@ -147,7 +147,7 @@ KINDS: dict[str, Wording] = {
             "A column that names private individuals, such as payees, cannot be committed to the public repository, because names cannot be removed from its history"
         ),
         N_(
-            "Delete the column, or move the file out of the repository and use cunwu import. If it was pushed, have the administrator run cunwu privacy purge"
+            "Delete the column or the names in it, or move the file out of the repository and use cunwu import. If it was pushed, have the administrator run cunwu privacy purge"
         ),
         at_desk=N_("The table does not need to be changed; report this to the county"),
     ),

@@ -48,6 +48,7 @@ _YAML = (".yaml", ".yml")
 # These describe a village or a township. Their keys, such as "name", are not the headings of a table.
 _SETTINGS_OF_A_PLACE = ("village.yaml", "township.yaml", MAPPING_FILE)
 _SEPARATOR = re.compile(r'[,，;|"\t\r\n]')
+_MAY_BE_REGISTER = re.compile("科\\s*目|借\\s*方")
 _HEAD_LINES = 20
 _HEAD_CELLS = 500
 _REGISTER = "publications.csv"
@@ -158,6 +159,27 @@ class PublicFolders:
             return _refusal(path, PERSON_LIST, row, "")
         column = self._column_of_parties(name.lower(), read_table)
         return _refusal(path, PARTY_COLUMN, None, column) if column else None
+
+    def people_in_accounts(self, path: str, read: _Read) -> dict[str, Leak]:
+        """Return an error for each sub-account of a public voucher register that names a person."""
+        item, _name = self._place_of(path) or (None, "")
+        if item is None or not self._schemas[item][-1].is_ledger:
+            return {}
+        name, read_table = self._as_table(path, cache(read))
+        text = decode_or_none(read_table() or b"") if name.lower().endswith(".csv") else None
+        # The table reader is slow to import, and most ledgers have neither accounts nor debits.
+        if text is None or not _MAY_BE_REGISTER.search(text):
+            return {}
+        from generator._internal.privacy.detectors.account_names import personal_sub_accounts
+        from generator._internal.records.register_accounts import register_accounts
+
+        leaks: dict[str, Leak] = {}
+        for cell in register_accounts(text, _table_schema(self._schemas[item][-1].merged)):
+            for person in personal_sub_accounts(cell.text):
+                # The rows of a YAML table are not its lines.
+                line = cell.line if name == path else None
+                leaks.setdefault(person, _refusal(path, PARTY_COLUMN, line, cell.heading))
+        return leaks
 
     def _as_table(self, path: str, read: _Read) -> tuple[str, _Read]:
         """Return the name and the bytes by which a file is judged: those of the same CSV, if it is YAML."""

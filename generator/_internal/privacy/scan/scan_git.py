@@ -201,7 +201,7 @@ def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterato
         yield from _scan_files(additions, scanner, context, counts)
         yield from _scan_messages(additions.messages, scanner, "commit", COMMIT_MESSAGE, additions.is_coming)
 
-    yield from _misplaced_lists(additions.root, additions.changes, commit)
+    yield from _misplaced_lists(additions.root, additions.changes, commit, additions.is_coming)
     if len(additions.changes) <= _FEW_FILES:
         trial = Tally()
         if not list(scan(CountyContext(frozenset(), ("",)), trial)):
@@ -211,7 +211,9 @@ def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterato
     yield from scan(_county_context(additions.root, commit), tally)
 
 
-def _misplaced_lists(root: Path, changes: Sequence[AddedBlob], commit: str) -> Iterator[Leak]:
+def _misplaced_lists(
+    root: Path, changes: Sequence[AddedBlob], commit: str, is_coming: _IsIncoming = never_new
+) -> Iterator[Leak]:
     """Yield an error for each list of persons among ``changes``, by the schemas at ``commit``."""
     changes = [change for change in changes if "/" in change.path]
     if not changes:
@@ -224,8 +226,30 @@ def _misplaced_lists(root: Path, changes: Sequence[AddedBlob], commit: str) -> I
         contents = (content or b"" for content in reader.read_all(setup.values()))
         folders = PublicFolders(zip(setup, contents, strict=True))
         for change in changes:
-            if leak := folders.leak_in(change.path, partial(reader.read, change.blob)):
-                yield replace(leak, where=_location("commit", change.commit))
+            read = cache(partial(reader.read, change.blob))
+            leak = folders.leak_in(change.path, read)
+            leaks = [leak] if leak else _new_people_in_accounts(root, change, read, folders, is_coming)
+            yield from (replace(one, where=_location("commit", change.commit)) for one in leaks)
+
+
+def _new_people_in_accounts(
+    root: Path,
+    change: AddedBlob,
+    read: Callable[[], bytes | None],
+    folders: PublicFolders,
+    is_coming: _IsIncoming,
+) -> list[Leak]:
+    """Return an error for each person whom a change adds to the sub-accounts of a voucher register.
+
+    Names that the file had before are in the history already, and must not block its correction.
+    """
+    leaks = folders.people_in_accounts(change.path, read)
+    if not leaks or not is_coming(change.commit):
+        return []
+    stored: set[str] = set()
+    for path, content in _replaced_by(root, change):
+        stored.update(folders.people_in_accounts(path, partial(bytes, content)))
+    return list(dict.fromkeys(leak for person, leak in leaks.items() if person not in stored))
 
 
 def allowances_at(root: Path, commit: str) -> Allowlist:

@@ -53,10 +53,6 @@ class TallyBlock(NamedTuple):
 class _TallyAdviser:
     """The column ``Adviser`` for tallies. Unmapped columns are judged later, like the keys of a YAML file."""
 
-    def sides(self, draft: BlockDraft) -> int | None:
-        """Return None, because a tally has no income or expense."""
-        return None
-
     def choose(self, draft: BlockDraft) -> Collection[int]:
         """Release the columns that map to the same field, since their cells decide what they mean."""
         for name, count in Counter(column.field.name for column in draft.columns).items():

@@ -43,6 +43,8 @@ class ColumnPlan:
     - ``around`` are the sheet and file names.
     - ``headings`` gives the field of every heading, or "" if the column has no field of its own.
     - ``signed_amount`` is a single amount column in which only convention says that a minus is money out.
+    - ``other_accounts`` gives each entry of a voucher register the account that it was booked against, or ""
+      if its voucher does not show which. ``register_accounts`` are such a register's columns of accounts.
     """
 
     blocks: list[TableBlock] = field(default_factory=list)
@@ -59,6 +61,8 @@ class ColumnPlan:
     villages: dict[int, str] = field(default_factory=dict)
     headings: dict[str, str] = field(default_factory=dict)
     signed_amount: HeadingLabel | None = None
+    other_accounts: dict[int, str] = field(default_factory=dict)
+    register_accounts: set[int] = field(default_factory=set)
 
 
 def _by_position(label: HeadingLabel) -> HeadingLabel:

@@ -32,6 +32,7 @@ from generator._internal.tables.columns.section_labels import join_sides, read_s
 from generator._internal.tables.columns.side_by_side import blocks_of
 from generator._internal.tables.columns.single_amount import place_amount
 from generator._internal.tables.columns.unpaid_rows import ask_about_unpaid
+from generator._internal.tables.columns.vouchers.reduce_register import reduce_register
 from generator._internal.tables.heading.header_rows import (
     HeadingLabel,
     MappedColumn,
@@ -53,12 +54,6 @@ _KIND_OF_VOUCHER = lazy_regex("[记收付转现银]{1,2}字?|(?:记账|收款|�
 
 class Adviser(Protocol):
     """Hooks that decide about the columns that cannot be mapped by their headings alone."""
-
-    def sides(self, draft: BlockDraft) -> int | None:
-        """Return a value for ``TableBlock.sides`` if the adviser recognises the ledger's layout.
-
-        That value says how to distinguish income from expense. None leaves this to the standard rules.
-        """
 
     def choose(self, draft: BlockDraft) -> Collection[int]:
         """Choose among columns that map to one field. Return the columns that need no unit check."""
@@ -108,7 +103,7 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
     _join_voucher_number(draft)
     sides = None
     if vocabulary.sides:
-        sides = adviser.sides(draft)
+        sides = reduce_register(draft)
         sides = place_amount(draft) if sides is None else sides
     if sides is not None:
         draft.supplied |= {column.name for column in vocabulary.sides.values()}

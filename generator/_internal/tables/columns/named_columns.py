@@ -35,10 +35,6 @@ class NamedColumns:
         self._account = account
         self._village = village
 
-    def sides(self, draft: BlockDraft) -> int | None:
-        """Return None, because committed files use only the standard layouts of income and expense."""
-        return None
-
     def choose(self, draft: BlockDraft) -> Collection[int]:
         """Resolve or report columns that map to the same field, and report headings with a wrong unit.
 

@@ -65,6 +65,17 @@ def _is_other_side(label: HeadingLabel) -> bool:
     return "对" in label.text
 
 
+def _account_beside(
+    record: Record, reading: TableReading, columns: Sequence[HeadingLabel]
+) -> tuple[str, bool]:
+    """Return the account that a sheet gives an entry, and whether it is known to be the other side."""
+    if record.row in reading.plan.other_accounts:
+        return reading.plan.other_accounts[record.row], True
+    cells = reading.grid.rows[record.row]
+    text = "-".join(filter(None, (cells[label.column].text.strip() for label in columns)))
+    return text, any(map(_is_other_side, columns))
+
+
 def _with_account(
     record: Record,
     reading: TableReading,
@@ -74,12 +85,10 @@ def _with_account(
     among_accounts: bool,
 ) -> Record:
     stated = record.cells[field.name]
-    if not stated and not columns:
+    beside, is_other_side = _account_beside(record, reading, columns)
+    if not stated and not beside:
         return record
-    cells = reading.grid.rows[record.row]
-    beside = "-".join(filter(None, (cells[label.column].text.strip() for label in columns)))
     title = read_title(stated)
-    is_other_side = any(map(_is_other_side, columns))
     names_own_book = title is not None and title.is_money and is_other_side
     if beside and (stated in ("", field.default) or names_own_book) and not record.is_opening:
         written = WrittenAccount(beside, is_beside=True, is_other_side=is_other_side)

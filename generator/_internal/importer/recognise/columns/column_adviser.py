@@ -22,7 +22,6 @@ from generator._internal.importer.recognise.columns.rate_columns import (
 )
 from generator._internal.importer.recognise.columns.rival_columns import settle_rivals
 from generator._internal.importer.recognise.layouts.category_columns import join_category_columns
-from generator._internal.importer.recognise.layouts.voucher_lists import reduce_vouchers
 from generator._internal.importer.recognise.meanings.payment_states import (
     report_states,
 )
@@ -38,10 +37,6 @@ class ColumnAdviser:
 
     finish_plan: Callable[[ColumnPlan], Mapping[str, str]] = lambda _plan: {}
     batches: RowBatches | None = None
-
-    def sides(self, draft: BlockDraft) -> int | None:
-        """Reduce a list of vouchers to its cash and bank lines."""
-        return reduce_vouchers(draft)
 
     def choose(self, draft: BlockDraft) -> Collection[int]:
         """Choose among rivals, take guesses, and convert areas."""

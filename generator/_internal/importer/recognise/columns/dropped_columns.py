@@ -25,7 +25,6 @@ from generator._internal.importer.recognise.columns.column_sums import (
     is_product,
     sums_to,
 )
-from generator._internal.importer.recognise.layouts.voucher_lists import account_named
 from generator._internal.importer.recognise.meanings.payment_states import report_states, says_settled
 from generator._internal.importer.recognise.meanings.remark_meanings import report_remarks
 from generator._internal.importer.recognise.row_batches import DAY_OF_PAYING
@@ -49,6 +48,7 @@ from generator._internal.tables.columns.heading_hints import (
     names_money,
 )
 from generator._internal.tables.columns.mapped_headings import heads_people
+from generator._internal.tables.columns.vouchers.money_accounts import account_named
 from generator._internal.tables.heading.header_rows import HeadingLabel
 from generator._internal.tables.heading.split_tables import SheetTable
 

@@ -59,6 +59,8 @@ class CategorySources:
     # The rows on record of a day, written as in a file.
     published: Callable[[str], Sequence[Mapping[str, str]]] = lambda _day: ()
     words: Callable[[], Sequence[WordLine]] = tuple
+    # The counter accounts of a voucher register's entries, by row; see ``ColumnPlan``.
+    other_accounts: Mapping[int, str] = field(default_factory=dict)
 
 
 def fill_categories(
@@ -178,6 +180,7 @@ class _CategoryChooser:
         self._answers = sources.answers
         self._spellings = spellings
         self._published = sources.published
+        self._other_accounts = sources.other_accounts
         self._category, self._summary_column = names
         self._allowed = item.schema.field_named(self._category).constraints.get("enum", ())
         self._aliases = {text: word for (name, text), word in spellings.items() if name == self._category}
@@ -255,6 +258,9 @@ class _CategoryChooser:
         known = self._answers.answer(topic, wording)
         if known in (among or self._allowed):
             return str(known), ""
+        if self._other_accounts.get(record.row) == "":
+            # The voucher has several accounts, so no single category can be right for the whole amount.
+            return self.unknown(side), _UNSURE
         if (stated := self._stated_nature(category_text, side)) and not span:
             return stated, ""
         if not (span or category_text or self._likely_nature(record, side)):
@@ -372,6 +378,7 @@ class _CategoryChooser:
         block = self._blocks[record.block]
         indexes = [index for index, _is_counter in self._accounts if block.first <= index <= block.last]
         parts = "-".join(self._text(record, index) for index in indexes)
+        parts = self._other_accounts.get(record.row, parts)
         return "".join(char for char in parts if not char.isdigit()).strip("-")
 
     def _transfer(self, record: Record) -> CategorySpan | None:
