@@ -40,7 +40,7 @@ CASES: list[tuple[str, Sheet, str]] = [
     (MARCH, book(tab="竹园3月"), VILLAGE),
     (MARCH, book(tab="竹园", title="青石村"), VILLAGE),
     (MARCH, book(tab="河西村", title="青石村"), VILLAGE),
-    (MARCH, book(title="竹园"), VILLAGE),
+    (MARCH, book(title="竹园"), "title-village"),
     (MARCH, book(title="青石村、竹园村"), "sheet-path-conflict"),
     (MARCH, book(above="单位：竹园"), VILLAGE),
     (MARCH, book("填报单位：竹园村村民委员会"), f"{VILLAGE} 「竹园村」"),

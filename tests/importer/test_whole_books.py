@@ -131,6 +131,20 @@ def test_a_cash_book_may_have_a_title_that_resembles_another_book(august: Path, 
     assert closings(put(august, book(title, f"{HEAD};{RENT};{POWER}"), writes=False)) == {"银行": 5700}
 
 
+@pytest.mark.parametrize(
+    ("title", "code"),
+    [("石桥村2026年9月收支明细", "title-village"), ("溪口村2026年8月收支明细", "title-period")],
+)
+def test_a_title_that_contradicts_the_filing_gets_the_finding_of_a_commit(
+    august: Path, title: str, code: str
+):
+    config = load_config(august)
+    options = ImportOptions(asked=GivenIdentity("finance", walk_county(config).village_named("xi")))
+    content = f"{title}\n{HEAD}\n{RENT}\n".encode()
+
+    assert stops(import_tables([("2026-09.csv", content)], config, options, date(2026, 12, 18))) == {code}
+
+
 def test_a_balance_is_carried_across_an_empty_month_and_not_across_a_missing_one(root: Path):
     october = book("收支明细", f"{HEAD};10月8日,付电费,,200", 10)
     assert stops(put(root, october)) == {"sheet-period-skipped"}

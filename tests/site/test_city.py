@@ -13,11 +13,11 @@ from typing import Any
 import pytest
 
 from generator._internal.audit.site.audit_townships import FIRST
+from generator._internal.formats.pinyin import spelling
 from generator._internal.model.site import Site
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.parts.pagination import MAX_VILLAGES_ON_ONE_PAGE, township_titles
-from generator._internal.site.parts.pinyin import spelling
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
 from tests.support.pages.drawing import draw_audit, file_at, page_at

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.site.parts.pinyin import letter_of, order_of, spelling, typed
+from generator._internal.formats.pinyin import letter_of, order_of, spelling, typed
 
 
 @pytest.mark.parametrize(

@@ -254,8 +254,11 @@ def _entry_doubts(derived: DerivedTable) -> tuple[list[Finding], bool]:
 def _has_reliable_amounts(resource: Resource, amounts: Amounts, held: Container[str]) -> bool:
     """Return whether a table's amounts can be trusted, even if it is held back for another mistake.
 
-    They cannot if a number is unreadable, or if the table is held back and its amounts are inconsistent.
+    They cannot if the table is not the village's, if a number is unreadable, or if the table is held back and
+    its amounts are inconsistent.
     """
+    if resource.is_uncounted:
+        return False
     is_held = resource.is_held_back or resource.path in held
     return _has_readable_numbers(resource) and not (is_held and _is_contradicted(resource, amounts))
 

@@ -66,7 +66,7 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
         tried = check(files | earlier)
         for one in stopped:
             path, old = one.path, tried[one.path]
-            if not old.is_held_back and _errors(one) <= _errors(old):
+            if not old.is_withheld and _errors(one) <= _errors(old):
                 # The published version has the same errors, so the change did not cause them. Accept it.
                 files[path] = replace(files[path], was_shown=True)
             elif shown.online(shown.online_path(one.unique_path)):
@@ -83,7 +83,7 @@ def _chosen(file: Resource, checked: Resource, old: Resource | None, old_checked
     """
     if old is None:
         why = _("this clone does not contain it (the clone is shallow, or personal data was purged)")
-    elif old_checked.is_held_back:
+    elif old_checked.is_withheld:
         why = _("it also fails the current checks")
     elif not _is_oversized(file) and drops_a_text(old, file.committed or b""):
         why = _("this change also alters a text or receipt, perhaps to remove a name")
@@ -102,7 +102,7 @@ def _first_stopped(resources: Iterable[Resource]) -> list[Resource]:
 
     For the same reason, tables that sum up other items are returned only if no other table is held back.
     """
-    held = [one for one in resources if one.is_held_back and not one.item.is_private]
+    held = [one for one in resources if one.is_withheld and not one.item.is_private]
     sources = [one for one in held if not one.item.has_check(CrossTotal)]
     return list({one.item.name: one for one in reversed(sources or held)}.values())
 

@@ -93,6 +93,9 @@ class Resource:
     book_label: tuple[str, ...] = ()
     # The village's saved mapping for this file's headings, with the answers that all its ledgers share.
     mappings: tuple[ColumnMapping, ...] = ()
+    # Set for a budget or another body's ledger that was published before such files were refused. Its own
+    # page keeps its rows. Everything else treats it as held back, so that no figure counts it.
+    is_uncounted: bool = False
     # The resource as the publication log digests it, if a page masks more of it.
     digested: Resource | None = field(default=None, compare=False, repr=False)
 
@@ -136,9 +139,14 @@ class Resource:
 
     @property
     def is_held_back(self) -> bool:
-        """Return whether an error keeps this resource off the pages."""
+        """Return whether an error keeps this resource off the pages, or it ``is_uncounted``."""
         # Fast path: this runs a dozen times per resource, and few resources have findings.
-        return bool(self.findings) and bool(self.errors)
+        return bool(self.findings) and (self.is_uncounted or bool(self.errors))
+
+    @property
+    def is_withheld(self) -> bool:
+        """Return whether the resource's own page shows none of its rows."""
+        return bool(self.errors)
 
     @property
     def errors(self) -> list[Finding]:

@@ -47,6 +47,22 @@ class WrittenAccount(NamedTuple):
 
 
 @frozen
+class TableTitles:
+    """What the titles and notes of a money table say. They may name a person: never show them."""
+
+    texts: tuple[str, ...] = ()
+    # Those whom a label or a seal names as the table's owner.
+    signers: tuple[str, ...] = ()
+    # By column, the owner and the account that the reader has taken from the titles.
+    book: Mapping[str, str] = field(default_factory=dict)
+    # The owner in ``book``, if the earlier ledgers may overrule that owner.
+    likely_owner: str = ""
+
+
+NO_TITLES = TableTitles()
+
+
+@frozen
 class SignedAmount:
     """A ledger's only amount column, read with a minus as money out, and the header that it is in."""
 
@@ -94,6 +110,7 @@ class Table:
     # By row, the accounts of a ledger from which the reader made the categories.
     written_accounts: Mapping[int, WrittenAccount] = field(default_factory=dict, compare=False, repr=False)
     signed_amount: SignedAmount | None = None
+    titles: TableTitles = field(default=NO_TITLES, compare=False, repr=False)
     # Each row's category as stored digests have it, if the statutory chart gives another. Never show these.
     digested_categories: Sequence[str] = field(default=(), compare=False, repr=False)
     # By column, the written words that stored digests spell differently from ``values``, with that spelling.

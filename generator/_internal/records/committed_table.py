@@ -17,7 +17,6 @@ from itertools import takewhile
 from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.grid import Grid, parse_cell_name
 from generator._internal.formats.cells.header_names import Vocabulary
-from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import is_long_number
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.cells.text_file import TextProblem, swallowing_lines
@@ -25,6 +24,7 @@ from generator._internal.model.conflict_markers import MARKERS
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.size_limits import LIMITS, ReadLimits
+from generator._internal.model.table import NO_TITLES, TableTitles
 from generator._internal.model.village import Village
 from generator._internal.records.committed_findings import are_accounts, file_findings, heading_findings
 from generator._internal.records.committed_grid import (
@@ -36,7 +36,6 @@ from generator._internal.records.committed_grid import (
 from generator._internal.records.row_doubts import MISTAKES
 from generator._internal.records.saved_table import SavedTable, canonical_table, period_of, respell_periods
 from generator._internal.records.table_reader import TableReader
-from generator._internal.records.titles import title_findings
 from generator._internal.tables.accounts.split_accounts import finish_account
 from generator._internal.tables.answers import Answers, TableTime
 from generator._internal.tables.cell_findings import FindingFactory
@@ -44,16 +43,18 @@ from generator._internal.tables.columns.mapped_headings import mapping_for, top_
 from generator._internal.tables.columns.named_columns import NamedColumns
 from generator._internal.tables.columns.sheet_units import unit_in_headings
 from generator._internal.tables.heading.header_rows import BY_CAPTION
-from generator._internal.tables.heading.split_tables import SheetTable, has_own_heading, row_texts
+from generator._internal.tables.heading.split_tables import SheetTable, has_own_heading
 from generator._internal.tables.layouts.ledger_order import put_in_order
 from generator._internal.tables.read_table import read_table
 from generator._internal.tables.row_data.book_balances import by_account, fill_balances
 from generator._internal.tables.row_data.claim import Claim
 from generator._internal.tables.row_data.row_answers import RowAnswers
 from generator._internal.tables.row_data.row_records import Record
-from generator._internal.tables.schema_roles import is_ledger, ledger_sides
+from generator._internal.tables.schema_roles import is_ledger, ledger_sides, reports_accounts
 from generator._internal.tables.sums.ledger_claims import LedgerClaims
 from generator._internal.tables.table_reading import TableReading
+from generator._internal.tables.titles.sheet_texts import signers_of
+from generator._internal.tables.titles.title_conflicts import title_findings, title_texts
 
 
 def read_committed(
@@ -82,26 +83,33 @@ def read_committed(
     given = {str(line): Role.ENTRY for line in entries}
     reporter = FindingFactory(file, "", is_long_number, reader.hides_values)
     unmerged = unmerged_rows(grid)
+    book_titles = _book_titles(tables) if is_ledger(schema) and reader.reads_titled_books else ()
     readings = [
         read_table(
             sheet.grid,
             replace(sheet.table, rows=[row for row in sheet.table.rows if row not in unmerged]),
             vocabulary,
             time,
-            Answers(confirmed=mapping, rows=RowAnswers(given, proved_entries=sheet.proved_entries)),
+            Answers(
+                village_name=village.name if village else "",
+                confirmed=mapping,
+                rows=RowAnswers(given, proved_entries=sheet.proved_entries),
+                book_titles=book_titles,
+                layout_account=sheet.layout_account,
+            ),
             reporter,
-            NamedColumns(village, sheet.account),
+            NamedColumns(village),
             [other for other in tables if other.heading.row != sheet.table.heading.row],
         )
         for sheet in sheets
     ]
-    titles = _title_texts(grid, tables)
+    titles = _table_titles(grid, tables, readings) if reports_accounts(schema) else NO_TITLES
     findings = [
-        *title_findings(titles, file, village, period, is_ledger=is_ledger(schema)),
+        *title_findings(title_texts(grid, tables), file, village, period, must_reach_end=is_ledger(schema)),
         *(Finding.of("row-unmerged", Place(file, row + 1)) for row in unmerged),
     ]
     if wrong := heading_findings(readings):
-        return SavedTable(findings=[*findings, *wrong])
+        return SavedTable(findings=[*findings, *wrong], titles=titles)
     for reading, sheet in zip(readings, sheets, strict=True):
         finish_account(reading, sheet)
     records = _ledger_records(readings) if ledger_sides(schema) else readings[0].records
@@ -121,6 +129,7 @@ def read_committed(
         mistakes=[one for one in findings if one.code in MISTAKES] + markers,
         unconfirmed_unit="" if states_closing else unit,
         signed_amount=readings[0].signed_amount,
+        titles=titles,
         lookalikes=frozenset(row for row, record in enumerate(records) if record.is_lookalike),
         undated_openings=_undated_openings(readings[0], records),
         written_accounts={row: record.account for row, record in enumerate(records) if record.account},
@@ -147,14 +156,26 @@ def _undated_openings(reading: TableReading, records: Sequence[Record]) -> int:
     return sum(reading.grid.rows[record.row][column.index].is_blank for record in openings)
 
 
-def _title_texts(grid: Grid, tables: Sequence[SheetTable]) -> list[tuple[int, str]]:
-    """Return the normalised texts in the tables' title rows, each with its line number."""
-    return [
-        (row + 1, normalise_label(text))
-        for table in tables
-        for row in table.title_rows
-        for text in row_texts(grid, row)
-    ]
+def _book_titles(tables: Sequence[SheetTable]) -> Sequence[str]:
+    """Return the titles that may name a file's book. A table of income and one of expenses share one book."""
+    if len(tables) == 1:
+        return tables[0].titles
+    return [" ".join(title for table in tables for title in table.titles)]
+
+
+def _table_titles(grid: Grid, tables: Sequence[SheetTable], readings: Sequence[TableReading]) -> TableTitles:
+    """Return what the titles and notes of a ledger or a statement say."""
+    entries = {record.row for reading in readings for record in reading.records}
+    book = readings[0].book
+    names = dict(book.by_titles)
+    if book.likely_owner:
+        names[readings[0].schema.name_of("entity") or ""] = book.likely_owner
+    return TableTitles(
+        texts=tuple(title for table in tables for title in table.titles),
+        signers=tuple(signer for table in tables for signer in signers_of(grid, table, entries)),
+        book=names,
+        likely_owner=book.likely_owner,
+    )
 
 
 def _carries_balances(reader: TableReader) -> bool:

@@ -158,7 +158,7 @@ def _validated(
         if not _has_error(literal[1]) and not literal[0].unstated and not literal[0].has_own_books:
             return _with_public_accounts(literal[0]), literal[1]
     table = replace(table, written_accounts=saved.written_accounts, signed_amount=saved.signed_amount)
-    table = replace(table, lookalikes=saved.lookalikes)
+    table = replace(table, lookalikes=saved.lookalikes, titles=saved.titles)
     table = replace(table, unconfirmed_unit=saved.unconfirmed_unit, undated_openings=saved.undated_openings)
     written = (saved.written or {}) if reader.hides_values else {}
     table = replace(
@@ -304,9 +304,15 @@ def _is_title_idle(source: YamlTable, file: str, reader: TableReader, village: V
         codes = [finding.code for finding in (*saved.findings, *saved.mistakes)]
         # Only a table with a title has its amounts padded to their full decimal places.
         values = _read_columns(saved.columns, saved.lines, file, reader)[0].values if saved.lines else {}
-        return values, codes, saved.unconfirmed_unit, saved.states_opening
+        return values, codes, saved.unconfirmed_unit, saved.states_opening, _is_other_ledger(saved, reader)
 
     return meaning(source) == meaning(source._replace(has_title_row=False))
+
+
+def _is_other_ledger(saved: SavedTable, reader: TableReader) -> bool:
+    from generator._internal.tables.titles.other_books import other_ledger
+
+    return other_ledger(reader.schema, Place(""), saved.titles.texts, (), saved.titles.signers) is not None
 
 
 def _decode(content: bytes, file: str) -> tuple[str, bool] | Finding:

@@ -37,13 +37,14 @@ from generator._internal.records.exact_keys import needs_exact_keys, with_exact_
 from generator._internal.records.find_files import VillageFiles, list_files, placed
 from generator._internal.records.link_file import link_findings
 from generator._internal.records.marks_file import mark_findings
+from generator._internal.records.other_ledgers import without_other_ledger
 from generator._internal.records.overlapping_ledgers import without_overlaps
 from generator._internal.records.oversized_files import read_or_published
 from generator._internal.records.period_files import told_apart
 from generator._internal.records.publications_file import PERIOD_FORMS, read_register
 from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.source_file import SourceFile
-from generator._internal.records.stated_books import with_stated_books
+from generator._internal.records.stated_books import was_published_without_titles, with_stated_books
 from generator._internal.records.stored_files import PARTIES_SUFFIX, format_of, record_key
 from generator._internal.records.table_reader import TableReader
 from generator._internal.records.unnamed_books import with_books
@@ -105,7 +106,7 @@ class PackageReader:
             findings += copies
         resources, overlaps = without_overlaps(resources, self._shown.online)
         findings += overlaps
-        resources = [with_stated_books(one, self._shown) for one in self._as_shown(resources, listing.files)]
+        resources = [self._with_meaning(one) for one in self._as_shown(resources, listing.files)]
         resources = [self._with_questions(one, resources, mapping_errors) for one in resources]
         publications, wrong, register = self._read_register(listing)
         findings.extend(wrong)
@@ -223,7 +224,11 @@ class PackageReader:
         file.mappings = mappings
         version = cast("Resource", self._read_resource(resource.village, file))
         version = replace(version, commitment=resource.commitment, salt=resource.salt)
-        return with_stated_books(self._as_shown([version], [file])[0], self._shown)
+        return self._with_meaning(self._as_shown([version], [file])[0])
+
+    def _with_meaning(self, resource: Resource) -> Resource:
+        """Return a ledger with the names of its books, or with the finding that it is not the village's."""
+        return without_other_ledger(with_stated_books(resource, self._shown), self._shown)
 
     def _as_shown(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:
         """Return ``resources``, after leniently rereading held-back tables that were already published.
@@ -243,7 +248,10 @@ class PackageReader:
                 continue
             if _format_errors(content, file):
                 continue
-            found = read_as_shown(content, one.path, self._table_reader(one.item, file), one.village)
+            reader = self._table_reader(one.item, file)
+            if was_published_without_titles(one, self._shown):
+                reader = _without_titled_books(reader)
+            found = read_as_shown(content, one.path, reader, one.village)
             # The publication log identifies a list of persons by its commitment (salted hash). Accept the
             # lenient reading only if it matches that hash, and so is what was published.
             if found and (one.commitment is None or (one.salt and one.commitment.binds(found[0], one.salt))):
@@ -371,7 +379,7 @@ class PackageReader:
             from generator._internal.records.village_mappings import own_mappings
 
             found = replace(found, mappings=own_mappings(content, file.mappings))
-        return replace(
+        resource = replace(
             found,
             sha256=hashlib.sha256(content).hexdigest(),
             table=table,
@@ -379,6 +387,11 @@ class PackageReader:
             findings=tuple(findings),
             committed=None if item.is_private else content,
         )
+        if not (table.titles.book and was_published_without_titles(resource, self._shown)):
+            return resource
+        reader = _without_titled_books(self._table_reader(item, file))
+        table, findings = read_csv(content, file.display_path, reader, village)
+        return replace(resource, table=table, findings=tuple(findings))
 
     @staticmethod
     def _unreadable_result(
@@ -427,6 +440,13 @@ class PackageReader:
             }
             readers = self._readers[id(item)] = (head, parts)
         return readers
+
+
+def _without_titled_books(reader: TableReader) -> TableReader:
+    hides_values = reader.hides_values
+    return TableReader(
+        reader.schema, hides_values=hides_values, mappings=reader.mappings, reads_titled_books=False
+    )
 
 
 def _content(file: SourceFile) -> bytes:

@@ -13,7 +13,7 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.period import Period, read_stem
-from generator._internal.model.table import SignedAmount, WrittenAccount
+from generator._internal.model.table import NO_TITLES, SignedAmount, TableTitles, WrittenAccount
 from generator._internal.records.column_parsers import KEPT
 from generator._internal.records.stored_files import record_stem
 from generator._internal.records.table_reader import TableReader
@@ -46,6 +46,7 @@ class SavedTable:
     lookalikes: frozenset[int] = frozenset()
     undated_openings: int = 0
     signed_amount: SignedAmount | None = None
+    titles: TableTitles = NO_TITLES
     written_accounts: Mapping[int, WrittenAccount] = field(default_factory=dict)
 
     @property

@@ -1,4 +1,4 @@
-"""Settles what one ledger file calls its books: its columns say, or else the name of the file."""
+"""Settles what one ledger file calls its books: its columns say, or else its name or its titles."""
 
 from __future__ import annotations
 
@@ -13,8 +13,17 @@ from generator._internal.records.stored_files import book_in_name, with_short_gr
 
 # The values of ``READER_EDITION`` that knew only the standard words. The first releases logged no edition.
 _STANDARD_EDITIONS = ("", "1", "2")
+_EDITIONS_WITHOUT_TITLES = (*_STANDARD_EDITIONS, "3")
 # The value of ``READER_EDITION`` that read 东三组 in a file's name as 三组.
 _SHORT_EDITION = "3"
+
+
+def was_published_without_titles(ledger: Resource, shown: ShownFiles) -> bool:
+    """Return whether a ledger was published by a version that took no owner or account from its titles.
+
+    Such a file keeps the book that it was published with, until it is edited.
+    """
+    return shown.first_reader(ledger.unique_path, ledger.sha256) in _EDITIONS_WITHOUT_TITLES
 
 
 def with_stated_books(ledger: Resource, shown: ShownFiles) -> Resource:
@@ -59,9 +68,15 @@ def _with_book(ledger: Resource, in_name: Mapping[str, str]) -> Resource:
     digested = {name: dict(zip(cells, table.texts[name], strict=True)) for name, cells in stated.items()}
     unstated = table.unstated.difference(stated)
     table = replace(table.with_words(stated), unstated=unstated, digested_words=digested)
+    if table.schema.name_of("entity") in stated:
+        table = replace(table, titles=replace(table.titles, likely_owner=""))
     return replace(ledger, table=table, book_label=tuple(in_name.values()))
 
 
 def _says_less(table: Table, field: Field, name: str) -> bool:
-    """Return whether a column is empty, or has only the standard word for ``name``."""
+    """Return whether a file's content says less about its book than the ``name`` in the file's name."""
+    if titled := table.titles.book.get(field.name):
+        # Titles are often copied from the file of another book. A title counts only if it is more specific.
+        is_more_specific = name != titled and (name in titled or name == field.standard_name(titled))
+        return not is_more_specific
     return field.name in table.unstated or set(table.texts[field.name]) == {field.standard_name(name)}

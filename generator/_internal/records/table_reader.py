@@ -50,13 +50,20 @@ class TableReader:
     """
 
     def __init__(
-        self, schema: TableSchema, *, hides_values: bool = False, mappings: Sequence[ColumnMapping] = ()
+        self,
+        schema: TableSchema,
+        *,
+        hides_values: bool = False,
+        mappings: Sequence[ColumnMapping] = (),
+        reads_titled_books: bool = True,
     ) -> None:
         if mappings:
             schema = mapped_schema(schema, mappings)
         self.mappings = mappings
         self.schema = schema
         self.hides_values = hides_values
+        # False only for a ledger that an earlier version published; see ``stated_books.py``.
+        self.reads_titled_books = reads_titled_books
         self.right_headers: set[tuple[str, ...]] = set()
         self.spellings: dict[str, dict[str, str]] = {}
         self._post = schema.name_of("post") or ""

@@ -15,6 +15,8 @@ from generator._internal.model.book_kinds import OwnerKind, owner_identity, owne
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
+from generator._internal.records.closing_balances import ClosingBalances, opening_of, rows_by_key
+from generator._internal.tables.omitted_names import omitted_names
 
 _Series = tuple[Any, ...]
 
@@ -37,6 +39,7 @@ def with_books(resources: Sequence[Resource]) -> list[Resource]:
 def _followed(ledgers: Sequence[Resource], by: Sequence[str]) -> Iterator[Resource]:
     last: dict[str, Resource] = {}
     earlier: dict[_Series, None] = {}
+    closings = ClosingBalances()
     is_by_book = False
     for _period, group in groupby(ledgers, key=lambda one: one.period):
         files = _with_earlier_owners(list(group), earlier)
@@ -44,20 +47,27 @@ def _followed(ledgers: Sequence[Resource], by: Sequence[str]) -> Iterator[Resour
         before = _Before(last, files, by) if is_by_book else None
         for index, file in enumerate(files):
             ledger = file
-            if file.table.unstated and before:
-                ledger = _continued(file, before.choices_for(file))
-            elif file.table.unstated and file.slug in last:
-                ledger = _continued(file, _books(last[file.slug].table, by))
+            if _omitted_columns(file.table) and before:
+                ledger = _continued(file, before.choices_for(file), closings)
+            elif _omitted_columns(file.table) and file.slug in last:
+                ledger = _continued(file, _books(last[file.slug].table, by), closings)
             files[index] = _with_shared_books(ledger, earlier)
         for ledger in files:
             earlier |= _books(ledger.table, by)
             if ledger.table.lines and not ledger.is_held_back:
                 last[ledger.slug] = ledger
+                closings.add(ledger.table)
         yield from files
 
 
 def _books(table: Table, by: Sequence[str]) -> dict[_Series, None]:
     return dict.fromkeys(table.keys(by))
+
+
+def _omitted_columns(table: Table) -> list[str]:
+    """Return the columns of a ledger's book that its file leaves empty, or that only a title suggests."""
+    suggested = table.schema.name_of("entity") if table.titles.likely_owner else None
+    return [name for name in table.schema.ledger_columns.book if name in table.unstated or name == suggested]
 
 
 class _Before:
@@ -80,7 +90,7 @@ class _Before:
 
     def choices_for(self, file: Resource) -> Collection[_Series]:
         """Return the books that ``file`` may continue."""
-        stated = [name for name in self._by if name not in file.table.unstated]
+        stated = [name for name in self._by if name not in _omitted_columns(file.table)]
         if file.book_label and stated:
             names = dict.fromkeys(file.table.column(stated[0]))
             books = [book for name in names for book in self._by_name.get(name, ())]
@@ -159,26 +169,45 @@ def _book_name(book: _Series) -> str:
     return join_texts(" ", (translate_term(str(cell)) for cell in book))
 
 
-def _continued(ledger: Resource, before: Collection[_Series]) -> Resource:
+def _continued(ledger: Resource, before: Collection[_Series], closings: ClosingBalances) -> Resource:
     """Return ``ledger`` with its omitted names taken from the books ``before``."""
     # Drop the finding of an earlier run. This runs again when the previous ledger is replaced by another
     # version.
     ledger = replace(ledger, findings=tuple(one for one in ledger.findings if one.code != "book-unnamed"))
     table = ledger.table
-    by = ledger.item.schema.rows.accounts or ()
-    unnamed = [name for name in by if name in table.unstated]
-    if not unnamed or not before:
+    if not before:
         return ledger
-    stated = [name for name in by if name not in unnamed]
-    known: dict[_Series, set[_Series]] = {}
-    for book in before:
-        cells = dict(zip(by, book, strict=True))
-        known.setdefault(tuple(map(cells.get, stated)), set()).add(tuple(map(cells.get, unnamed)))
-    any_known = set().union(*known.values())
-    books = {key: known.get(key, any_known) for key in set(table.keys(stated))}
-    if any(len(fitting) != 1 for fitting in books.values()):
-        names = _(", ").join(map(_book_name, before))
-        finding = Finding.of("book-unnamed", Place(ledger.path), columns=_(", ").join(unnamed), books=names)
+    by = table.schema.ledger_columns.book
+    omitted = _omitted_columns(table)
+    blank = [""] * len(table)
+    keys = list(zip(*(blank if name in omitted else table.column(name) for name in by), strict=True))
+    titled = tuple(_suggested_name(table, name) for name in by)
+    # Balances are slow to follow, and cannot matter if there is only one book to choose.
+    has_choice = len(before) > 1 or any(titled)
+    balances = {book: closings.of(book) if has_choice else None for book in before}
+
+    found = {}
+    for stated, rows in rows_by_key(keys).items():
+        opening = opening_of(table, rows) if has_choice else None
+        found[stated] = omitted_names(stated, opening, titled, balances)
+
+    positions = {name: by.index(name) for name in omitted}
+    if any(at not in names for names in found.values() for at in positions.values()):
+        books = _(", ").join(map(_book_name, before))
+        finding = Finding.of("book-unnamed", Place(ledger.path), columns=_(", ").join(omitted), books=books)
         return replace(ledger, findings=(*ledger.findings, finding))
-    rows = [next(iter(books[key])) for key in table.keys(stated)]
-    return replace(ledger, table=table.with_words(_columns(unnamed, rows)))
+    columns = {name: [found[key][at].name for key in keys] for name, at in positions.items()}
+    unstated = table.unstated.union(omitted)
+    for name, at in positions.items():
+        if set(columns[name]) == {titled[at]}:
+            unstated -= {name}
+    return replace(ledger, table=replace(table.with_words(columns), unstated=unstated))
+
+
+def _suggested_name(table: Table, column: str) -> str:
+    """Return the owner that a ledger's titles suggest for ``column``, spelt as the earlier ledgers do."""
+    if not table.titles.likely_owner or column != table.schema.name_of("entity"):
+        return ""
+    if column in table.unstated or not len(table):
+        return table.titles.likely_owner
+    return table.texts[column][0]

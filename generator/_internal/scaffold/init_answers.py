@@ -7,12 +7,12 @@ from collections.abc import Iterable
 from datetime import date
 
 from generator._internal.config.translations import USUAL_TITLE, in_english
+from generator._internal.formats.pinyin import typed
 from generator._internal.messages import WordedError, _
 from generator._internal.messages.languages import ENGLISH, SOURCE
 from generator._internal.messages.translate import LazyMessage
 from generator._internal.model.frozen import frozen
 from generator._internal.records.find_files import COUNTY, RESERVED_SLUGS
-from generator._internal.site.parts.pinyin import typed
 
 _DIGITS = 12
 FOLDER = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")

@@ -35,7 +35,7 @@ def public_correction(village_data: VillageData, correction: Correction) -> Corr
 def is_on_site(village_data: VillageData, path: str) -> bool:
     """Return whether the record at ``path`` exists and is not held back."""
     resources = village_data.checked_village.package.resources
-    return any(resource.path == path and not resource.is_held_back for resource in resources)
+    return any(resource.path == path and not resource.is_withheld for resource in resources)
 
 
 def _former_rows(

@@ -53,6 +53,10 @@ class Answers:
     - ``is_record`` is set for a committed file, which has no answers. Nobody reviews how such a file was
       read, so the reader guesses nothing and leaves valid cells unchanged.
     - ``titles`` are the titles that apply to the table. ``names`` are the sheet, file and folder names.
+    - ``book_titles`` are the titles that may name the owner or the account of the rows. ``village_name``
+      is not a part of such a name.
+    - ``layout_account`` is the account of a table that was split from a sheet of several accounts. It is ""
+      if the accounts were added up, and None if the layout says nothing.
     - ``confirmed`` is the clerk's mapping of headings and values. ``just_mapped`` are the headings that
       were mapped in this import.
     - ``openings`` returns the balances that the table may start from.
@@ -65,6 +69,9 @@ class Answers:
     directory: VillageNames | None = None
     titles: Sequence[str] = ()
     names: Sequence[str] = ()
+    book_titles: Sequence[str] = ()
+    village_name: str = ""
+    layout_account: str | None = None
     confirmed: ColumnMapping = field(default_factory=ColumnMapping)
     just_mapped: Collection[str] = ()
     spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)

@@ -39,9 +39,11 @@ from generator._internal.tables.layouts.short_days import complete_dates
 from generator._internal.tables.layouts.split_amounts import split_amounts
 from generator._internal.tables.rows.lookalike_rows import note_lookalikes
 from generator._internal.tables.rows.sheet_reader import read_rows_of
+from generator._internal.tables.schema_roles import is_ledger
 from generator._internal.tables.statements.statement_columns import is_free_statement, plan_statement
 from generator._internal.tables.statements.statement_rows import read_statement
 from generator._internal.tables.table_reading import TableReading
+from generator._internal.tables.titles.sheet_book import sheet_book
 
 # Each step takes a TableReading, normalises one way of writing cells, and yields its findings.
 CELL_STEPS = (complete_dates, normalise_signs, read_red_figures)
@@ -73,7 +75,11 @@ def read_table(
         plan_statement(BlockDraft(grid, table, vocabulary, reporter, plan, answers, span, *whole), adviser)
     else:
         plan = plan_columns(grid, table, vocabulary, span, answers, reporter, adviser)
-    constants = adviser.constants(plan)
+    constants = dict(adviser.constants(plan))
+    book = sheet_book(plan, answers, reporter)
+    constants |= {**book.by_titles, **book.by_layout}
+    if answers.is_record and book.likely_owner and is_ledger(schema):
+        constants[schema.name_of("entity") or ""] = book.likely_owner
     table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
     unit = settle_unit(grid, neighbours, table, plan, reporter, answers.names)
     options = ParseOptions(
@@ -91,7 +97,7 @@ def read_table(
     filled = without_ditto_marks(filled, table.rows, plan.blocks, keeps_text=answers.is_record)
     filled = without_account_numbers(filled, table.rows, plan.blocks)
     reading = TableReading(
-        grid, filled, table, titles, schema, time.period, span, plan, answers, reporter, options, unit
+        grid, filled, table, titles, schema, time.period, span, plan, answers, reporter, options, unit, book
     )
     if is_statement:
         read_statement(reading, vocabulary, constants)

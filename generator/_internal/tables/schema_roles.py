@@ -16,6 +16,11 @@ def is_ledger(schema: TableSchema) -> bool:
     return schema.rows.accounts is not None
 
 
+def reports_accounts(schema: TableSchema) -> bool:
+    """Return whether a table reports the village's money, as a ledger of its accounts or as a statement."""
+    return bool(schema.rows.statement) or (is_ledger(schema) and schema.name_of("account") is not None)
+
+
 def account_columns(schema: TableSchema) -> tuple[str, ...]:
     """Return the columns that identify an account in a ledger. Each account has its own running balance."""
     return schema.rows.accounts or ()

@@ -20,6 +20,7 @@ from generator._internal.tables.columns.sheet_units import SheetUnit
 from generator._internal.tables.heading.header_rows import HeadingLabel
 from generator._internal.tables.heading.split_tables import SheetTable, row_texts
 from generator._internal.tables.row_data.row_records import Record, TableRows
+from generator._internal.tables.titles.sheet_book import SheetBook
 
 
 @dataclass
@@ -41,6 +42,7 @@ class TableReading:
     reporter: FindingFactory
     options: ParseOptions
     unit: SheetUnit
+    book: SheetBook
     rows: TableRows = field(default_factory=TableRows)
 
     @property

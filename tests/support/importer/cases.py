@@ -823,7 +823,7 @@ BAD_PLACES = (
     bad(
         "another village than is asked for",
         lambda: xlsx(PLAIN),
-        ":sheet-village-conflict",
+        ":title-village",
         asked=lambda: asked_for(village="zhuyuan"),
     ),
     bad(

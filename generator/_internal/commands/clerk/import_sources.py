@@ -12,8 +12,8 @@ import click
 from generator._internal.commands.terminal import warn
 from generator._internal.config.county_config import mask_digits, printable
 from generator._internal.importer.folders.sort_files import FolderFile
-from generator._internal.importer.recognise.identity.other_books import VOID
 from generator._internal.messages import _, ngettext
+from generator._internal.tables.titles.other_books import VOID
 
 # Photographs and PDFs among the ledgers are mostly receipts, so they are read only when they are named.
 _IMPORTED_SUFFIXES = frozenset(

@@ -100,12 +100,12 @@ class Withdrawals:
         """Yield an undated removal with the last published rows of each record that is withheld now."""
         # The auditor's report does not run the checks, so the log is consulted too.
         lines = self._lines if is_held_back(self._logged) else []
-        if not lines and not any(resource.is_held_back for resource in self._package.resources):
+        if not lines and not any(resource.is_withheld for resource in self._package.resources):
             return
         aspects = {record: text for line in lines for record, text in line.shown.items()}
         for record, resource in self._present.items():
             versions = self._public.get(record)
-            is_withheld = resource.is_held_back or is_held_back(aspects.get(record, ""))
+            is_withheld = resource.is_withheld or is_held_back(aspects.get(record, ""))
             if is_withheld and versions and versions[-1].digest:
                 yield self._withheld(record, resource, versions[-1])
 

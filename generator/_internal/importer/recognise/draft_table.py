@@ -5,11 +5,10 @@ A cell's disposition is what became of it: imported, understood, left out or awa
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
-from generator._internal.formats.cells.book_names import name_in_titles, own_name
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary, heading_set
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -27,15 +26,8 @@ from generator._internal.importer.recognise.filling.fill_categories import Categ
 from generator._internal.importer.recognise.filling.fill_gaps import (
     Surroundings,
     fill_gaps,
-    value_from_titles,
 )
 from generator._internal.importer.recognise.filling.row_rates import settle_row_rates
-from generator._internal.importer.recognise.identity.other_books import (
-    VOID,
-    other_body,
-    other_book,
-    other_list,
-)
 from generator._internal.importer.recognise.identity.stated_scheme import titled_slug
 from generator._internal.importer.recognise.identity.table_period import (
     first_period,
@@ -70,15 +62,14 @@ from generator._internal.importer.recognise.table_identity import (
 )
 from generator._internal.importer.recognise.value_aliases import spellings_for, suggested_words
 from generator._internal.messages import _
-from generator._internal.messages.translate import translate_term, translated_as
-from generator._internal.model.book_kinds import OwnerKind, owner_kind
+from generator._internal.model.finding import Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.mapped_item import mapped_item
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.privacy.extractors.titles import titles_of
 from generator._internal.records.find_files import LEDGER
-from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.records.saved_table import period_of
 from generator._internal.tables.accounts.account_sheet import AccountSheet
 from generator._internal.tables.accounts.split_accounts import finish_account
 from generator._internal.tables.answers import Answers, Series, TableTime
@@ -91,8 +82,13 @@ from generator._internal.tables.read_table import read_table
 from generator._internal.tables.row_data.row_answers import RowAnswers
 from generator._internal.tables.row_data.row_records import Record, TableRows
 from generator._internal.tables.rows.stated_figures import opening_in
+from generator._internal.tables.titles.other_books import (
+    VOID,
+    other_ledger,
+    other_list,
+)
+from generator._internal.tables.titles.title_conflicts import title_findings, title_texts
 
-_NAMES_A_BOOK = lazy_regex("(?:单位|主体|账套|户名|组别|账户):")
 # Each takes an ItemReading, may change its records, and yields its findings.
 RECORD_STEPS = (
     ask_about_months,
@@ -128,6 +124,7 @@ def draft_table(
     name, slug = location
     labels = (grid.name, sheet.stem, *sheet.asked.folders)
     first = table if table.heading.row == tables[0].heading.row else tables[0]
+    _refuse_other_titles(sheet, first, grid, name)
     item, time, titles = _identify(sheet, table, first, grid, name)
     _refuse_other_tables(item, titles, labels, grid, sheet)
     village, village_error = _village_of_table(sheet, table, first, grid)
@@ -151,6 +148,7 @@ def draft_table(
     answers = answers_of(context, item, village, time, titles, given)
     row_answers = replace(answers.rows, proved_entries=part.proved_entries)
     answers = replace(answers, names=labels, closings=closings_for, rows=row_answers)
+    answers = replace(answers, book_titles=titles, layout_account=part.layout_account)
     vocabulary = Vocabulary(item.schema, answers.confirmed.columns, of_persons=item.is_private)
     reporter = FindingFactory(sheet.file, grid.name, context.hides, hides_all=item.is_private)
     parties: dict[int, int] = {}
@@ -162,7 +160,7 @@ def draft_table(
             raise village_error
         if village is not None and village.kind not in item.applies_to and not has_villages:
             raise UnidentifiedTableError("item-not-applicable", village=village.name, item=item.title)
-        return {**answers.confirmed.constants, **_book_of(part, plan, item, answers, reporter)}
+        return answers.confirmed.constants
 
     others = [other for other in tables if other.heading.row != table.heading.row]
     adviser = ColumnAdviser(finish_plan, batches)
@@ -194,7 +192,8 @@ def draft_table(
         defaults,
         answers.confirmed.constants,
         names_books,
-        village.name if village else "",
+        answers.village_name,
+        read.book.likely_owner,
     )
     table_rows.findings += settle_row_rates(reading)
     fill_gaps(table_rows, plan, item, surroundings, answers.spellings, heading, reporter)
@@ -262,16 +261,28 @@ def _row_batches(
     return with_persons_covered(batches, part, item, vocabulary, sheet.context.directory)
 
 
+def _refuse_other_titles(sheet: SheetContext, first: SheetTable, grid: Grid, name: str) -> None:
+    """Raise UnidentifiedTableError if a ledger's title contradicts the given village or the file's name."""
+    item = sheet.context.directory.items[name][-1]
+    if not item.is_ledger:
+        return
+    # A given period replaces the file's name, and a file of a longer period is split by its dates.
+    period = None if sheet.asked.period else period_of(sheet.file)
+    if period is not None and period.kind != item.period_kind:
+        period = None
+    titles = title_texts(grid, [first])
+    for finding in title_findings(titles, sheet.file, sheet.asked.village, period, must_reach_end=False):
+        raise UnidentifiedTableError(finding.code, **finding.facts)
+
+
 def _refuse_other_tables(
     item: DisclosureItem, titles: Sequence[str], labels: Sequence[str], grid: Grid, sheet: SheetContext
 ) -> None:
     """Raise UnidentifiedTableError for a table that is void, or only looks like a village's record."""
     if VOID in grid.name and not (sheet.asked.sheet or grid.is_text_file):
         raise UnidentifiedTableError("sheet-other-book", book=VOID)
-    if book := other_book(item, titles, labels):
-        raise UnidentifiedTableError("sheet-other-book", book=book)
-    if body := other_body(item, titles, labels):
-        raise UnidentifiedTableError("sheet-other-body", body=body)
+    if other := other_ledger(item.schema, Place(sheet.file), titles, labels):
+        raise UnidentifiedTableError(other.code, **other.facts)
     if item.pays_in_batches:
         titles = [_without_batches(text, grid) for text in titles]
         labels = [_without_batches(text, grid) for text in labels]
@@ -327,66 +338,6 @@ def _identify(
         assert time.period is not None
         raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
     return item, time, titles
-
-
-def _book_of(
-    part: AccountSheet, plan: ColumnPlan, item: DisclosureItem, answers: Answers, reporter: FindingFactory
-) -> dict[str, str]:
-    """Return a ledger's account and entity, and report in ``plan`` those taken from its titles and names."""
-    by_layout = {
-        column.name: part.account or column.default
-        for column in plan.added.values()
-        if column.role == "account" and (part.account or part.is_added_up)
-    }
-    texts = (*answers.titles, *answers.names)
-    book = {} if by_layout else _account_in_titles(plan, item, texts, answers.spellings)
-    book |= _own_names_in_titles(plan, answers, by_layout)
-    plan.findings += [
-        reporter.finding(
-            "sheet-column-filled",
-            None,
-            location,
-            under=name,
-            column=name,
-            source=_("Title"),
-            value=translated_as(word, translate_term(word)),
-        )
-        for name, word in book.items()
-        for location in [location for location, column in plan.added.items() if column.name == name][:1]
-    ]
-    return book | by_layout
-
-
-def _own_names_in_titles(plan: ColumnPlan, answers: Answers, settled: Container[str]) -> dict[str, str]:
-    """Return the group, or the particular account, that a sheet without that column is named after.
-
-    Other owners are filled in later, because a committee may post the cooperative's ledger as its own.
-    """
-    labelled = {name for values in plan.label_values.values() for name in values}
-    signed = [title for title in answers.titles[1:] if _NAMES_A_BOOK.search(normalise_label(title))]
-    texts = (*answers.titles[:1], *signed, *answers.names)
-    village = answers.village.name if answers.village else ""
-    found = {}
-    for column in plan.added.values():
-        if column.names_books and column.name not in labelled and column.name not in settled:
-            name = own_name(name_in_titles(column.role, texts, village), column)
-            if name and (column.role == "account" or owner_kind(name) is OwnerKind.GROUP):
-                found[column.name] = name
-    return found
-
-
-def _account_in_titles(
-    plan: ColumnPlan, item: DisclosureItem, texts: Sequence[str], spellings: Mapping[tuple[str, str], str]
-) -> dict[str, str]:
-    """Return the account named in the titles of a sheet without that column: 现金日记账 means cash.
-
-    This account overrides a constant that was saved for another sheet of the village.
-    """
-    account = next((column for column in plan.added.values() if column.role == "account"), None)
-    if account is not None and any(account.name in values for values in plan.label_values.values()):
-        return {}
-    word = value_from_titles(account, texts, spellings) if account is not None else ""
-    return {account.name: word} if account is not None and word else {}
 
 
 def _village_of_table(
@@ -464,6 +415,7 @@ def answers_of(
         is_record=False,
         item=item,
         village=village,
+        village_name=village.name if village else "",
         directory=context.directory,
         titles=titles,
         confirmed=confirmed,

@@ -4,10 +4,7 @@ from __future__ import annotations
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.model.item import DisclosureItem
-from generator._internal.system.lazy_regex import lazy_regex
-
-_SCHEME = "(?:补贴|补助|资金)(?:项目|名称|类型|种类)"
-SCHEME_LABEL = lazy_regex(f"(?:{_SCHEME}|[本此]表[为是系])$")
+from generator._internal.tables.titles.sheet_texts import SCHEME_LABEL
 
 
 def heads_schemes(label: str, item: DisclosureItem) -> bool:

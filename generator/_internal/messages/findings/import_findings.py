@@ -15,7 +15,7 @@ BOOKS: dict[str, Wording] = {
     ),
     "sheet-other-body": Wording(
         N_(
-            "The title says “{body}”, so this looks like another organisation's ledger. If imported, it would count as the village's income and expenses"
+            "The title says “{body}”, so this looks like another organisation's ledger, and not the village's"
         ),
         N_(
             "If this is not the village's ledger, do not submit it; if it is, name the village collective or the village committee in the title"

@@ -228,13 +228,16 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026-02.csv 第 5 行 | typed=8,000 | amount=8000",
     ),
     "title-village": Wording(
-        N_("The title names another village, but the file is in the folder of {village}"),
-        N_("Move the file to that village; if it does belong to {village}, correct the title"),
+        N_("The title names another village, but the table is filed under {village}"),
+        N_("File the table under that village; if it does belong to {village}, correct the title"),
         example="finance/2026-02.csv 第 1 行 | village=溪口村",
     ),
     "title-period": Wording(
         N_("The title says “{stated}”, but the file name says {period}"),
         N_("Check which period it is, and correct the file name or the title"),
+        at_desk=N_(
+            'Enter the period under "This table is". If you have already done so, click the cell that states the period and correct it'
+        ),
         example="finance/2026-02.csv 第 1 行 | period=2026年2月 | stated=2026年1月",
     ),
     "period-dates": Wording(

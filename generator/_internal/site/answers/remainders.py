@@ -69,7 +69,8 @@ def _term(village_data: VillageData, row: Row, columns: DueColumns) -> str:
 
 def with_remainders(village_data: VillageData, resource: Resource) -> Table:
     """Return a record's public table with those cells computed; a blank term is never taken for zero."""
-    table = village_data.tables[resource.path]
+    table = village_data.page_table(resource)
+    assert table is not None
     schema = table.schema
     remainders = (schema.name_of("balance"), *(schema.row.named("remaining") if schema.row else ()))
     public = {field.name for field in schema.fields if not field.privacy}

@@ -81,7 +81,7 @@ def publish_resource(village_data: VillageData, resource: Resource) -> ResourceF
 
     A list of persons gets only its totals and, once its names are hidden, its salted hash (commitment).
     """
-    table = village_data.tables.get(resource.path)
+    table = village_data.page_table(resource)
     folder = f"{village_data.url}data/"
     name = file_name(resource.item.name, resource.stem)
     if resource.item.is_private and not resource.is_held_back:

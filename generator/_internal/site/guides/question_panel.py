@@ -71,9 +71,9 @@ def period_asking(
         for reply in village_data.replies.get(resource.path, ())
     )
     panel = _panel(village_data, reference, title, replies)
-    if not keys:
+    table = village_data.page_table(resource)
+    if table is None or not keys:
         return panel
-    table = village_data.tables[resource.path]
     panel.is_ledger = resource.item.layout == "ledger" and table.schema.row is None
     if column := key_column(table, table.schema):
         return replace(panel, row=keys[-1], column=translate_term(column))

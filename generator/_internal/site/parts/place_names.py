@@ -7,10 +7,10 @@ from functools import lru_cache
 from itertools import product
 from typing import TYPE_CHECKING
 
+from generator._internal.formats.pinyin import spelling
 from generator._internal.messages import translate_term
 from generator._internal.model.village import Township, Village
 from generator._internal.site.parts.page_language import is_english_page
-from generator._internal.site.parts.pinyin import spelling
 
 if TYPE_CHECKING:
     from generator._internal.reports.village_summaries import VillageSummary

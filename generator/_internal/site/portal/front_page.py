@@ -9,6 +9,7 @@ from itertools import groupby
 from typing import Any
 
 from generator._internal.config.settings import Settings
+from generator._internal.formats.pinyin import letter_of, order_of, typed
 from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Page
@@ -19,7 +20,6 @@ from generator._internal.site.entitlement.headline_rates import leading_rates
 from generator._internal.site.parts.links import ListLink, MenuEntry
 from generator._internal.site.parts.page_language import is_in_page_language
 from generator._internal.site.parts.pagination import is_paged, township_titles, villages_of
-from generator._internal.site.parts.pinyin import letter_of, order_of, typed
 from generator._internal.site.parts.place_names import county_title, place_name
 from generator._internal.site.portal.village_news import latest_news, newest_lines, progress_note
 from generator._internal.site.portal.village_table import AccountCells, account_cells, village_table

@@ -9,11 +9,11 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.formats.cells.currencies import is_foreign_currency
+from generator._internal.formats.pinyin import typed
 from generator._internal.messages import _, ngettext
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.parts.number_text import day_beside, rounded_amount
-from generator._internal.site.parts.pinyin import typed
 from generator._internal.site.parts.place_names import place_name
 
 _MOST_UNFOLDED = 15

@@ -8,6 +8,7 @@ from functools import partial
 from typing import Any, TypeAlias
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.pinyin import order_of, spelling
 from generator._internal.messages import _
 from generator._internal.model.site import File, Page
 from generator._internal.model.village import Township
@@ -16,7 +17,6 @@ from generator._internal.site.cached_parts import CachedPageGroup, Remember, by_
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator._internal.site.parts.page_language import is_english_page
 from generator._internal.site.parts.pagination import is_paged, local_titles, township_titles, villages_of
-from generator._internal.site.parts.pinyin import order_of, spelling
 from generator._internal.site.parts.place_names import latin_name, place_name
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.village_names import NamesPart, names_digest, names_files, names_index

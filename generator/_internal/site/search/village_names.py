@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
+from generator._internal.formats.pinyin import letter_of, order_of, spelling
 from generator._internal.messages import _, pgettext
 from generator._internal.model.frozen import frozen
 from generator._internal.model.site import File, Page
@@ -13,7 +14,6 @@ from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.pagination import local_titles, part_url, parts_of, township_titles
-from generator._internal.site.parts.pinyin import letter_of, order_of, spelling
 from generator._internal.site.parts.place_names import place_name
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.village_search import compact, search_url

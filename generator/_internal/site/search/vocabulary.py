@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from generator._internal.formats.pinyin import common_characters
 from generator._internal.model.frozen import frozen
 from generator._internal.model.site import File
-from generator._internal.site.parts.pinyin import common_characters
 from generator._internal.site.parts.synonyms import synonym_lines
 from generator._internal.site.search.village_search import compact, search_url
 

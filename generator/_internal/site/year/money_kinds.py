@@ -23,6 +23,7 @@ from generator._internal.config.catalogue.chart import (
     read_title,
 )
 from generator._internal.formats.cells.units import money_factor
+from generator._internal.formats.pinyin import typed
 from generator._internal.messages import _, translate_term
 from generator._internal.model.english_names import choice_in_english
 from generator._internal.model.item import DisclosureItem
@@ -33,7 +34,6 @@ from generator._internal.records.standard_words import standard_word
 from generator._internal.site.answers.ledger_payments import file_of
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.ledger_summary import LedgerSummary, category_labels, category_name
-from generator._internal.site.parts.pinyin import typed
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_year import LedgerYear, ledger_years, span_of, year_url
 from generator._internal.subjects.finance.coverage import entries_outside

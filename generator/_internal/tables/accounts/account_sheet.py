@@ -34,6 +34,11 @@ class AccountSheet(NamedTuple):
     # The rows that another account proves to be entries.
     proved_entries: frozenset[int] = frozenset()
 
+    @property
+    def layout_account(self) -> str | None:
+        """Return what the layout says of the rows' account, in the form that ``Answers`` describes."""
+        return self.account if self.account or self.is_added_up else None
+
 
 def account_names(schema: TableSchema) -> list[str]:
     """Return the accounts that a ledger's schema allows, such as 现金 (cash) and 银行 (bank)."""

@@ -31,8 +31,7 @@ _DIRECTIONS = frozenset(("借", "贷", "平"))
 class NamedColumns:
     """The column ``Adviser`` for committed files. It never guesses, because nobody reviews the result."""
 
-    def __init__(self, village: Village | None, account: str = "") -> None:
-        self._account = account
+    def __init__(self, village: Village | None) -> None:
         self._village = village
 
     def choose(self, draft: BlockDraft) -> Collection[int]:
@@ -97,9 +96,8 @@ class NamedColumns:
                 return
 
     def constants(self, plan: ColumnPlan) -> Mapping[str, str]:
-        """Return the account that the file's layout gives these rows. The cells must state all else."""
-        names = [field.name for field in plan.added.values() if field.role == "account"]
-        return dict.fromkeys(names, self._account) if self._account else {}
+        """Return nothing, because a committed file has no answers for whole columns."""
+        return {}
 
 
 def _is_namesake(draft: BlockDraft, label: HeadingLabel, field: Field) -> bool:

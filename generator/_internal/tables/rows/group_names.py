@@ -18,7 +18,6 @@ from generator._internal.tables.cell_findings import CellFinding, FindingFactory
 _GROUP_NAME = lazy_regex(
     r"(?:第?[一二三四五六七八九十0-9]{1,3}|[\u3400-\u9fff]{1,4})(?:村民小组|居民小组|小组|组|社|队|屯|湾|院落)"
 )
-OF_A_GROUP = "组级集体"
 _ANY_GROUP = lazy_regex("第?[一二三四五六七八九十0-9]{1,3}(?:村民)?小?组")
 
 

@@ -11,7 +11,6 @@ from dataclasses import field
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.formats.cells.book_names import name_in_titles
 from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
 from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -36,11 +35,13 @@ from generator._internal.tables.cell_findings import FindingFactory
 from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.heading.header_rows import TableBlock
 from generator._internal.tables.layouts.ledger_order import put_in_order
+from generator._internal.tables.omitted_names import Evidence, FoundName, fitting_books, omitted_names
+from generator._internal.tables.row_data.book_balances import by_account
 from generator._internal.tables.row_data.row_records import Record, TableRows
-from generator._internal.tables.rows.group_names import OF_A_GROUP, group_in_titles
+from generator._internal.tables.rows.group_names import group_in_titles
 from generator._internal.tables.schema_roles import opening_words
+from generator._internal.tables.titles.sheet_book import Spellings, titled_name, values_by_spelling
 
-Spellings = Mapping[tuple[str, str], str]
 _TITLES = "标题:"
 _CASH = "现金"
 _PAID_IN_CASH = lazy_regex(r"\(现金\)|现金(?:支付|付|购|发放)")
@@ -54,7 +55,7 @@ class Surroundings:
     period's closing balances; ``opening`` is the balance brought forward in a title; ``earlier`` are the
     item's existing rows. ``usual`` is what the clerk answered for whole columns of earlier sheets, and
     ``given`` are the columns for which the clerk has supplied a value for this one. Unless the village
-    ``names_books``, a ledger need not say whose it is.
+    ``names_books``, a ledger need not say whose it is. ``likely_owner`` is that of its ``SheetBook``.
     """
 
     texts: tuple[str, ...] = ()
@@ -66,16 +67,7 @@ class Surroundings:
     given: Container[str] = ()
     names_books: bool = True
     village_name: str = ""
-
-
-def value_from_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
-    """Return the enum value in the first text that names any; "" for none or several."""
-    by_spelling = account_words(column, spellings)
-    for text in texts:
-        found = {by_spelling[name] for name in longest_names(text, by_spelling)}
-        if found:
-            return found.pop() if len(found) == 1 else ""
-    return ""
+    likely_owner: str = ""
 
 
 def fill_gaps(
@@ -175,7 +167,7 @@ class _Gaps:
             is_named = (
                 any(series[at] != column.default for series in self._possible_books())
                 or not self._is_empty(name)
-                or accounts_in_titles(self.around.texts, account_words(column, self.spellings))
+                or accounts_in_titles(self.around.texts, values_by_spelling(column, self.spellings))
             )
             if not is_named:
                 for record in self.reading.records:
@@ -195,7 +187,7 @@ class _Gaps:
     def apply_named_accounts(self, column: Field, plan: ColumnPlan) -> None:
         """Replace an account assumed from earlier months by those that the rows name; in doubt, by none."""
         name = column.name
-        words = account_words(column, self.spellings)
+        words = values_by_spelling(column, self.spellings)
         grid = self.around.sources.grid
         assumed = self.reading.records[0].cells[name]
         in_rows = accounts_in_rows(self.reading.records, grid, plan.blocks, words) if grid else []
@@ -246,37 +238,39 @@ class _Gaps:
 
     def fill_series(self) -> None:
         """Fill in the entity and the account, from the balance brought forward or from the titles."""
-        records = self.reading.records
         names = series_columns(self.item)
         empty = [name for name in names if name in self.missing and self._is_empty(name)]
-        if not empty:
-            return
-        stated = {name: {r.cells[name] for r in records} for name in names if name not in empty}
-        fitting = [
-            series
-            for series in self.around.closings
-            if all(stated.get(name, {word}) == {word} for name, word in zip(names, series, strict=True))
-        ]
-        distinct = {tuple(record.cells[name] for name in stated) for record in records}
-        if _count_openings(records, self.item) > len(distinct):
+        books = by_account(self.reading.records)
+        if not empty or _count_openings(self.reading.records, self.item) > len(books):
             return  # several accounts in one table: only a column or a label can tell them apart
-        opening = _opening_amount(records, self.item)
-        opening = self.around.opening if opening is None else opening
-        exact = [series for series in fitting if opening and self.around.closings[series] == opening]
-        if any(self._titled(self.missing[name]) == OF_A_GROUP for name in empty):
-            # The committee posts the collective's ledger under its own name, but never under a group's.
-            fitting = [series for series in fitting if _groups_in(series)]
-        if len(exact) == 1 or (len(fitting) == 1 and opening is None):
-            found = dict(zip(names, (exact or fitting)[0], strict=True))
-            for name in empty:
-                self._fill_from_balance(name, found[name])
-            return
+        titled = tuple(self._titled(self.missing[name]) if name in empty else "" for name in names)
+        found = {}
+        for book, records in books.items():
+            opening = _opening_amount(records, self.item)
+            if opening is None and len(books) == 1:
+                opening = self.around.opening
+            found[book] = omitted_names(book, opening, titled, self.around.closings)
+
         for name in empty:
-            choices = {series[names.index(name)] for series in self._possible_books()}
-            if word := self._titled(self.missing[name]):
-                self.fill(records, name, word, _("Title"))
-            elif len(distinct) > 1 and len(choices) == 1:
-                self._fill_from_balance(name, choices.pop())
+            at = names.index(name)
+            if not all(self._is_certain(book, at, own, len(books)) for book, own in found.items()):
+                continue
+            by_word: dict[FoundName, list[Record]] = {}
+            for book, records in books.items():
+                by_word.setdefault(found[book][at], []).extend(records)
+            for word, records in by_word.items():
+                self._fill_found(records, name, word)
+
+    def _is_certain(self, book: Series, at: int, found: Mapping[int, FoundName], book_count: int) -> bool:
+        """Return whether the name at position ``at`` of ``book`` can be filled in without asking."""
+        if at not in found:
+            return False
+        if found[at].evidence is not Evidence.EARLIER_BOOKS:
+            return True
+        if all(earlier[at] != found[at].name for earlier in self._possible_books()):
+            return False
+        # A sheet that fits an earlier book but opens with another balance is probably a book of its own.
+        return book_count > 1 or not fitting_books(book, list(self.around.closings))
 
     def fill_constant(self, column: Field) -> None:
         """Fill a missing column with one value, taken from the titles or from the earlier tables."""
@@ -302,22 +296,23 @@ class _Gaps:
             self.reporter.finding("sheet-column-filled", None, index, under=name, **facts)
         )
 
-    def _fill_from_balance(self, name: str, word: str) -> None:
-        """Fill a column from the previous period's account; report that unless the value is the default."""
-        if word != self.missing[name].default:
-            self.fill(self.reading.records, name, word, _("the previous period's balance"))
-            return
-        for record in self.reading.records:
-            record.cells[name] = word
+    def _fill_found(self, records: Sequence[Record], name: str, found: FoundName) -> None:
+        """Fill in an omitted name of a book, and report that unless the name is the default."""
+        if found.evidence is Evidence.TITLE:
+            self.fill(records, name, found.name, _("Title"))
+        elif found.name != self.missing[name].default:
+            self.fill(records, name, found.name, _("the previous period's balance"))
+        else:
+            for record in records:
+                record.cells[name] = found.name
 
     def _is_empty(self, name: str) -> bool:
         return not any(record.cells[name] for record in self.reading.records)
 
     def _titled(self, column: Field) -> str:
-        word = value_from_titles(column, self.around.texts, self.spellings)
-        around = self.around
-        name = name_in_titles(column.role, around.texts, around.village_name) if column.names_books else ""
-        return name if column.role == "entity" and word in ("", column.standard_name(name)) and name else word
+        if column.role == "entity" and self.item.is_ledger:
+            return self.around.likely_owner
+        return titled_name(column, self.around.texts, self.spellings, self.around.village_name)
 
 
 def _groups_in(names: Iterable[str]) -> set[str]:
@@ -336,12 +331,6 @@ def _opening_amount(records: Sequence[Record], item: DisclosureItem) -> Decimal 
     if openings[0].balance is None:
         return openings[0].income or None
     return openings[0].balance_before
-
-
-def account_words(column: Field, spellings: Mapping[tuple[str, str], str]) -> dict[str, str]:
-    """Return each value of ``column`` by every way of writing it."""
-    words = {normalise_label(str(word)): str(word) for word in column.constraints.get("enum", ())}
-    return words | {spelling: word for (name, spelling), word in spellings.items() if name == column.name}
 
 
 def is_one_book(reading: TableRows) -> bool:

@@ -19,13 +19,12 @@ from generator._internal.formats.cells.scheme_titles import OF_A_LIST, PAYMENT
 from generator._internal.formats.cells.title_dates import as_quoted, longest_names, written_time
 from generator._internal.importer.recognise.batch_words import BatchWords, batch_words, without_added_kinds
 from generator._internal.importer.recognise.identity.batch_address import with_summary_slug
-from generator._internal.importer.recognise.identity.other_books import VOID, other_body
 from generator._internal.importer.recognise.identity.path_parts import GROUP, PathPart, read_part
-from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where, texts_around
 from generator._internal.importer.recognise.identity.sheet_wording import with_checked_wording
 from generator._internal.importer.recognise.identity.split_batches import by_batch
 from generator._internal.importer.recognise.identity.stated_scheme import by_scheme
 from generator._internal.importer.recognise.identity.table_period import with_one_month
+from generator._internal.importer.recognise.identity.texts_around import texts_around
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field, has_group_book
 from generator._internal.importer.recognise.row_batches import OF_ANY_PERIOD, OF_PAID_PERIOD
@@ -39,6 +38,8 @@ from generator._internal.model.village import Village
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.titles.other_books import VOID, other_body
+from generator._internal.tables.titles.sheet_texts import SheetText, Where
 
 _SIGNER = lazy_regex(
     r"([\u4e00-\u9fff]{2,9}?(?:村|社区))(?:[村居]?民?委员?会|(?:股份)?经济合作社)?(?:\(.*\))?"
@@ -214,9 +215,9 @@ def _other_owner(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) 
         return
     belongs_to_group = any(map(has_group_book, sheet.drafts))
     for text in texts:
-        if text.is_of_owner or (text.where is Where.LINE and not text.label and text.value.endswith("章)")):
+        if text.is_signature:
             group = None if belongs_to_group else GROUP.search(text.value)
-            if body := other_body(draft.item, [text.value]) or (group and group[0]):
+            if body := other_body(text.value) or (group and group[0]):
                 yield sheet.finding("sheet-other-body", text, body=body)
 
 

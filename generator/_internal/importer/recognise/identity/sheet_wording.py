@@ -16,7 +16,6 @@ from generator._internal.formats.cells.quoting import is_long_number
 from generator._internal.importer.recognise.identity.batch_address import stored_slug
 from generator._internal.importer.recognise.identity.path_parts import GROUP, NUMERALS, read_part
 from generator._internal.importer.recognise.identity.recognise_item import headings_identify
-from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.table_identity import CountyIndex
@@ -24,6 +23,7 @@ from generator._internal.model.resource import RegisterKind
 from generator._internal.privacy.detectors.person_names import names_person
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
+from generator._internal.tables.titles.sheet_texts import SheetText, Where
 
 UNREAD = "sheet-words-unread"
 # A clerk answers with --map 标题:words=照收.

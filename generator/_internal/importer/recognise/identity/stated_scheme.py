@@ -12,7 +12,6 @@ from generator._internal.importer.account.cell_dispositions import CellSpan, Dis
 from generator._internal.importer.recognise.batch_words import batch_words
 from generator._internal.importer.recognise.identity.path_parts import read_part
 from generator._internal.importer.recognise.identity.scheme_names import name_in
-from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.messages import N_, _, translate_message
@@ -25,6 +24,7 @@ from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding, SkippedKind
 from generator._internal.tables.row_data.row_records import Record
+from generator._internal.tables.titles.sheet_texts import SheetText, Where
 
 UNKNOWN_SCHEME = "sheet-scheme-unknown"
 _CHINESE = lazy_regex(r"[\u4e00-\u9fff]")

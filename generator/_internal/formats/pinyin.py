@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from functools import cache
 from pathlib import Path
 
@@ -41,6 +42,12 @@ def spelling(name: str) -> str:
     A character without a reading is kept, in lower case.
     """
     return " ".join("/".join(_readings_or_itself(character)) for character in name if not character.isspace())
+
+
+def is_spelt_in(name: str, latin: str) -> bool:
+    """Return whether some reading of the Chinese ``name`` appears in ``latin``: 青石 in "Qingshi Village"."""
+    pattern = "".join(f"(?:{'|'.join(map(re.escape, _readings_or_itself(one)))})" for one in name)
+    return re.search(pattern, "".join(filter(str.isalpha, latin.lower()))) is not None
 
 
 def typed(name: str) -> str:

@@ -1,13 +1,14 @@
-"""Rejects sheets that have the columns of a ledger or payment list but record no payments."""
+"""Recognises tables that have the columns of a ledger or payment list but record no payments."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.model.item import DisclosureItem
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.schema_roles import reports_accounts
 
 # In the name of a sheet, file or folder that no longer counts.
 VOID = "作废"
@@ -30,6 +31,8 @@ _NOT_PAID = lazy_regex(
 _ORGANISATION = lazy_regex(
     "[村区][^0-9]{0,10}?(协会|理事会|基金会?|互助[会社]|专业合作社|公司|工会|妇联|[小中]学|幼儿园|卫生[室站]|食堂|[养敬]老院"
     "|[林茶]场|[水电]厂|祠堂|寺|庙|党费)"
+    # Places are named after temples and farms too, as in 高新区大庙村.
+    "(?!.{0,2}(?:[村镇乡组]|社区|街道))"
 )
 # Those that no village is named after, so that they count without a village's name before them.
 _ORGANISATION_ALONE = lazy_regex(
@@ -49,22 +52,39 @@ def other_list(item: DisclosureItem, titles: Sequence[str], names: Sequence[str]
     return next((match[0] for match in found if match), "")
 
 
-def other_body(item: DisclosureItem, titles: Sequence[str], names: Sequence[str] = ()) -> str:
-    """Return the organisation other than the village that a ledger's title or ``names`` name, or ""."""
-    if not item.has_check(RunningBalance) or item.schema.name_of("account") is None:
-        return ""
-    found = (_ORGANISATION.search(normalise_label(text)) for text in (*titles[:1], *names))
-    bare = (_ORGANISATION_ALONE.search(normalise_label(text)) for text in (*titles[:1], *names))
-    return next((match[1] for match in (*found, *bare) if match), "")
+def other_ledger(
+    schema: TableSchema,
+    place: Place,
+    titles: Sequence[str],
+    names: Sequence[str],
+    signers: Sequence[str] = (),
+) -> Finding | None:
+    """Return an error if a ledger or a statement is really a budget, another book or another body's.
+
+    ``names`` are those of its sheet, file and folders. ``signers`` are the owners that its notes name.
+    """
+    if not reports_accounts(schema):
+        return None
+    if book := _other_book(titles, names):
+        return Finding.of("sheet-other-book", place, book=book)
+    for text in (*titles[:1], *names, *signers):
+        if body := other_body(text):
+            return Finding.of("sheet-other-body", place, body=body)
+    return None
 
 
-def other_book(item: DisclosureItem, titles: Sequence[str], names: Sequence[str]) -> str:
-    """Return the words by which a sheet calls itself another book than the cash book ``item``, or "".
+def other_body(text: str) -> str:
+    """Return the kind of organisation other than the village that ``text`` names, or ""."""
+    label = normalise_label(text)
+    match = _ORGANISATION.search(label) or _ORGANISATION_ALONE.search(label)
+    return match[1] if match else ""
+
+
+def _other_book(titles: Sequence[str], names: Sequence[str]) -> str:
+    """Return the words by which a table calls itself something other than a cash book, or "".
 
     The ``names`` of sheet and file count only where the titles name no book, or they say 预算.
     """
-    if not item.has_check(RunningBalance) or item.schema.name_of("account") is None:
-        return ""
     for text in (*titles[:1], *names):
         if budget := _BUDGET.search(normalise_label(text)):
             return budget[1]

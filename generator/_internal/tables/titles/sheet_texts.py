@@ -1,17 +1,13 @@
-"""Collects the texts around a table that may name its village, period or subsidy."""
+"""Splits the titles and notes around a table into texts, each with its label, such as 单位 (body)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator
 from enum import Enum, auto
 
 from generator._internal.formats.cells.grid import Grid, Kind
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.recognise.import_context import SheetContext
-from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.scheme_labels import SCHEME_LABEL, heads_schemes
 from generator._internal.model.frozen import frozen
-from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.heading.row_kinds import RowKind, role_of
 from generator._internal.tables.heading.split_tables import SheetTable
@@ -20,8 +16,8 @@ _OWNER = "(?<!金额)(?<!计量)(?<!监督)(?<!代理)(?<!审核)单位(?:名称
 _TIME = "所属(?:期间?|月份|时间|季度|年度)|(?<!公[示开])期间|(?:发放|补贴)(?:月份|时段|季度)|期别"
 _OF_OWNER = lazy_regex(rf"(?:{_OWNER})(?:\(.*\))?$")
 _OF_TIME = lazy_regex(f"(?:{_TIME}|[本此]表[为是系])$")
-_OF_KIND = lazy_regex("(?i:项目?|名称|类[别型]?|内容|政策|事由|name|type|item|grant)$")
-_ENDS_IN_PAYMENT = lazy_regex("(?i:补[贴助偿奖]?|津贴|救助|奖励|..金|subsidy|grant|allowance)(?:[(].*)?$")
+_SCHEME = "(?:补贴|补助|资金)(?:项目|名称|类型|种类)"
+SCHEME_LABEL = lazy_regex(f"(?:{_SCHEME}|[本此]表[为是系])$")
 _LABEL = lazy_regex(r".*?[本此]表[为是系]|[^:]*:")
 _NEXT_LABEL = lazy_regex(r"(?<=[^\s:：])[\s,，;；]+(?=[^\s:：,，;；]{2,10}[:：])")
 _NOTE = lazy_regex("^(?:[备附]?注|(?:填表|编制)?说明)[0-9]*$")
@@ -73,6 +69,12 @@ class SheetText:
         return _OF_OWNER.search(self.label) is not None
 
     @property
+    def is_signature(self) -> bool:
+        """Return whether the text names the table's owner, by a label or as a seal below the table."""
+        is_seal = self.where is Where.LINE and not self.label and self.value.endswith("章)")
+        return self.is_of_owner or is_seal
+
+    @property
     def is_of_time(self) -> bool:
         """Return whether a time in this text is the table's; a bare date below is that of signing."""
         if self.label:
@@ -86,43 +88,21 @@ class SheetText:
         return self.where is Where.COLUMN or SCHEME_LABEL.search(self.label) is not None
 
 
-def texts_around(
-    drafts: Sequence[ParsedTable], grid: Grid, tables: Sequence[SheetTable], sheet: SheetContext
-) -> Iterator[list[SheetText]]:
-    """Yield the texts around each parsed table of a sheet, the nearest first."""
-    entries = {record.row for draft in drafts for record in draft.records}
-    names = [
-        *([] if grid.is_text_file else [SheetText(Where.TAB, normalise_label(grid.name))]),
-        *([] if sheet.name.period else [SheetText(Where.FILE, normalise_label(sheet.stem))]),
-        *(SheetText(Where.FOLDER, normalise_label(name)) for name in reversed(sheet.asked.folders)),
-    ]
-    lines = [list(_texts(grid, _other_rows(grid, table, entries), Where.LINE)) for table in tables]
-    for draft in drafts:
-        rows = [record.row for record in draft.records]
-        if not tables:  # it says 本期无
-            yield [
-                *_texts(grid, [0], Where.TITLE),
-                *_texts(grid, range(1, len(grid.rows)), Where.LINE),
-                *names,
-            ]
-            continue
-        number = next((n for n, table in enumerate(tables) if rows and rows[0] in table.rows), None)
-        if number is None and len(tables) > 1:
-            yield []
-            continue
-        table = tables[number or 0]
-        titles = _texts(grid, table.title_rows or tables[0].title_rows, Where.TITLE)
-        # Who signs below the last table signs for all.
-        last = [text for text in lines[-1] if table is not tables[-1] and not text.is_of_time]
-        yield [*titles, *lines[number or 0], *last, *_columns(grid, table, rows, draft.item), *names]
+def signers_of(grid: Grid, table: SheetTable, entries: Container[int]) -> list[str]:
+    """Return whom the titles and notes of a table name as its owner. ``entries`` are its rows of data."""
+    titles = texts_in(grid, table.title_rows, Where.TITLE)
+    notes = texts_in(grid, other_rows(grid, table, entries), Where.LINE)
+    return [text.value for text in (*titles, *notes) if text.is_signature]
 
 
-def _other_rows(grid: Grid, table: SheetTable, entries: set[int]) -> Iterator[int]:
+def other_rows(grid: Grid, table: SheetTable, entries: Container[int]) -> Iterator[int]:
+    """Return the rows of a table that are notes or signatures, and not among its ``entries``."""
     width = len(table.heading.labels)
     return (row for row in table.rows if row not in entries and role_of(grid.rows[row], width, ()) in _LINES)
 
 
-def _texts(grid: Grid, rows: Iterable[int], where: Where) -> Iterator[SheetText]:
+def texts_in(grid: Grid, rows: Iterable[int], where: Where) -> Iterator[SheetText]:
+    """Yield the texts in ``rows``. A cell with several labels gives several texts."""
     for row in rows:
         label = ""  # its value may be in the next cell
         for column, cell in enumerate(grid.rows[row]):
@@ -135,13 +115,3 @@ def _texts(grid: Grid, rows: Iterable[int], where: Where) -> Iterator[SheetText]
                     if value:
                         yield SheetText(where, value, label, row, column)
                         label = ""
-
-
-def _columns(grid: Grid, table: SheetTable, rows: Sequence[int], item: DisclosureItem) -> Iterator[SheetText]:
-    """Yield each value of a column that names what is paid, by its heading or else by its cells."""
-    headed = [heading for heading in table.heading.labels if heads_schemes(heading.text, item)]
-    for heading in headed or (table.heading.labels if item.open_schemes else ()):
-        label = heading.text
-        values = {normalise_label(grid.rows[row][heading.column].text): row for row in reversed(rows)}
-        if headed or (_OF_KIND.search(label) and all(map(_ENDS_IN_PAYMENT.search, values))):
-            yield from (SheetText(Where.COLUMN, v, label, row, heading.column) for v, row in values.items())

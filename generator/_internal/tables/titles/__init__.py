@@ -1,0 +1,1 @@
+"""Reads what the titles around a table say: what it is, whose it is, and which period it covers."""

@@ -1,0 +1,168 @@
+"""What the titles of a committed ledger say: what it is, and which book it belongs to."""
+
+from __future__ import annotations
+
+import hashlib
+from datetime import UTC, date, datetime
+from pathlib import Path
+
+import pytest
+
+from generator._internal.checks.arithmetic.balances import flows_of
+from generator._internal.model.publication_log import NAME, START, LogEntry, LogKind
+from generator._internal.model.resource import Resource
+from tests.support.pages.drawing import SmallCounty, page_at
+
+TODAY = date(2027, 1, 15)
+FOLDER = "content/yunxi/liuhe"
+HEADER = "日期,摘要,收入,支出\n"
+OCTOBER = HEADER + "2026-10-01,上月结转,5000,\n2026-10-08,鱼塘租金,800,\n2026-10-20,修水渠,,300\n"
+NOVEMBER = HEADER + "2026-11-05,电费,,120\n"
+BUDGET = "2026年10月财务收支预算表\n" + OCTOBER
+CASH_AND_BANK = (
+    "日期,账户,摘要,收入,支出,结余\n2026-10-01,现金,上月结转,,,900\n2026-10-01,银行,上月结转,,,7000\n"
+)
+
+
+def november_from(opening: int) -> str:
+    return f"{HEADER}2026-11-01,上月结转,{opening},\n2026-11-05,电费,,120\n"
+
+
+def county_with(root: Path, files: dict[str, str], published: tuple[str, ...] = ()) -> SmallCounty:
+    """Return a county with these ledgers, of which version 0.6 has ``published`` some."""
+    county = SmallCounty(root)
+    for name, text in files.items():
+        county.put(f"finance/{name}.csv", text)
+    if published:
+        digests = {
+            f"finance/{name}.csv": hashlib.sha256(files[name].encode()).hexdigest() for name in published
+        }
+        changes = {f"{FOLDER}/{path}": digest for path, digest in digests.items()}
+        shown = {FOLDER: {".": "reader=3", **dict.fromkeys(digests, "rules=a")}}
+        moment = datetime(2026, 12, 5, tzinfo=UTC)
+        entry = LogEntry(
+            1, START, LogKind.PUBLICATION, moment, moment.date(), "0.6.0", START, changes, shown=shown
+        )
+        county.write(NAME, entry.line() + b"\n")
+    return county
+
+
+def last_ledger(county: SmallCounty) -> Resource:
+    return county.book(TODAY).checked_village.package.of_item("finance")[-1]
+
+
+def closings(ledger: Resource) -> dict[str, int | None]:
+    assert not ledger.errors
+    return {"/".join(flow.series): flow.closing and int(flow.closing) for flow in flows_of(ledger)}
+
+
+@pytest.mark.parametrize(
+    ("title", "book"),
+    [
+        ("现金日记账", "集体/现金"),
+        ("二组2026年10月收支明细", "二组/未分账户"),
+        ("股份经济合作社专户收支明细", "股份经济合作社/专户"),
+        ("现金及银行存款收支明细", "集体/未分账户"),
+        ("收支明细\n含二组代管的款项", "集体/未分账户"),
+    ],
+)
+def test_a_title_names_the_book(tmp_path: Path, title: str, book: str):
+    county = county_with(tmp_path, {"2026-10": f"{title}\n{OCTOBER}"})
+
+    assert closings(last_ledger(county)) == {book: 5500}
+
+
+def test_the_name_of_the_file_outranks_a_title_that_was_copied(tmp_path: Path):
+    county = county_with(tmp_path, {"2026年10月银行": "现金日记账\n" + OCTOBER})
+
+    assert closings(last_ledger(county)) == {"集体/银行": 5500}
+
+
+@pytest.mark.parametrize("november", [NOVEMBER, november_from(5500)], ids=["no opening", "same balance"])
+def test_a_committee_may_post_the_ledger_of_the_cooperative(tmp_path: Path, november: str):
+    files = {"2026-10": "股份经济合作社收支明细\n" + OCTOBER, "2026-11": "村委会收支明细\n" + november}
+
+    assert closings(last_ledger(county_with(tmp_path, files))) == {"股份经济合作社/未分账户": 5380}
+
+
+def test_an_opening_balance_identifies_the_book_that_is_continued(tmp_path: Path):
+    county = county_with(tmp_path, {"2026-10": CASH_AND_BANK, "2026-11": november_from(7000)})
+
+    assert closings(last_ledger(county)) == {"集体/银行": 6880}
+
+
+def test_an_opening_balance_that_fits_no_book_is_a_question(tmp_path: Path):
+    county = county_with(tmp_path, {"2026-10": CASH_AND_BANK, "2026-11": november_from(4321)})
+
+    assert [one.code for one in last_ledger(county).errors] == ["book-unnamed"]
+
+
+def test_a_published_file_keeps_its_unnamed_book(tmp_path: Path):
+    county = county_with(tmp_path, {"2026-10": "村委会现金日记账\n" + OCTOBER}, ("2026-10",))
+
+    assert closings(last_ledger(county)) == {"集体/未分账户": 5500}
+
+
+@pytest.mark.parametrize("november", [NOVEMBER, november_from(5500)], ids=["no opening", "same balance"])
+def test_the_same_title_continues_a_published_book(tmp_path: Path, november: str):
+    files = {"2026-10": "村委会现金日记账\n" + OCTOBER, "2026-11": "村委会现金日记账\n" + november}
+
+    ledger = last_ledger(county_with(tmp_path, files, ("2026-10",)))
+
+    assert list(closings(ledger).values()) == [5380]
+    assert not [one for one in ledger.findings if one.code.startswith("balance")]
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "code"),
+    [
+        ("2026-10", BUDGET, "sheet-other-book"),
+        ("2026-10", "2026年10月用款计划\n日期,摘要,收入,拟支\n2026-10-08,修路,,300\n", "sheet-other-book"),
+        ("2026年10月收支预算", OCTOBER, "sheet-other-book"),
+        ("2026-10", "老年协会2026年10月收支明细\n" + OCTOBER, "sheet-other-body"),
+        ("2026-10", "收支明细\n单位：红白理事会\n" + OCTOBER, "sheet-other-body"),
+    ],
+    ids=["budget", "plan with other columns", "name of the file", "association", "labelled owner"],
+)
+def test_a_table_that_is_not_the_villages_ledger_is_refused(tmp_path: Path, name: str, text: str, code: str):
+    assert [one.code for one in last_ledger(county_with(tmp_path, {name: text})).errors] == [code]
+
+
+@pytest.mark.parametrize("title", ["高新区大庙镇收支明细", "收支明细\n代理单位：云溪会计服务公司"])
+def test_a_place_or_an_agent_is_not_another_body(tmp_path: Path, title: str):
+    assert not last_ledger(county_with(tmp_path, {"2026-10": f"{title}\n{OCTOBER}"})).errors
+
+
+@pytest.mark.parametrize(("place", "codes"), [("柳河村", []), ("石桥村", ["title-village"])])
+def test_a_village_that_is_named_in_pinyin_is_known_by_its_chinese_name(
+    tmp_path: Path, place: str, codes: list[str]
+):
+    county = county_with(tmp_path, {"2026-10": f"{place}收支明细\n{OCTOBER}"})
+    settings = tmp_path / FOLDER / "village.yaml"
+    settings.write_text(settings.read_text("utf-8").replace("柳河村", "Liuhe Village"), "utf-8")
+
+    assert [one.code for one in last_ledger(county).errors] == codes
+
+
+def test_a_budget_in_the_form_of_a_statement_is_refused(tmp_path: Path):
+    county = SmallCounty(tmp_path)
+    county.put(
+        "finance_summary/2026Q3.csv", "收支预算表\n类型,项目,金额\n收入,经营收入,800\n支出,办公费,300\n"
+    )
+
+    (statement,) = county.book(TODAY).checked_village.package.resources
+    assert [one.code for one in statement.errors] == ["sheet-other-book"]
+
+
+def test_a_published_budget_keeps_its_page_and_leaves_the_home_page(tmp_path: Path):
+    site = county_with(tmp_path, {"2026-10": BUDGET}, ("2026-10",)).site(TODAY)
+
+    page = page_at(site, "finance/2026-10/").content
+    assert "鱼塘租金" in page and "收支预算" in page and "不计入村里的结余和收支" in page
+    assert "5,500" not in page_at(site, "").content
+
+
+def test_no_later_balance_is_computed_from_a_published_budget(tmp_path: Path):
+    county = county_with(tmp_path, {"2026-10": BUDGET, "2026-11": NOVEMBER}, ("2026-10", "2026-11"))
+
+    assert closings(last_ledger(county)) == {"集体/未分账户": None}
