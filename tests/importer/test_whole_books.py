@@ -147,7 +147,8 @@ def test_a_title_that_contradicts_the_filing_gets_the_finding_of_a_commit(
 
 def test_a_balance_is_carried_across_an_empty_month_and_not_across_a_missing_one(root: Path):
     october = book("收支明细", f"{HEAD};10月8日,付电费,,200", 10)
-    assert stops(put(root, october)) == {"sheet-period-skipped"}
+    report = put(root, october, writes=False)
+    assert (stops(report), column(report, "结余")) == (set(), [""])
 
     with (root / SEPTEMBER.parents[1] / "publications.csv").open("a", encoding="utf-8") as register:
         register.write("财务收支,2026-09,1,本期无,报账员,村务监督委员会,,,,,\n")

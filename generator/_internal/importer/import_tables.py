@@ -20,6 +20,7 @@ from generator._internal.importer.import_run import ImportRun, start_import
 from generator._internal.importer.place_tables import place_tables
 from generator._internal.importer.prove.check_tables import check_tables, sound_by_village
 from generator._internal.importer.prove.given_figures import compare_given
+from generator._internal.importer.prove.skipped_periods import note_skipped_periods
 from generator._internal.importer.read.read_sources import read_sources
 from generator._internal.importer.recognise.bank_statements import without_statements
 from generator._internal.importer.recognise.join_tables import joined_tables
@@ -80,6 +81,7 @@ def import_tables(
     follow_corrections(report, run.stored_package, config, as_of, replaces=options.replaces)
     hold_refused_sheets(report, options)  # the step above may have held back more tables
 
+    note_skipped_periods(run)
     _add_party_files(run)
     report.confirmed = _confirmed_files(drafts, run)
     if options.keeps_packages:

@@ -89,6 +89,15 @@ def short_group_name(name: str) -> str:
     return match[1] if match and group_number(name) is None else ""
 
 
+def released_group_name(name: str) -> str:
+    """Return the name that version 0.6 took from a title with the owner ``name``."""
+    short_name = short_group_name(name)
+    # Version 0.6 found no group at all in a name such as 永和三组, so there is no short name to keep.
+    if not short_name or name.endswith(f"和{short_name}"):
+        return name
+    return short_name
+
+
 def owner_rank(name: str) -> tuple[bool, int]:
     """Return a sort key that puts the village's own bodies first, and then its groups by number."""
     return owner_kind(name) is OwnerKind.GROUP, group_number(name) or 0

@@ -19,7 +19,7 @@ PUNCTUATION = ("row-swallowed", "amount-split")
 # The codes of errors about what kind of table a file is. Any other finding may only follow from them.
 _OF_THE_LAYOUT = ("sheet-vouchers",)
 # The codes of errors with which a table can still be read. On a published table, they become notes.
-MISTAKES = (*PUNCTUATION, *_OF_THE_LAYOUT, "currency-other")
+MISTAKES = (*PUNCTUATION, *_OF_THE_LAYOUT, "currency-other", "months-missing", "sheet-opening-late")
 NOTE = "shown-error"
 _DOUBTFUL_TOTALS = ("total-suspected", "total-unlabelled")
 _ABOVE_A_LIMIT = ("columns-too-many", "rows-too-many", "file-too-large", "markup-too-much")

@@ -21,7 +21,7 @@ from generator._internal.model.book_kinds import (
     account_kind,
     group_number,
     owner_kind,
-    short_group_name,
+    released_group_name,
 )
 from generator._internal.model.item import FORMATS, TABLE_FORMATS
 from generator._internal.model.period import read_stem, stem_of
@@ -105,7 +105,7 @@ def book_in_name(path: str, village: str = "") -> Mapping[str, str]:
     """
     folder, _slash, name = path.rpartition("/")
     # Only a group's name can depend on the village. Other names are cached once for all villages.
-    village = village if "组" in name else ""
+    village = village if owner_kind(name) is OwnerKind.GROUP else ""
     return _read_book(name, village) if folder.rpartition("/")[2] == _LEDGER_FOLDER else {}
 
 
@@ -124,12 +124,9 @@ def _read_book(name: str, village: str) -> Mapping[str, str]:
 
 def with_short_group(names: Mapping[str, str]) -> Mapping[str, str]:
     """Return the result of ``book_in_name`` as version 0.6 read it, which knew 东三组 only as 三组."""
-    whole_name = names.get("entity", "")
-    short_name = short_group_name(whole_name)
-    # Version 0.6 found no group at all in a name such as 永和三组, so there is no short name to keep.
-    if not short_name or whole_name.endswith(f"和{short_name}"):
+    if "entity" not in names:
         return names
-    return {**names, "entity": short_name}
+    return {**names, "entity": released_group_name(names["entity"])}
 
 
 def book_path(path: str) -> str:

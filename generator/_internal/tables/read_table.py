@@ -25,6 +25,7 @@ from generator._internal.tables.columns.section_labels import with_label_values
 from generator._internal.tables.columns.sheet_units import settle_unit
 from generator._internal.tables.heading.split_tables import SheetTable, is_export
 from generator._internal.tables.layouts.account_titles import read_account_titles
+from generator._internal.tables.layouts.bare_days import ask_for_months
 from generator._internal.tables.layouts.ditto_marks import without_ditto_marks
 from generator._internal.tables.layouts.english_words import (
     chinese_labels,
@@ -46,7 +47,7 @@ from generator._internal.tables.table_reading import TableReading
 from generator._internal.tables.titles.sheet_book import sheet_book
 
 # Each step takes a TableReading, normalises one way of writing cells, and yields its findings.
-CELL_STEPS = (complete_dates, normalise_signs, read_red_figures)
+CELL_STEPS = (ask_for_months, complete_dates, normalise_signs, read_red_figures)
 
 
 def read_table(

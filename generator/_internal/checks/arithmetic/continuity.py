@@ -29,14 +29,14 @@ from generator._internal.checks.check import Check
 from generator._internal.checks.check_context import Rows
 from generator._internal.checks.figures import money, series_prefix
 from generator._internal.checks.options import Columns, NumberColumn, OptionError
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import CADENCE_KINDS, DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.subjects.finance.balances import Flow
+from generator._internal.subjects.finance.balances import Flow, unit_of
 
 # The periods declared to have nothing to report, each with the file slug it applies to; "" means all.
 Nil = Container[tuple[Period, str]]
@@ -244,7 +244,7 @@ def _new_accounts(
             yield _opening_finding("balance-renamed", table, flow, renamed[account])
         elif balances_known and opened.get(account):
             if not (flow.is_declared or table.table.states_opening):
-                yield _opening_finding("opening-undeclared", table, flow)
+                yield _opening_finding("opening-undeclared", table, flow, unit=translate_term(unit_of(table)))
             elif before is not None and flow.opening_line in carried[table.path]:
                 yield _opening_finding("balance-unknown", table, flow, period=before.title)
 

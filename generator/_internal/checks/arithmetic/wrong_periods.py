@@ -12,11 +12,12 @@ from pathlib import PurePosixPath
 from generator._internal.checks.arithmetic.balances import known_flows
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import mask_digits, printable
+from generator._internal.messages import translate_term
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period, stem_of
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.subjects.finance.balances import Flow
+from generator._internal.subjects.finance.balances import Flow, unit_of
 
 # A month's ledger may include a few vouchers of the month before, so its dates can span this many days.
 _LONGEST_MONTH = 45
@@ -60,6 +61,7 @@ def continues_a_later_period(ledger: Resource, ledgers: Sequence[Resource]) -> I
                 "period-early",
                 Place(ledger.path),
                 opening=money(opening),
+                unit=translate_term(unit_of(ledger)),
                 later=other.period.title,
                 meant=meant.title,
                 command=_rename(ledger, meant, ledgers),
@@ -84,7 +86,8 @@ def continues_the_same_period(ledger: Resource, ledgers: Sequence[Resource]) -> 
         if not flow.opening or any(_ends_at_opening(one, flow) for one in previous):
             continue
         if any(_ends_at_opening(one, flow) and _precedes(one, ledger) for one in others):
-            yield Finding.of("period-split", Place(ledger.path), opening=money(flow.opening))
+            unit = translate_term(unit_of(ledger))
+            yield Finding.of("period-split", Place(ledger.path), opening=money(flow.opening), unit=unit)
 
 
 def _ends_at_opening(ledger: Resource, later: Flow) -> bool:

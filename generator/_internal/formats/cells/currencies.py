@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import unicodedata
+from collections.abc import Collection
 from functools import lru_cache
 
 from generator._internal.formats.cells.units import FOREIGN_MONEY, money_factor
@@ -59,6 +60,11 @@ def currency_code(sign: str) -> str:
         return sign
     names = (*Locale("en").currency_symbols.items(), *Locale("zh").currencies.items())
     return next((str(code) for code, name in names if name == sign), "")
+
+
+def are_currencies(texts: Collection[str]) -> bool:
+    """Return whether there are any ``texts``, and each is only a currency's sign, code or name."""
+    return bool(texts) and all(text and _is_currency(text) for text in texts)
 
 
 def is_foreign_currency(unit: str) -> bool:

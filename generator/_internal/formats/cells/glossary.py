@@ -5,8 +5,14 @@ from __future__ import annotations
 from collections.abc import Container, Iterable
 
 from generator._internal.formats.cells.date_parser import MONTH_NAME
-from generator._internal.formats.cells.normalise_label import folded
-from generator._internal.formats.cells.row_words import balance_role, proposed_role
+from generator._internal.formats.cells.normalise_label import folded, normalise_label
+from generator._internal.formats.cells.row_words import (
+    balance_role,
+    names_only_a_balance,
+    names_only_a_sum,
+    proposed_role,
+)
+from generator._internal.formats.cells.simplified import simplified
 from generator._internal.formats.cells.units import MEASURES, money_factor, split_scale
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -19,6 +25,14 @@ _CIRCUMSTANCE = lazy_regex(
     r"|'s\b|[(),:–—]| - "
 )
 _LAST_WORD = lazy_regex(r"(.+?)(?:\s*[(\[（](.+)[)\]）]|(?:[ _]in)?[ _/]([A-Za-z]+))")
+
+
+def _simplified_label(text: str) -> str:
+    """Return the label of a sum or a balance in simplified characters, and any other text as it is."""
+    if text.isascii() or len(text) > _LONGEST or (word := simplified(text)) == text:
+        return text
+    label = normalise_label(word)
+    return word if names_only_a_sum(label) or names_only_a_balance(label) else text
 
 
 class Glossary:
@@ -54,7 +68,7 @@ class Glossary:
     def label(self, text: str) -> str:
         """Return the Chinese for a cell that only names a side, a sum or a balance; any other as it is."""
         if not self._may_know(text):
-            return text
+            return _simplified_label(text)
         if word := self._words.get(folded(text)):
             return word
         name, colon, figure = text.partition(":")

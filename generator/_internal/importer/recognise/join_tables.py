@@ -19,7 +19,6 @@ from generator._internal.importer.recognise.bank_statements import may_count_twi
 from generator._internal.importer.recognise.last_balances import (
     Closings,
     closings_of,
-    period_before,
     series_columns,
 )
 from generator._internal.importer.recognise.number_records import renumbered
@@ -215,15 +214,20 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
         states_balance or draft.claims or last or latest(draft.village, item, draft.period)
     ):
         return draft
+    is_after_gap = False
     for series, records in accounts.items():
         opening = _opening_of(draft, records[0], last.get(series), is_only_account=len(accounts) == 1)
-        if not fill_balances(records, schema, opening):
-            place = Place(file, None, balance.name)
-            finding = Finding.of("sheet-opening-unknown", place, column=balance.name)
-            if not last and series in latest(draft.village, item, draft.period):
-                finding = Finding.of("sheet-period-skipped", place, period=period_before(draft.period).title)
-            heading = str(draft.added[0].heading + 1) if draft.added else ""
-            return replace(draft, findings=(*draft.findings, CellFinding(finding, draft.sheet, heading)))
+        if fill_balances(records, schema, opening):
+            continue
+        if item.is_ledger and not last and series in latest(draft.village, item, draft.period):
+            # The checks warn about the missing period, as they do for a committed file.
+            is_after_gap = True
+            continue
+        finding = Finding.of("sheet-opening-unknown", Place(file, None, balance.name), column=balance.name)
+        heading = str(draft.added[0].heading + 1) if draft.added else ""
+        return replace(draft, findings=(*draft.findings, CellFinding(finding, draft.sheet, heading)))
+    if is_after_gap:
+        return draft
     finding = Finding.of("sheet-balance-reckoned", Place(file, None, balance.name), column=balance.name)
     return replace(draft, findings=(*draft.findings, CellFinding(finding, draft.sheet)))
 

@@ -14,14 +14,14 @@ from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import AssumedDirection, ParsedTable
 from generator._internal.importer.recognise.sheet_proposals import SheetProposals
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.item import DisclosureItem
+from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.mapped_item import mapped_schema
 from generator._internal.model.village import Village
 from generator._internal.records.mapping_file import merged, target_names
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.columns.mapped_direction import direction_of
 from generator._internal.tables.columns.mapped_headings import heads_people, mapping_for, top_rows
-from generator._internal.tables.proposals.column_kinds import ledger_columns
+from generator._internal.tables.proposals.column_kinds import ColumnKind, ledger_columns
 from generator._internal.tables.proposals.propose_mappings import (
     Proposal,
     is_mapping_question,
@@ -95,6 +95,8 @@ def read_mapped(
             proposals = propose(ColumnMapping())  # a new answer overrides the saved one
         if to_save := choice.accepted(proposals):
             found = attempt(to_save)
+        elif questions and not proposals and not _has_dates(grid, schema):
+            found.drafts[:] = map(_asking_only_for_dates, found.drafts)
         elif questions or (proposals and (choice.number or _errors(found))):
             if not is_one_stray_column([one.finding for one in questions], proposals):
                 # Most other errors follow from the unknown columns, and go away with them.
@@ -113,6 +115,23 @@ def read_mapped(
     result.findings += found.findings
     result.skipped += found.skipped
     result.dispositions += found.dispositions
+
+
+def _has_dates(grid: Grid, schema: TableSchema) -> bool:
+    return any(column.kind is ColumnKind.DATES for column in ledger_columns(grid, schema))
+
+
+def _asking_only_for_dates(draft: ParsedTable) -> ParsedTable:
+    """Return a ledger that has no dates with only that error. Proposals need the dates."""
+    day = draft.item.schema.name_of("date")
+    errors = [one for one in draft.findings if one.finding.is_error]
+    missing = (one for one in errors if one.finding.code == "sheet-column-missing")
+    question = next((one for one in missing if one.finding.place.column == day), None)
+    if question is None:
+        return draft
+    later = frozenset(one.identity for one in errors if one is not question)
+    findings = (replace(one, answers=later) if one is question else one for one in draft.findings)
+    return replace(draft, findings=tuple(findings))
 
 
 def _with_imported_totals(proposal: Proposal, found: RecognisedWorkbook) -> Proposal:

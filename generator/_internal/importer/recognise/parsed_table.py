@@ -34,6 +34,7 @@ from generator._internal.tables.columns.added_columns import AddedColumns
 from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.columns.sheet_units import unit_in_headings
 from generator._internal.tables.heading.footers import Footer
+from generator._internal.tables.layouts.bare_days import MONTHS_MISSING
 from generator._internal.tables.row_data.claim import Claim
 from generator._internal.tables.row_data.contract_terms import WORDS
 from generator._internal.tables.row_data.row_records import Record, TableRows
@@ -308,6 +309,8 @@ def _period(
     kind = origin.item.period_kind
     assert column is not None  # the caller has refused tables without a time and without dates
     assert kind is not None
+    if any(one.finding.code == MONTHS_MISSING for one in plan.findings):
+        return None  # the record has only a temporary date
     text = record.cells.get(column.name, "")
     index = next((c.index for c in plan.blocks[record.block].columns if c.field is column), None)
     if not text and not record.month:

@@ -51,7 +51,7 @@ from generator._internal.tables.cell_findings import CellFinding
 
 _NO_SALT = "0" * 64
 # Errors only in a draft, where one word fixes them; published tables are not held back for them.
-_ERRORS_IN_DRAFTS = frozenset({"category-side", "balance-gap"})
+_ERRORS_IN_DRAFTS = frozenset({"category-side"})
 
 
 @frozen
@@ -148,7 +148,7 @@ def check_drafts(
     checked = {r.path: r for r in check_village(whole, config, as_of).package.resources}
     found = []
     for draft, target in drafts:
-        strict = (_strict(finding, draft) for finding in checked[target.display_path].findings)
+        strict = map(_strict, checked[target.display_path].findings)
         findings = sorted(strict, key=lambda f: f.place.sort_key)
         overlap = overlap_finding(checked[target.display_path], resources)
         if overlap and target.display_path not in old:
@@ -213,9 +213,7 @@ def _computed_cells(draft: ParsedTable) -> set[tuple[str, int]]:
     return {(column, row) for row, record in enumerate(draft.records) if column and not record.has_balance}
 
 
-def _strict(finding: Finding, draft: ParsedTable) -> Finding:
-    if finding.code == "balance-gap" and draft.split_from is not None:
-        return finding  # a sheet of several months may have no entries in one of them
+def _strict(finding: Finding) -> Finding:
     return replace(finding, severity=Severity.ERROR) if finding.code in _ERRORS_IN_DRAFTS else finding
 
 

@@ -12,7 +12,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period
 from generator._internal.records.standing_files import stored_file
 
-WAITING = "sheet-period-skipped"
+WAITING = "sheet-period-waiting"
 
 
 def hold_borrowed_openings(report: ImportReport) -> None:

@@ -92,11 +92,11 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
     ),
     "opening-undeclared": Wording(
         N_(
-            "{series}this account first appears with a balance of {opening} yuan, but has no opening balance row"
+            "{series}this account first appears with a balance of {opening} {unit}, but has no opening balance row"
         ),
         N_("Give the opening balance in the first row, leaving income and expense empty"),
         "warning",
-        example="finance/2026-02.csv 第 7 行「结余」 | opening=500.00 | series=村委会 现金：",
+        example="finance/2026-02.csv 第 7 行「结余」 | opening=500.00 | series=村委会 现金： | unit=元",
     ),
     "category-side": Wording(
         N_('{column} {amount} has the category "{category}"'),

@@ -32,7 +32,7 @@ BOOKS: dict[str, Wording] = {
     "sheet-account-twice": Wording(
         N_("“{account}” has two ledgers for {period}: this one and {other}"),
         N_(
-            "If they are separate passbooks, give each its own name in an “account” column. If they belong to two entities, add a “主体” (entity) column to each. If one is a duplicate, keep only one"
+            "If they are separate passbooks, give each its own name in an “account” column. If they belong to two entities, add an “entity” column to each. If one is a duplicate, keep only one"
         ),
         example="账.xlsx | account=村集体 银行 | other=账.xlsx 基本户 | period=2026年3月",
     ),
@@ -174,11 +174,17 @@ BOOKS: dict[str, Wording] = {
         example="11月.xlsx | period=2026年第四季度 | stated=「11月」",
     ),
     "sheet-period-skipped": Wording(
-        N_("There is no ledger for {period} yet, so the balance to bring forward is unknown"),
+        N_("There is no ledger for {period} yet, so this one does not continue the previous ledger"),
         N_(
-            "First submit the ledger for {period}, or register “Nothing this period” if there were no transactions. Alternatively, add an “Opening balance” row above the first entry"
+            "Submit the ledger for {period} too, or register “Nothing this period” if there were no transactions"
         ),
-        example="账.xlsx 第 2 行「结余」 | period=2026年2月",
+        "warning",
+        example="账.xlsx | period=2026年2月",
+    ),
+    "sheet-period-waiting": Wording(
+        N_("The ledger for {period} in this import was not written, and this one continues its balance"),
+        N_("Resolve what is reported about {period}, then import both again"),
+        example="账.xlsx | period=2026年2月",
     ),
     "sheet-minus-dropped": Wording(
         N_("All expenses are negative and none is marked as a reversal, so they were read as payments"),
@@ -210,7 +216,7 @@ BOOKS: dict[str, Wording] = {
             "If the money was not paid, delete this row and correct the total; if it was, mark the row as a record, or correct this cell"
         ),
         in_sheet=N_(
-            "If no money was received or paid, delete the row and update the total; otherwise, correct this cell, for example to “付电费”"
+            "If no money was received or paid, delete the row and update the total; otherwise, correct this cell, for example to “Paid for electricity”"
         ),
         example="账.xlsx 第 4 行 | cell=Sheet1:B4 | state=此笔作废",
     ),
@@ -244,6 +250,15 @@ BOOKS: dict[str, Wording] = {
             "Enter the amount under “income” or “balance”, as a negative number for a deficit or a positive number for a surplus. Label it only “Opening balance”"
         ),
         example="账.xlsx Sheet1 D3 | amount=3200.00",
+    ),
+    "sheet-opening-late": Wording(
+        N_(
+            "This opening balance is dated {day}, but the entries begin on {first}. It is unclear whether it already includes the earlier entries"
+        ),
+        N_(
+            "If this is the balance before all entries, date it {first} or earlier. Otherwise, replace it with the balance before the first entry"
+        ),
+        example="账.xlsx 第 4 行 | day=2026-03-12 | first=2026-03-02",
     ),
     "sheet-opening-earlier": Wording(
         N_("{amount} looks like an earlier balance, not the balance just before the first entry"),
@@ -343,7 +358,7 @@ BOOKS: dict[str, Wording] = {
     ),
     "sheet-figure-unread": Wording(
         N_("The balance or total in this cell could not be read in full"),
-        N_("Write it as one number, for example “上月结余：32000.00元”"),
+        N_("Write it as one number, for example “Opening balance: 32000.00”"),
         example="账.xlsx Sheet1 A2",
     ),
     "sheet-transfer-alone": Wording(
@@ -619,7 +634,7 @@ PROOFS: dict[str, Wording] = {
             "If this is the opening balance, add --row {cell}=opening. If it is unrelated to this table, add --row {cell}=skip. If it is the closing balance or a total, check the rows"
         ),
         at_desk=N_("Choose what this row is; if it is this period's balance or total, check the rows too"),
-        in_sheet=N_("Add a label next to it, such as “上月结余”; delete it if it is unrelated"),
+        in_sheet=N_("Add a label next to it, such as “Opening balance”; delete it if it is unrelated"),
         example="表.xlsx Sheet1 B2 | cell=Sheet1:B2",
     ),
     "sheet-row-answer": Wording(
@@ -665,7 +680,7 @@ PROOFS: dict[str, Wording] = {
             "For the village's own ledger, add --map {debit}=income --map {credit}=expense; for a bank statement, add --map {debit}=expense --map {credit}=income"
         ),
         at_desk=N_("Choose the type of table; your choice is remembered for next month"),
-        in_sheet=N_("Change the headings to “收入” and “支出”"),
+        in_sheet=N_("Change the headings to “income” and “expense”"),
         example="表.xlsx Sheet1 C2 | debit=借方 | credit=贷方",
     ),
     "sheet-units-differ": Wording(
@@ -1229,7 +1244,7 @@ SHEETS: dict[str, Wording] = {
     ),
     "sheet-date": Wording(
         N_("“{value}” is not a date"),
-        N_("Use a format such as 2026-03-05 or “2026年3月5日”"),
+        N_("Use a format such as 2026-03-05"),
         example="表.xlsx「日期」 | value=三月",
     ),
     "sheet-date-year": Wording(

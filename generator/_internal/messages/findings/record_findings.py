@@ -255,7 +255,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "period-early": Wording(
         N_(
-            "The opening balance of {opening} yuan is the closing balance of {later}; this looks like the ledger for {meant}"
+            "The opening balance of {opening} {unit} is the closing balance of {later}; this looks like the ledger for {meant}"
         ),
         N_(
             "If this really is an earlier ledger, submit it together with the next period; if it is the ledger for {meant}, fix its dates and rename it: {command}"
@@ -266,16 +266,16 @@ RECORDS: dict[str, Wording] = {
         in_sheet=N_(
             "If this really is an earlier ledger, submit it together with the next period; if it is the ledger for {meant}, fix its title and dates"
         ),
-        example="finance/2026-01.csv | opening=56,800.00 | later=2026年12月 | meant=2027年1月 | command=git mv ……",
+        example="finance/2026-01.csv | opening=56,800.00 | later=2026年12月 | meant=2027年1月 | unit=元 | command=git mv ……",
     ),
     "period-split": Wording(
         N_(
-            "The opening balance of {opening} yuan is the closing balance of another table for this period. Adding their balances counts this money twice"
+            "The opening balance of {opening} {unit} is the closing balance of another table for this period. Adding their balances counts this money twice"
         ),
         N_(
             "If they are one ledger, merge them into one table. If they are separate ledgers, give each its own account or entity"
         ),
-        example="finance/2026-02--2.csv | opening=29,300.00",
+        example="finance/2026-02--2.csv | opening=29,300.00 | unit=元",
     ),
     "unit-doubt": Wording(
         N_(
@@ -327,6 +327,11 @@ RECORDS: dict[str, Wording] = {
         ),
         at_desk=N_("Write each entry's full date"),
         example="finance/2026-02.csv 第 2 行「日期」",
+    ),
+    "months-missing": Wording(
+        N_("This table covers several months, but its entries state only a day"),
+        N_("Write the month in each date, as in 2026-03-05, or use one table for each month"),
+        example="finance/2026Q1.csv 第 2 行「日期」",
     ),
     "mapping-proposed": Wording(
         N_("A way to read these columns is proposed, and needs your confirmation"),

@@ -40,6 +40,7 @@ class ColumnPlan:
     - ``label_values`` are field values from section headings, by row and the block's first column.
     - ``villages`` are village names from section headings, by row.
     - ``serial`` is the field for row numbers. ``numbered`` is that field if its values must be generated.
+    - ``currencies`` are the rows and cells of a column that states each row's currency.
     - ``around`` are the sheet and file names.
     - ``headings`` gives the field of every heading, or "" if the column has no field of its own.
     - ``signed_amount`` is a single amount column in which only convention says that a minus is money out.
@@ -54,6 +55,7 @@ class ColumnPlan:
     numbered: Field | None = None
     stated: dict[str, str] = field(default_factory=dict)
     added: dict[int, Field] = field(default_factory=dict)
+    currencies: list[tuple[int, str]] = field(default_factory=list)
     around: tuple[str, ...] = ()
     cells: dict[tuple[int, int], Cell] = field(default_factory=dict)
     passed: set[int] = field(default_factory=set)

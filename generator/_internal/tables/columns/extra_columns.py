@@ -27,7 +27,7 @@ from generator._internal.formats.cells.party_headings import (
     party_headed,
 )
 from generator._internal.formats.cells.units import FOREIGN_MONEY, measure_in, money_factor
-from generator._internal.messages import _
+from generator._internal.messages import _, pgettext
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.tables.account_words import spelt_category
@@ -159,5 +159,5 @@ def _bearing(name: str, texts: Sequence[str], schema: TableSchema) -> str:
     for word in words:
         is_other_measure = counted and word not in counted and measure_in(f"1{word}")
         if is_other_measure or money_factor(word) not in (None, 1) or FOREIGN_MONEY.fullmatch(word):
-            return _("Office")
+            return pgettext("what a column holds", "Units")
     return ""

@@ -28,6 +28,8 @@ from generator._internal.tables.columns.column_contents import (
     is_foot_row,
 )
 from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
+from generator._internal.tables.columns.currency_column import take_currencies
+from generator._internal.tables.columns.own_references import take_references
 from generator._internal.tables.columns.section_labels import join_sides, read_sections
 from generator._internal.tables.columns.side_by_side import blocks_of
 from generator._internal.tables.columns.single_amount import place_amount
@@ -101,6 +103,8 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
     draft.columns = [c for c in draft.columns if not c.shared or c.field.name not in unshared]
     split_date = _with_year(draft, split_date)
     _join_voucher_number(draft)
+    take_references(draft)
+    take_currencies(draft)
     sides = None
     if vocabulary.sides:
         sides = reduce_register(draft)

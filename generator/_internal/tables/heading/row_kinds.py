@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from enum import StrEnum
 from functools import lru_cache
 from itertools import takewhile
@@ -29,6 +29,7 @@ class RowKind(StrEnum):
     PAGE = "page"
     EXAMPLE = "example"
     NUMBERED = "numbered"  # a row number and nothing else
+    END = "end"  # marks the rest of a form as unused: 以下空白 (blank below)
     NOTHING = "nothing"  # declares an empty period: 本月无收支 (no transactions this month)
     CAPTION = "caption"  # a section heading, such as 一、收入部分 (1. Income)
     LONE = "lone"  # a single filled cell, where a record has several
@@ -71,6 +72,13 @@ _NOTHING_TO_REPORT = lazy_regex(
 )
 # 冲 (offset) or 退 (return) alone is not enough: both occur in words such as 冲洗 (rinse) and 退役 (veteran).
 _REVERSAL = lazy_regex("冲[销减回正账帐红转抵多]|红[字冲]|[多错误重]记|记[错重多]")
+_END_MARK = lazy_regex("(?:本页)?以下(?:[为為均]?空白?|[无無](?:[内內]容|正文|记录|数据)?)|nothingfollows")
+
+
+def is_end_mark(texts: Iterable[str]) -> bool:
+    """Return whether the texts of a row only say that no entry follows. Forms space or rule the words out."""
+    words = "".join(dict.fromkeys(texts))
+    return _END_MARK.fullmatch("".join(filter(str.isalnum, words)).lower()) is not None
 
 
 def says_reversal(text: str) -> bool:

@@ -16,6 +16,7 @@ from generator._internal.model.period import Period
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory
 from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.heading.header_rows import BY_CAPTION
+from generator._internal.tables.layouts.late_openings import late_openings
 from generator._internal.tables.row_data.book_balances import fill_balances
 from generator._internal.tables.row_data.row_records import Record, TableRows
 from generator._internal.tables.schema_roles import account_columns
@@ -53,6 +54,8 @@ def put_in_order(
     openings = [record for record in records if record.is_opening]
     names = account_columns(schema)
     accounts = {tuple(map(record.cells.get, names)) for record in records if not record.is_opening}
+    if not (openings and _parts_months(openings[0], records, day)):
+        reading.findings += late_openings(reading, schema, reporter)
     if openings and len(accounts) == 1 and _parts_months(openings[0], records, day):
         _derive_earlier_balances(reading, openings[0], schema=schema, day=day)
     elif moves_rows and len(openings) == 1 and len(accounts) == 1:

@@ -70,6 +70,7 @@ def notation_findings(reading: TableReading, written: Grid) -> Iterator[CellFind
         amounts += cells.values()
         stated = (reading.answers.confirmed.currency, *currencies_in(label.written))
         signs = [(heading.row, sign) for sign in stated]
+        signs += reading.plan.currencies
         if field.is_foreign_money:
             # These titles and notes state a unit of yuan.
             signs += ((row, "CNY") for row in sorted(reading.unit.rows))

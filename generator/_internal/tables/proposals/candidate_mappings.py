@@ -38,6 +38,7 @@ def candidate_mappings(
     named = _named_columns(public, vocabulary)
     unknown = [one for one in public if one.heading not in answers and not plain.field_called(one.heading)]
     free = [column for column in unknown if not _qualifies_amounts(column, plain)]
+    row_signs = {sign for one in unknown if one.kind is ColumnKind.CURRENCIES for sign in one.texts.values()}
     dates = named["date"] or [column for column in free if column.kind is ColumnKind.DATES]
     possible_texts = _descriptions(free) or _descriptions(_remarks(public, vocabulary))
     texts: Sequence[Column | None] = named["lead"] or _names_last(possible_texts, schema)
@@ -65,7 +66,7 @@ def candidate_mappings(
         # The files that the importer writes have only known headings, and their payments are positive.
         is_negative = _has_negative_payments(money) and not all(map(plain.field_called, headings))
         payments = NEGATIVE_PAYMENTS if is_negative else ""
-        currency = _other_currency(money, schema, given.currency)
+        currency = _other_currency(money, row_signs, schema, given.currency)
         optional = tuple(_lacking_cells(day, text, money))
         for order in possible_orders(day.texts.values(), span):
             mapping = ColumnMapping(
@@ -105,10 +106,10 @@ def _lacking_cells(day: Column, text: Column | None, money: Roles) -> Iterator[s
         yield "description"
 
 
-def _other_currency(money: Roles, schema: TableSchema, given: str) -> str:
-    """Return the code that the clerk or the amounts state, unless that is the schema's currency."""
+def _other_currency(money: Roles, row_signs: set[str], schema: TableSchema, given: str) -> str:
+    """Return the code that the clerk, the amounts or the rows state, unless that is the schema's currency."""
     unit = Vocabulary(schema).sides["income"].unit
-    signs = {given} if given else {sign for column in money.values() for sign in column.currencies}
+    signs = {given} if given else row_signs.union(*(column.currencies for column in money.values()))
     if not unit or all(means_unit(sign, unit) for sign in signs):
         return ""
     codes = sorted(filter(None, map(currency_code, signs)))
@@ -166,7 +167,7 @@ def _remarks(columns: Sequence[Column], vocabulary: Vocabulary) -> list[Column]:
 def _qualifies_amounts(column: Column, vocabulary: Vocabulary) -> bool:
     """Return whether a column gives the side, unit or status of amounts, and so must not be left out."""
     if column.kind is not ColumnKind.TEXTS:
-        return False
+        return column.kind is ColumnKind.CURRENCIES
     extra = Extra(vocabulary.in_chinese(column.heading), "", Place(""), list(column.texts.values()))
     names = [field.name for field in vocabulary.schema.fields]
     return any(finding.is_error for finding in extra_findings([extra], vocabulary.schema, names))

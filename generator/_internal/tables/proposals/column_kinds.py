@@ -9,7 +9,7 @@ from enum import Enum, auto
 
 from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
-from generator._internal.formats.cells.currencies import currencies_in, split_currency
+from generator._internal.formats.cells.currencies import are_currencies, currencies_in, split_currency
 from generator._internal.formats.cells.date_parser import UNORDERED_DAY
 from generator._internal.formats.cells.grid import Cell, Grid, text_cell
 from generator._internal.formats.cells.header_names import Vocabulary, heading_set
@@ -33,6 +33,7 @@ class ColumnKind(Enum):
     EMPTY = auto()
     DATES = auto()
     NUMBERS = auto()
+    CURRENCIES = auto()
     TEXTS = auto()
 
 
@@ -133,15 +134,17 @@ def _column(heading: str, cells: Mapping[int, Cell], date_field: Field) -> Colum
         row: standard_amount(cell, has_decimal_comma=has_decimal_comma) for row, cell in filled.items()
     }
     figures = {row: figure for row, cell in amounts.items() if (figure := figure_in(cell)) is not None}
+    texts = {row: cell.text.strip() for row, cell in filled.items()}
     if not filled:
         kind = ColumnKind.EMPTY
     elif 2 * sum(_is_date(cell, date_field) for cell in filled.values()) > len(filled):
         kind = ColumnKind.DATES
     elif 2 * len(figures) > len(filled):
         kind = ColumnKind.NUMBERS
+    elif are_currencies(texts.values()):
+        kind = ColumnKind.CURRENCIES
     else:
         kind = ColumnKind.TEXTS
-    texts = {row: cell.text.strip() for row, cell in filled.items()}
     signs = (split_currency(texts[row])[1] for row in figures)
     currencies = frozenset(filter(None, (*currencies_in(heading), *signs)))
     lacks_days = kind is ColumnKind.DATES and any(

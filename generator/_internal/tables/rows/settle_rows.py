@@ -44,6 +44,7 @@ from generator._internal.tables.sums.run_sums import Run
 
 _SKIP_REASONS = {
     RowKind.NUMBERED: N_("blank row with only a number"),
+    RowKind.END: N_("marks the end of the entries"),
     RowKind.CAPTION: N_("Heading of a section"),
     RowKind.PAGE: N_("page number"),
 }

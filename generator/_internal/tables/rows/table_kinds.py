@@ -15,6 +15,7 @@ from generator._internal.tables.heading.row_kinds import (
     RowKind,
     caption_side,
     closing_word,
+    is_end_mark,
     role_of,
     says_nothing,
 )
@@ -26,6 +27,9 @@ from generator._internal.tables.schema_roles import is_free_text, is_ledger, is_
 _LABEL = lazy_regex(r"[^0-9:]{1,20}:")
 _DAY = lazy_regex(r"[12][0-9]{3}[./-][0-9]{1,2}[./-][0-9]{1,2}")
 _MOST_FOOT_ROWS = 20
+_UNUSED = (RowKind.BLANK, RowKind.NUMBERED, RowKind.END)
+# The roles of the columns that are often filled down, or computed, for the unused rows of a form too.
+_PREFILLED = ("date", "balance", "entity", "account", "group", "standard", "measure")
 
 
 def row_kinds_of(
@@ -42,6 +46,8 @@ def row_kinds_of(
             kinds[row] = RowKind.NUMBERED
         elif filled and answers.of_row(row, block) is Role.ENTRY:
             kinds[row] = RowKind.RECORD
+        elif _is_end_of_form(context, block, row, filled):
+            kinds[row] = RowKind.END
         elif has_balances and (closing_word(cells) or (len(filled) > 1 and caption_side(cells))):
             kinds[row] = RowKind.TOTAL
         else:
@@ -62,6 +68,23 @@ def row_kinds_of(
     return kinds
 
 
+def _is_end_of_form(context: ReadContext, block: TableBlock, row: int, filled: set[int]) -> bool:
+    """Return whether a row has only an end mark, apart from the cells that a form fills in advance."""
+    cells = context.grid.rows[row]
+    if not any("下" in cells[index].text or "ollows" in cells[index].text.lower() for index in filled):
+        return False
+    prefilled = {*block.serials, *(one.index for one in block.columns if one.field.role in _PREFILLED)}
+    if block.split_date is not None:
+        prefilled |= {block.split_date.month, block.split_date.day}
+    if block.village_column is not None:
+        prefilled.add(block.village_column)
+    own = [cells[index].text for index in sorted(filled - prefilled) if figure_in(cells[index]) != 0]
+    # The mark may also begin in the first column, or be spread over all of them.
+    texts = [cells[index].text for index in sorted(filled) if figure_in(cells[index]) is None]
+    has_figure = any(figure_in(cells[index]) for index in filled - prefilled)
+    return not has_figure and (is_end_mark(own) or is_end_mark(texts))
+
+
 def _besides_serials(context: ReadContext, block: TableBlock, row: int) -> list[Cell]:
     cells = context.grid.rows[row]
     return [cells[index] for index in range(block.first, block.last + 1) if index not in block.serials]
@@ -71,7 +94,7 @@ def _is_a_record(context: ReadContext, block: TableBlock, row: int, kind: RowKin
     """Return whether a row of a committed file is data, although its text suggests a total or a note."""
     if kind is RowKind.TOTAL:
         return context.schema.rows.has_totals
-    return kind not in (RowKind.BLANK, RowKind.NUMBERED) and row in complete_rows(context, block, [row])
+    return kind not in _UNUSED and row in complete_rows(context, block, [row])
 
 
 def complete_rows(context: ReadContext, block: TableBlock, rows: Sequence[int]) -> set[int]:

@@ -134,9 +134,7 @@ def headline(imported: ImportedUpload, doubt: str = "") -> str:
     accounts = [account for proof in proofs for account in proof.accounts]
     differences = [account.difference for account in accounts if account.is_unexplained]
     if imported.errors == len(differences) == 1:
-        return _("A difference of {difference} yuan: it cannot be submitted yet").format(
-            difference=differences[0]
-        )
+        return _("A difference of {difference}: it cannot be submitted yet").format(difference=differences[0])
     if imported.errors:
         return ngettext("{count} thing to fix", "{count} things to fix", imported.errors).format(
             count=imported.errors
