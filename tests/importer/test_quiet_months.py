@@ -9,6 +9,7 @@ import pytest
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.import_options import ImportOptions
 from generator._internal.importer.import_tables import import_tables
+from generator._internal.importer.recognise.table_identity import GivenIdentity
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.site.ledger_summary import closing_of
 from generator._internal.site.village.period.table_warnings import unchecked_of
@@ -94,3 +95,36 @@ def test_a_book_on_its_own_sheet_is_carried_as_far_as_the_year_s_other_books(cou
 
     assert import_year(county, RUNNING, cash, "2026-01-01,定期存款,上年结转,,,7000") == set()
     assert balances(county) == {1: 7930, 2: 7930, 3: 8430}
+
+
+def import_group(county: SmallCounty, span: str, opening: str, slug: str = "") -> None:
+    """Import a group's sheet whose first entry is in February."""
+    rows = f"日期,摘要,收入,支出,余额;{opening},,,12000;2026-02-09,收堰塘承包款,1500,,13500"
+    sheet = xlsx([[f"柳河村一组2026年{span}收支明细"], *rows_of(rows)])
+    options = ImportOptions(asked=GivenIdentity(slug=slug))
+    import_tables([("账.xlsx", sheet)], load_config(county.root), options, date(2026, 10, 20))
+
+
+@pytest.mark.parametrize(
+    ("span", "opening", "january"),
+    [
+        ("第一季度", ",上季结余", 12000),
+        ("第一季度", ",上月结转", 12000),
+        ("", ",上年结转", 12000),
+        ("", ",上月结转", None),
+        ("第一季度", "2026-02-01,期初余额", None),
+    ],
+)
+def test_an_undated_opening_belongs_to_the_start_of_the_stated_period(county, span, opening, january):
+    import_group(county, span, opening)
+
+    assert (balances(county).get(1), balances(county)[2]) == (january, 13500)
+
+
+def test_a_group_s_idle_first_month_is_filed_beside_the_village_s_stored_ledger(county):
+    county.put("finance/2026-01.csv", "日期,摘要,主体,结余\n2026-01-01,上月结转,村委会,500\n")
+
+    import_group(county, "第一季度", ",上季结余", slug="yizu")
+
+    january = [one for one in county.book().summaries.values() if one.resource.period.end.month == 1]
+    assert closing_of(january) == 12500

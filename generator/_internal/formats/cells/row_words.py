@@ -69,6 +69,7 @@ _BALANCE_WORDS = lazy_regex(
     r"|[承接上下前本当个月期季年页份度日初末底数剩余的钱():]"
 )
 _EARLIER = lazy_regex(r"上[个一]?[月期季年]|初|前|原有|^[承接]|转来|去年")
+_PERIOD_WORDS = {"month": "月", "quarter": "季", "year": "年"}
 _LATER = lazy_regex(r"本|末|底|下|当|现有|截")
 _MONTH = lazy_regex(r"([0-9]{1,2})月")
 _YEAR_TO_DATE = lazy_regex(
@@ -152,6 +153,11 @@ def _balance_role(label: str, month: int | None) -> Role:
     if _EARLIER.search(label.replace("当前", "").replace("目前", "")):
         return Role.OPENING
     return Role.CLOSING if _LATER.search(label) else Role.BALANCE
+
+
+def period_kind_in(label: str) -> str:
+    """Return the shortest kind of period that a label mentions, such as "year" for 上年结转; "" if none."""
+    return next((kind for kind, word in _PERIOD_WORDS.items() if word in label or kind in label.lower()), "")
 
 
 def sounds_like_payment(label: str) -> bool:

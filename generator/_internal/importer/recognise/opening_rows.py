@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
+from decimal import Decimal
 
 from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.header_names import is_serial
@@ -11,6 +12,7 @@ from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.number_records import renumbered
 from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.model.item import TableSchema
 from generator._internal.model.resource import Package
 from generator._internal.tables.row_data.row_records import Record
 
@@ -40,8 +42,14 @@ def with_opening_of_title(draft: ParsedTable, stored: Package) -> ParsedTable:
     # Importing a sheet again must not add a row to its record.
     if any(one.stem == draft.stem and len(one.table) == 1 for one in stored.of_item(draft.item.name)):
         return draft
-    cells = entry.cells | {balance: written(draft.opening, schema.field_named(balance)) or ""}
-    return with_opening_rows(draft, [replace(entry, cells=cells, has_balance=True)])
+    return with_opening_rows(draft, [with_balance(entry, draft.opening, schema)])
+
+
+def with_balance(row: Record, balance: Decimal, schema: TableSchema) -> Record:
+    """Return a copy of ``row`` that states ``balance``."""
+    column = schema.field_named(row.ledger_columns.balance)
+    cells = row.cells | {column.name: written(balance, column) or ""}
+    return replace(row, cells=cells, has_balance=True)
 
 
 def _brought_forward(source: Record, draft: ParsedTable) -> Record:

@@ -1,7 +1,8 @@
 """Carries balances through the months of a long sheet in which an account has no entries.
 
 The importer splits such a sheet into one draft for each month. Without a row of its own, an idle account
-would drop out of that month's balance, and a month without any entry would count as missing.
+would be missing from that month, and so would a month without any entry. This includes the months between
+the start of the time that the sheet states and an account's first entry.
 """
 
 from __future__ import annotations
@@ -16,10 +17,12 @@ from typing import NamedTuple
 from generator._internal.checks.books.village_books import months_between
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.recognise.opening_rows import with_opening_rows
+from generator._internal.importer.recognise.last_balances import period_before
+from generator._internal.importer.recognise.opening_rows import with_balance, with_opening_rows
 from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.recognise.stated_start import is_contradicted, stated_start
 from generator._internal.model.period import Period, read_stem
-from generator._internal.model.resource import Package
+from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import ZERO
 from generator._internal.model.village import Village
 from generator._internal.subjects.finance.ledger_file import LedgerFile
@@ -35,6 +38,7 @@ class _Account(NamedTuple):
     """
 
     first_month: Period
+    first_row: Record
     last_rows: Mapping[Period, Record]
     stated: Sequence[Period]
     opening: Decimal
@@ -45,12 +49,20 @@ class _Account(NamedTuple):
 class _LongTable:
     """The monthly drafts of one table. It has no ``accounts`` if its balances cannot be relied on."""
 
-    def __init__(self, file: str, drafts: Sequence[ParsedTable]) -> None:
+    def __init__(self, file: str, drafts: Sequence[ParsedTable], package: Package) -> None:
         self.file = file
         ordered = sorted(drafts, key=lambda draft: draft.period)
         self.first = ordered[0]
         self.by_month = {draft.period: draft for draft in ordered}
-        self.accounts = _accounts(ordered) if all(draft.is_sound for draft in drafts) else {}
+        accounts = _accounts(ordered) if all(draft.is_sound for draft in drafts) else {}
+        stored = package.of_item(self.first.item.name)
+        self.accounts = {series: _since_start(series, accounts, ordered, stored) for series in accounts}
+        # The accounts whose first rows are on record already, so that the sheet is being imported again.
+        self.reimported = {
+            series
+            for series, account in accounts.items()
+            if _lists(series, [one for one in stored if one.period.overlaps(account.first_month)])
+        }
 
     @cached_property
     def months(self) -> set[Period]:
@@ -74,7 +86,11 @@ def with_quiet_months(
     for position, (file, draft) in enumerate(found):
         table = (draft.sheet, draft.split_from, draft.village) if _is_split(draft) else position
         parts.setdefault((file, table), []).append(draft)
-    tables = {key: _LongTable(key[0], drafts) for key, drafts in parts.items() if _is_split(drafts[0])}
+    tables = {
+        key: _LongTable(key[0], drafts, read(drafts[0].village))
+        for key, drafts in parts.items()
+        if _is_split(drafts[0])
+    }
     completed = []
     for key, drafts in parts.items():
         own = tables.get(key)
@@ -119,7 +135,7 @@ def _completed(
             for series, account in table.accounts.items()
             if series not in shared
             and _is_idle(account, everyone, month)
-            and not _is_stored_without(series, draft, package)
+            and not _is_stored_without(series, draft, package, is_reimported=series in table.reimported)
         ]
         if idle and not any(map(month.overlaps, declared)):
             yield _with_openings(draft, idle)
@@ -147,6 +163,7 @@ def _accounts(drafts: Sequence[ParsedTable]) -> dict[Series, _Account]:
             return {}
         accounts[series] = _Account(
             first_month=own[0][0],
+            first_row=records[0],
             last_rows=dict(own),
             stated=stated,
             opening=records[0].balance_before or ZERO,
@@ -159,6 +176,32 @@ def _accounts(drafts: Sequence[ParsedTable]) -> dict[Series, _Account]:
             series: one._replace(stated=[*one.stated, drafts[-1].period]) for series, one in accounts.items()
         }
     return accounts
+
+
+def _since_start(
+    series: Series,
+    accounts: Mapping[Series, _Account],
+    drafts: Sequence[ParsedTable],
+    stored: Sequence[Resource],
+) -> _Account:
+    """Return an account that holds its opening balance from the start of the time that its sheet states."""
+    account = accounts[series]
+    start = stated_start(drafts, account.first_row)
+    if start is None or start >= account.first_month or not account.opening:
+        return account
+    # The account may be another one of the sheet under a new name.
+    others = (one for one in accounts.values() if one is not account)
+    if account.opening in (one.closing for one in others if max(one.last_rows) <= account.first_month):
+        return account
+    earlier = [one for one in stored if start.start <= one.period.end < account.first_month.start]
+    if is_contradicted(series, account.opening, earlier):
+        return account
+    opening_row = with_balance(account.first_row, account.opening, drafts[0].item.schema)
+    return account._replace(
+        first_month=start,
+        last_rows={period_before(start): opening_row, **account.last_rows},
+        stated=[start, *account.stated],
+    )
 
 
 def _is_idle(account: _Account, everyone: Sequence[_Account], month: Period) -> bool:
@@ -178,11 +221,19 @@ def _is_idle(account: _Account, everyone: Sequence[_Account], month: Period) -> 
     return bool(account.closing)
 
 
-def _is_stored_without(series: Series, draft: ParsedTable, package: Package) -> bool:
-    """Return whether a month is on record without an account. Importing it again must not change that."""
+def _is_stored_without(series: Series, draft: ParsedTable, package: Package, *, is_reimported: bool) -> bool:
+    """Return whether a month is on record without an account, and must stay so.
+
+    A sheet that is imported for the first time may add a file beside the month's others, but replaces none.
+    """
     stored = [one for one in package.of_item(draft.item.name) if one.period.overlaps(draft.period)]
-    with_rows = (one for one in stored if len(one.table))
-    return bool(stored) and not any(series in LedgerFile(one).series.rows for one in with_rows)
+    if not is_reimported and all(one.slug != draft.slug for one in stored):
+        return False
+    return bool(stored) and not _lists(series, stored)
+
+
+def _lists(series: Series, stored: Sequence[Resource]) -> bool:
+    return any(series in LedgerFile(one).series.rows for one in stored if len(one.table))
 
 
 def _with_openings(draft: ParsedTable, idle: Sequence[_Account]) -> ParsedTable:

@@ -167,6 +167,7 @@ def _date_openings(records: list[Record], day: str, schema: TableSchema) -> None
             record.cells[day] = Period.holding(
                 date.fromisoformat(following), schema.rows.period_kind
             ).start.isoformat()
+            record.inferred.add(day)
         following = record.cells[day] or following
 
 
