@@ -173,19 +173,22 @@ WITHOUT_CASH = {
 
 
 @pytest.mark.parametrize(
-    ("money", "codes"), [(47000, []), (49000, ["closing-includes"]), (48000, ["cross-total"])]
+    ("money", "shown", "codes"), [(47000, 47000, []), (49000, 49000, []), (48000, 49000, ["cross-total"])]
 )
-def test_a_balance_sheet_is_compared_with_the_balance_that_pages_show(tmp_path, money: int, codes: list[str]):
+def test_a_balance_sheet_is_compared_with_the_balance_that_pages_show(tmp_path, money, shown, codes):
     village = village_of(tmp_path, {**WITHOUT_CASH, "balance_sheet/2026.yaml": balance_sheet(2026, money)})
 
     findings = village.items["balance_sheet"][0].findings
-    assert [books.closing for books in newest_books(village)] == ["47000.00"]
+    assert [books.closing for books in newest_books(village)] == [f"{shown}.00"]
     assert [one.code for one in findings] == codes
     assert all("47,000.00" in one.message for one in findings)
 
 
 def test_a_balance_sheet_that_includes_an_omitted_account_says_so(tmp_path):
-    village = village_of(tmp_path, {**WITHOUT_CASH, "balance_sheet/2026.yaml": balance_sheet(2026, 49000)})
+    # The receipt may be the cash, which is therefore not carried into December.
+    moved = "2026-12-05,收款,村集体,银行,2000,,49000\n2026-12-09,修路,村集体,银行,,2000,47000\n"
+    ledgers = {**WITHOUT_CASH, "2026-12": WITHOUT_CASH["2026-12"] + moved}
+    village = village_of(tmp_path, {**ledgers, "balance_sheet/2026.yaml": balance_sheet(2026, 49000)})
 
     assert "没有列出的账户，账上列出的是47,000.00" in text_of(draw(village), "balance_sheet/2026/")
 

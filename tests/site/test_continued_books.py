@@ -7,13 +7,13 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.checks.arithmetic.continued_books import continued_books
 from generator._internal.model.period import Period
 from generator._internal.site.answers.remarks.caveats import is_complete, remarks_on
 from generator._internal.site.answers.year_comparison import no_year_before
 from generator._internal.site.portal.township_page import newest_books
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import entity_parts
+from generator._internal.subjects.finance.continued_books import continued_books
 from tests.support.pages.drawing import SmallCounty
 
 ACCOUNTS = "账户,余额;银行,5000;现金,800"

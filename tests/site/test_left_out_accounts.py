@@ -13,19 +13,23 @@ from tests.support.pages.corrections import LINE, words
 from tests.support.pages.drawing import SmallCounty, draw, ledger, page_at
 
 BANK, CASH = "1,上月结转,村集体,银行,上月结转,,,35000.00", "2,上月结转,村集体,现金,上月结转,,,2000.00"
+PAID_IN = "2,存现,村集体,银行,内部转账,2000.00,,37000.00"
 
 
 @pytest.mark.parametrize(
     ("later", "left_out"),
-    [([], "2000.00"), ([CASH.replace("村集体", "村委会")], "")],
+    [([PAID_IN], "2000.00"), ([CASH.replace("村集体", "村委会")], "")],
     ids=["gone", "renamed"],
 )
 def test_cash_that_was_last_seen_two_months_ago_is_named_beside_every_balance(
     tmp_path: Path, later: list[str], left_out: str
 ):
     county = SmallCounty(tmp_path)
-    for month, rows in (("07", [CASH]), ("08", later), ("09", later)):
+    for month, rows in (("07", [CASH]), ("08", later)):
         county.put(f"finance/2026-{month}.csv", ledger(BANK, *rows).replace("-09-", f"-{month}-"))
+    county.put(
+        "finance/2026-09.csv", ledger("5,付电费,村集体,银行,水电费,,10.00,", *([] if left_out else later))
+    )
     book = county.book()
     site = draw(book)
 

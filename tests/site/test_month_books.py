@@ -91,7 +91,7 @@ def test_a_refused_copy_does_not_make_its_book_look_uncounted(county: SmallCount
 
 def test_a_year_names_all_books_that_its_last_balance_leaves_out(county: SmallCounty):
     rows = [VILLAGE.splitlines()[0], *GROUPS.splitlines()[:2]]
-    for month, count in (("01", 3), ("02", 2), ("03", 1)):
+    for month, count in (("01", 3), ("03", 2), ("05", 1)):
         county.put(f"finance/2026-{month}.csv", HEAD + "\n".join(rows[:count]).replace("-01-", f"-{month}-"))
 
     assert "没有一组、二组的账，未计入（原来还有380元）" in text_of(county.site(), "year/")
@@ -157,7 +157,7 @@ def test_a_group_without_a_book_this_month_still_finds_its_last_balance(county: 
     text = text_of(county.site(), "finance/2026-02/")
 
     assert "一组：期末（2026年1月）260.00元" in text
-    assert "以上合计9,000.00元" in text
+    assert "以上合计9,340.00元" in text
 
 
 def test_a_month_in_several_files_is_listed_once(county: SmallCounty):

@@ -18,7 +18,7 @@ from tests.support.pages.drawing import LEDGER, SmallCounty, draw, page_at
 TODAY = date(2026, 7, 20)
 ACCOUNTS = (("村集体", "银行"), ("村集体", "现金"), ("村委会", "银行"))
 LOAN = "Z1,村集体,借款,信用社,修路贷款,80000,0,0,80000,,"
-SAYS_A_PART = re.compile("未计入|只算其中一张|这一期的表里没有|可能不全")
+SAYS_A_PART = re.compile("未计入|元计入|只算其中一张|这一期的表里没有|可能不全")
 
 
 class Month(NamedTuple):
@@ -102,7 +102,9 @@ def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county:
         for text in (item, year) if len(months) > 1 else ():
             assert text.count(f"2026年{number}月{month.income:,}.00{spent[number]:,}.00") == 1
 
-    assert said["balance"].value == months[last].closing == total_of(newest_books(book), "closing")
+    carried = re.findall(r"公开的 ([\d,]+) 元计入", said["balance"].in_short)
+    closing = months[last].closing + sum(int(amount.replace(",", "")) for amount in carried)
+    assert said["balance"].value == closing == total_of(newest_books(book), "closing")
     assert bool(SAYS_A_PART.search(said["balance"].in_short)) == months[last].is_partial
     for text in (home, item):
         assert squeezed(said["balance"].with_details) in text
@@ -111,7 +113,7 @@ def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county:
     assert said["income"].value == sum(month.income for month in months.values())
     assert said["year_largest"].value == max(max(month.payments) for month in months.values())
     assert f"支出{sum(spent.values()):,}元" in year
-    assert re.search(rf"账上有([\d.]+万元)?{months[last].closing:,}元", year)
+    assert re.search(rf"账上有([\d.]+万元)?{closing:,}元", year)
     for name in ("year", "income", "spending", "year_largest", "large", "spending_on/办公费"):
         if is_partial or len(months) < last:
             assert SAYS_A_PART.search(said[name].in_short)
@@ -164,7 +166,7 @@ def test_a_loan_that_is_not_carried_forward_is_neither_repaid_nor_forgotten(coun
 
 def test_a_repeated_row_is_said_and_ends_comparisons(county: SmallCounty):
     county.put("finance/2026-08.csv", LEDGER + "001,2026-08-01,,上月结转,村集体,银行,上月结转,,,90,\n")
-    rows = "".join(f"00{n},2026-09-02,,纸,村集体,银行,办公费,,10,{100 - 10 * n},\n" for n in (2, 3))
+    rows = "".join(f"00{n},2026-09-02,,纸,村集体,银行,办公费,,10,,\n" for n in (2, 3))
     county.put("finance/2026-09.csv", f"{LEDGER}001,2026-09-01,,上月结转,村集体,银行,上月结转,,,90,\n{rows}")
 
     said = answers(county, "finance")

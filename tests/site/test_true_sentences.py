@@ -161,8 +161,9 @@ def test_a_book_that_is_no_longer_listed_has_no_part_in_the_balance_s_change(
         "finance/2026-08.csv",
         both.format("08") + f"003,2026-08-05,,收承包费,{other},发包收入,50000,,70000,\n",
     )
+    # The transfer has no other half, so it may have gone to the book that September leaves out.
     county.put(
-        "finance/2026-09.csv", kept.format("09") + "002,2026-09-05,,付电费,村委会,银行,水电费,,1000,9000,\n"
+        "finance/2026-09.csv", kept.format("09") + "002,2026-09-05,,转出,村委会,银行,内部转账,,1000,9000,\n"
     )
 
     assert said in text_of(county.site(), "finance/")

@@ -13,6 +13,9 @@ from generator._internal.model.table import Table
 _KEY = "[A-Za-z0-9]{1,12}+(?:-[A-Za-z0-9]{1,12}+){0,3}+"
 _KEYS = re.compile(rf"{_KEY}(?:\n{_KEY})*+")
 _NUMBERS = list(map(str, range(1, 1001)))
+# A finding's fact ``line`` cites a line of a file. If that line is in another table, this fact has the row's
+# reference, which pages print instead.
+ENTRY = "entry"
 
 
 def reference_of(resource: Resource) -> str:
@@ -44,6 +47,13 @@ def row_keys(table: Table, schema: TableSchema) -> Sequence[str]:
     if count <= len(_NUMBERS):
         return _NUMBERS[:count]
     return list(map(str, range(1, count + 1)))
+
+
+def key_at(table: Table, line: int) -> str:
+    """Return the reference of the row on a line of its file; "" if no row is on that line."""
+    if line not in table.lines:
+        return ""
+    return row_keys(table, table.schema)[table.lines.index(line)]
 
 
 def spoken_row(key: str) -> str:

@@ -13,16 +13,19 @@ from typing import TypeVar
 
 from generator._internal.checks.arithmetic.balances import (
     PeriodBalance,
+    RunningBalance,
     balance_check,
     known_flows,
 )
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.checks.arithmetic.table_totals import statement_lines, totals_of
-from generator._internal.checks.arithmetic.village_balance import balance_on
+from generator._internal.checks.arithmetic.village_balance import balance_on, closing_balances
+from generator._internal.checks.books.ledger_balances import ledger_balances
+from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Resource, WordLine
+from generator._internal.model.resource import Package, Resource, WordLine
 from generator._internal.model.table import ZERO
 from generator._internal.subjects.finance.balances import amounts_of, unit_of
 from generator._internal.subjects.finance.ledger import Ledger
@@ -35,6 +38,7 @@ from generator._internal.subjects.finance.totals import (
     added_up,
     without_passing,
 )
+from generator._internal.subjects.finance.village_balance import VillageBalance, by_entity
 
 _Key = TypeVar("_Key")
 
@@ -86,6 +90,8 @@ class LedgerSummary:
     summed_file: LedgerFile | None = field(default=None, compare=False, repr=False)
     # The files that ``by_period`` added up; empty in the summary of a single file.
     added_files: tuple[Resource, ...] = field(default=(), compare=False, repr=False)
+    # The balance of all the item's files at the end of this period; None in a list of persons.
+    period_balance: VillageBalance | None = field(default=None, compare=False, repr=False)
 
     @property
     def resources(self) -> tuple[Resource, ...]:
@@ -127,6 +133,22 @@ def sides_of(resource: Resource) -> tuple[str, str]:
     income = schema.name_of("income") or check.income or _("income")
     expense = schema.name_of("expense") or check.expense or _("expense")
     return income, expense
+
+
+def summarise_all(package: Package) -> dict[str, LedgerSummary]:
+    """Return the summary of each of a village's money tables by path."""
+    tables = [one for one in package.resources if is_money_table(one)]
+    summaries = {one.path: summarise(one, package.resources, package.words) for one in tables}
+    for item in dict.fromkeys(one.item.name for one in tables if not one.item.is_private):
+        own = [one for one in summaries.values() if one.resource.item.name == item]
+        if all(one.resource.item.has_check(RunningBalance) for one in own):
+            balances = ledger_balances(package, item, Ledger(one.file for one in own))
+        else:
+            balances = dict(closing_balances(one.resource for one in own))
+        for summary in own:
+            table = summary.resource
+            summaries[table.path] = replace(summary, period_balance=balances[table.period])
+    return summaries
 
 
 def summarise(
@@ -265,9 +287,40 @@ def category_label(category: str, of_other_side: Container[str], side: str) -> s
 
 def closing_of(summaries: Sequence[LedgerSummary]) -> Decimal | None:
     """Return the balance in 元 at the end of the last period."""
-    period = summaries[-1].resource.period
+    return balance_of(summaries).total
+
+
+def balance_of(summaries: Sequence[LedgerSummary]) -> VillageBalance:
+    """Return the balance at the end of the last period. Only all of its files together include idle books."""
+    last = summaries[-1]
+    period = last.resource.period
     files = [file for one in summaries if one.resource.period == period for file in one.resources]
-    return balance_on(period.end, files).total
+    whole = last.period_balance
+    paths = {file.path for file in files}
+    if whole is not None and paths == {account.source.path for account in whole.listed}:
+        return whole
+    return balance_on(period.end, files)
+
+
+def with_idle_books(summary: LedgerSummary) -> LedgerSummary:
+    """Return a summary from ``by_period`` whose opening and closing balances include the idle books.
+
+    Use it for balances only. An owner whose books are all idle gets sums of zero that nobody has published.
+    """
+    carried = balance_of([summary]).carried
+    if not carried:
+        return summary
+    factor = money_factor(summary.unit) or 1
+    parts = {totals.entity: [totals] for totals in summary.accounts}
+    for entity, amount in by_entity(carried).items():
+        kept = (amount or ZERO) / factor
+        parts.setdefault(entity, []).append(EntityTotals(entity, kept, ZERO, ZERO, ZERO, kept))
+    return replace(summary, accounts=tuple(added_up(entity, own) for entity, own in parts.items()))
+
+
+def balances_by_period(summaries: Iterable[LedgerSummary]) -> list[LedgerSummary]:
+    """Return one summary a period, ``with_idle_books``."""
+    return [with_idle_books(summary) for summary in by_period(summaries)]
 
 
 def by_period(summaries: Iterable[LedgerSummary]) -> list[LedgerSummary]:

@@ -39,7 +39,7 @@ def test_the_loudspeaker_and_the_picture_get_the_month_without_the_payee_s_name(
     (points,) = (json.loads(html.unescape(one)) for one in re.findall(r'data-points="([^"]*)"', page.html))
 
     assert 180 <= len(text) <= 240
-    assert all(words in text for words in ("青石村", "支出一千二百元", "约六十一万四千七百零三元"))
-    assert (points["figure"], points["lines"][0]["figure"]) == ("61.5 万元", "1,200 元")
-    assert "这一期没有村委会、村民小组的账，未计入" in points["remarks"][0]
+    assert all(words in text for words in ("青石村", "支出一千二百元", "约六十七万零八百二十九元"))
+    assert (points["figure"], points["lines"][0]["figure"]) == ("67.1 万元", "1,200 元")
+    assert "这一期没有村委会、村民小组的账，结余按2026年9月公开的 56,125.89 元计入" in points["remarks"][0]
     assert "王建国" not in text + json.dumps(points, ensure_ascii=False)

@@ -126,5 +126,4 @@ def test_every_later_review_and_balance_names_the_account_that_is_left_out(desk:
         done = supervisor.post(review, APPROVE)
 
     assert "2,345" in page.text
-    # With the 56,125.89 of the two entities that September had and October left out.
-    assert "村集体现金的账，未计入（原来还有 58,470.89 元）。" in clerk.follow(done).text
+    assert "村集体现金的账，结余按2026年10月公开的 2,345 元计入。" in clerk.follow(done).text

@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import cache
 from itertools import groupby
 from typing import Any, ClassVar
 
@@ -17,12 +18,6 @@ from generator._internal.checks.arithmetic.balances import (
     balance_check,
     known_flows,
     unknown_series,
-)
-from generator._internal.checks.arithmetic.continued_books import (
-    Account,
-    continued_books,
-    is_narrowed,
-    is_refiled,
 )
 from generator._internal.checks.arithmetic.sides import carried_lines
 from generator._internal.checks.check import Check
@@ -34,12 +29,23 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import CADENCE_KINDS, DisclosureItem
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Resource
+from generator._internal.model.resource import WAIVED, Resource, publishable
+from generator._internal.model.spoken_references import ENTRY, key_at
 from generator._internal.model.table import ZERO
 from generator._internal.subjects.finance.balances import Flow, unit_of
+from generator._internal.subjects.finance.continued_books import (
+    Account,
+    continued_books,
+    is_narrowed,
+    is_refiled,
+)
+from generator._internal.subjects.finance.coverage import Coverage
+from generator._internal.subjects.finance.ledger import Ledger
+from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.village_balance import VillageBalance
 
 # The periods declared to have nothing to report, each with the file slug it applies to; "" means all.
-Nil = Container[tuple[Period, str]]
+Nil = Collection[tuple[Period, str]]
 
 
 @dataclass(frozen=True)
@@ -108,7 +114,7 @@ class _Closing:
 
     ``is_missed`` means that the account was already reported as missing. Where each row is an account, that
     is reported only once. A ledger's account is reported in every period that omits it, because each such
-    period's total balance is wrong.
+    period may lack its entries.
 
     ``behind`` is the balance computed from the earlier periods minus the balance that ``table`` states.
     """
@@ -121,6 +127,7 @@ class _Closing:
 
 
 _Closings = dict[Account, _Closing]
+_Balances = Mapping[Period, VillageBalance]
 
 
 def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
@@ -136,6 +143,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
     stopped: set[str] = set()
     unknown: set[Account] = set()
     unsettled: dict[Account, dict[str, Any]] = {}
+    balances = cache(lambda: _ledger_balances(resources, nil))
     for period, group in groupby(resources, key=lambda resource: resource.period):
         tables = list(group)
         balances_known = is_period_valid and (before is None or reaches(before, period, nil))
@@ -177,7 +185,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         _extend_closings({table.book_set for table in readable} - unread, period, closings, nil)
         _record_closings(readable, closings, behind)
         if is_period_valid:
-            yield from _missing_accounts(tables, closings, nil)
+            yield from _missing_accounts(tables, closings, nil, balances)
         before = period
 
 
@@ -300,11 +308,31 @@ def _record_closings(
                 closings[account] = _Closing(table, flow, table.period, behind=behind.get(account, ZERO))
 
 
-def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil) -> Iterator[Finding]:
+def _ledger_balances(resources: Sequence[Resource], nil: Nil) -> _Balances:
+    published = list(publishable(resources))
+    coverage = Coverage(published, [one for one in resources if one.is_held_back], nil)
+    return Ledger(map(LedgerFile, published)).balances(coverage)
+
+
+def _is_idle_deposit(closing: _Closing, period: Period, balances: Callable[[], _Balances]) -> bool:
+    """Return whether an account is a fixed deposit that keeps its balance through ``period``."""
+    last = closing.table
+    if not last.item.has_check(RunningBalance):
+        return False
+    if not LedgerFile(last).book_of(closing.flow.series).is_deposit:
+        return False
+    carried = balances().get(period, VillageBalance()).carried
+    return any(account.key == (last.book_set, closing.flow.series) for account in carried)
+
+
+def _missing_accounts(
+    tables: Sequence[Resource], closings: _Closings, nil: Nil, balances: Callable[[], _Balances]
+) -> Iterator[Finding]:
     """Yield a warning for each account that had money and is in none of the ``tables`` of a period.
 
     A ledger that is empty, or is declared to have nothing to report, gets no warning. Where each row is an
-    account, such as a debt, it is marked in ``closings`` so that it is reported only once.
+    account, such as a debt, it is marked in ``closings`` so that it is reported only once. The warning about
+    an idle fixed deposit is waived, because nobody forgot a sheet that has no entries.
     """
     period = tables[0].period
     for (slug, series), closing in closings.items():
@@ -318,6 +346,9 @@ def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil)
         table = next((table for table in tables if table.book_set == slug), tables[0])
         if any(series in one.table.standing for one in tables if one.book_set == table.book_set):
             continue
+        facts = {ENTRY: key_at(last.table, closing.flow.line)}
+        if _is_idle_deposit(closing, period, balances):
+            facts[WAIVED] = "yes"
         yield Finding.of(
             "balance-missing",
             Place(table.path),
@@ -325,6 +356,7 @@ def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil)
             period=last.period.title,
             line=closing.flow.line,
             closing=money(closing.flow.closing),
+            **facts,
         )
 
 
@@ -339,6 +371,7 @@ def _opening_finding(
     if last_closing is not None:
         message_args |= {"period": last_closing.table.period.title, "line": last_closing.flow.line}
         message_args |= {"closing": money(last_closing.flow.closing)}
+        message_args[ENTRY] = key_at(last_closing.table.table, last_closing.flow.line)
     place = Place(table.path, flow.opening_line, column)
     message_args.setdefault("series", account_prefix(table, flow))
     return Finding.of(code, place, opening=money(flow.opening), **message_args)

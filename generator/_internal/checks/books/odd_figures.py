@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from datetime import timedelta
 
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money, series_prefix
@@ -13,14 +12,11 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.subjects.finance.ledger_file import LedgerFile
 from generator._internal.subjects.finance.rows import EntryKind
 from generator._internal.subjects.finance.unmatched_transfers import (
+    IN_TRANSIT,
     days_of_other_half,
     inflow,
-    unmatched_runs,
+    transfers_without_half,
 )
-
-# The bank may book its half of a transfer after a weekend, and a clerk may book hers weeks later.
-_IN_TRANSIT = timedelta(days=3)
-_BOOKED_LATE = timedelta(days=31)
 
 
 def overdrawn_books(books: Books) -> Iterator[Finding]:
@@ -67,9 +63,7 @@ def half_transfers(books: Books) -> Iterator[Finding]:
     An owner who publishes only one book has nowhere to enter the other half, and gets no warning.
     """
     ledger = books.ledger
-    # Close halves pair first, because a village may withdraw the same amount every month.
-    left = [entry for run in unmatched_runs(ledger.transfers, _IN_TRANSIT) for entry in run]
-    runs = [run for run in unmatched_runs(left, _BOOKED_LATE) if inflow(run)]
+    runs = [run for run in transfers_without_half(ledger.transfers) if inflow(run)]
     if not runs:
         return
     kept = {(file.resource.book_set, one.book) for file in ledger.files.values() for one in file.books}
@@ -77,7 +71,7 @@ def half_transfers(books: Books) -> Iterator[Finding]:
     for run in runs:
         net = inflow(run)
         entry = min(run, key=lambda one: abs(inflow([one]) - net))
-        if counts[entry.book.owner] > 1 and books.covers(*days_of_other_half([entry], _IN_TRANSIT)):
+        if counts[entry.book.owner] > 1 and books.covers(*days_of_other_half([entry], IN_TRANSIT)):
             place = Place(entry.row.resource.path, entry.row.line)
             yield Finding.of("transfer-half", place, amount=money(abs(net)))
 

@@ -217,8 +217,13 @@ def is_chart_category(word: str, side: str) -> bool:
 
 def is_earmarked_receipt(text: str, side: str) -> bool:
     """Return whether the account in a cell shows that money was received for a set purpose."""
+    return side == "income" and is_earmarked(text, side)
+
+
+def is_earmarked(text: str, side: str) -> bool:
+    """Return whether the account in a cell holds money for a set purpose."""
     meaning = meaning_of(text, side)
-    return side == "income" and meaning is not None and meaning.nature is Effect.EARMARKED
+    return meaning is not None and meaning.nature is Effect.EARMARKED
 
 
 def divided_accounts(labels: Iterable[str]) -> set[str]:

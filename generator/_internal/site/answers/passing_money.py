@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
 from decimal import Decimal
 from functools import reduce
 from itertools import groupby
 from operator import itemgetter
 from typing import Any
 
+from generator._internal.config.catalogue.chart import is_earmarked
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.period import Period
@@ -31,6 +33,25 @@ def passing_sums(summaries: Iterable[LedgerSummary], entity: str = "") -> list[t
             if entity in ("", owner):
                 sums[side, category] = sums.get((side, category), ZERO) + factor * value
     return [(*key, value) for side in SIDES for key, value in sums.items() if value and key[0] == side]
+
+
+def has_earmarked_money(village_data: VillageData, until: date) -> bool:
+    """Return whether the village had received or spent money for a set purpose by ``until``.
+
+    Such money is not income, but what is paid from it is spending, under any category and in any later year.
+    The difference between income and spending is then neither a surplus nor a deficit.
+    """
+    return village_data.once(_first_earmarked) <= until
+
+
+def _first_earmarked(village_data: VillageData) -> date:
+    starts = []
+    for summary in village_data.summaries.values():
+        received = (is_earmarked(category, side) for side, _owner, category in summary.passing)
+        spent = (is_earmarked(category, "expense") for _owner, category in summary.expense_by)
+        if any(received) or any(spent):
+            starts.append(summary.resource.period.start)
+    return min(starts, default=date.max)
 
 
 def passing_lines(sums: Iterable[tuple[str, str, Decimal]]) -> Iterator[tuple[str, Decimal]]:

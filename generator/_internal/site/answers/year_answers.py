@@ -23,6 +23,7 @@ from generator._internal.site.answers.ledger_wording import (
     money_line,
     with_shares,
 )
+from generator._internal.site.answers.passing_money import has_earmarked_money
 from generator._internal.site.answers.remarks.caveats import is_complete, remarks_on
 from generator._internal.site.answers.remarks.uncounted_tables import uncounted_remark
 from generator._internal.site.answers.time_spans import (
@@ -198,16 +199,18 @@ def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:
         said = text.format(amount=money_text(total))
         details = sums.known_part(side)
         if side == "income":
-            details += (_surplus(sums, total, books.total("expense")),)
+            details += (_surplus(wording, total, books.total("expense")),)
         answer = wording.answer(name, question.format(period=title), said, heading, total)
         answer = answer._replace(lines=lines, lines_title=_("By category") if lines else "", details=details)
         yield with_shares(answer, books.by_entity(side))
 
 
-def _surplus(sums: MoneySums, income: Decimal, expense: Decimal) -> str:
+def _surplus(span: LedgerWording, income: Decimal, expense: Decimal) -> str:
     """Return what was spent of an income, lest it be taken for profit."""
-    if sums.is_neutral:
+    if span.sums.is_neutral:
         return _("Money out in the same period was {expense}.").format(expense=money_text(expense))
+    if has_earmarked_money(span.books.village, span.base.end):
+        return _("Spending in the same period was {expense}.").format(expense=money_text(expense))
     if income == expense:
         return _("Spending in the same period was also {expense}.").format(expense=money_text(expense))
     wording = (
@@ -253,7 +256,7 @@ def _entities(wording: LedgerWording, title: str) -> Iterator[Answer]:
             text,
             sums.choose(_("Income of {entity}"), _("Money in: {entity}")).format(**words),
             income[entity],
-        )._replace(details=(_surplus(sums, income[entity], expense[entity]), *details))
+        )._replace(details=(_surplus(wording, income[entity], expense[entity]), *details))
         yield own.answer(
             f"entity_spending/{entity}",
             sums.choose(

@@ -7,9 +7,10 @@ from generator._internal.messages.translate import current_language
 from generator._internal.model.period import month_name
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.ledger_payments import entries_in, file_of, ledger_of
+from generator._internal.site.answers.ledger_payments import entries_in, file_of
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.item_coverage import item_coverage
+from generator._internal.site.item_ledger import ledger_of
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.search.search_text import cell_roles
 from generator._internal.site.village_data import VillageData

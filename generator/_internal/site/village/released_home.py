@@ -29,7 +29,7 @@ from generator._internal.site.entitlement.entitlement_page import has_entitlemen
 from generator._internal.site.entitlement.headline_rates import headline_rates, leading_rates
 from generator._internal.site.entitlement.my_household import MyHousehold, my_household
 from generator._internal.site.guides.whom_to_ask import ReplyNote, reply_note
-from generator._internal.site.ledger_summary import LedgerSummary, by_period, sum_periods
+from generator._internal.site.ledger_summary import LedgerSummary, balances_by_period, by_period, sum_periods
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.parts.links import ListLink, MenuEntry, punctuality_url, township_figures_url
 from generator._internal.site.parts.number_text import (
@@ -326,7 +326,10 @@ def _money_heading(village: Village) -> str:
 
 def _cards(year: int, summaries: list[LedgerSummary]) -> Iterator[MoneyCard]:
     factor = (money_factor(summaries[-1].unit) if summaries else None) or 1
-    for entity_totals in sum_periods(summaries):
+    listed = {totals.entity for summary in summaries for totals in summary.accounts}
+    for entity_totals in sum_periods(balances_by_period(summaries)):
+        if entity_totals.entity not in listed:
+            continue
         yield MoneyCard(
             entity=translate_term(entity_totals.entity),
             income=amount(factor * entity_totals.income),

@@ -17,7 +17,7 @@ from generator._internal.messages import _
 from generator._internal.model.period import Period, month_name
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.site.ledger_summary import LedgerSummary, by_period, closing_of
+from generator._internal.site.ledger_summary import LedgerSummary, balances_by_period, closing_of
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.parts.number_text import (
     day,
@@ -135,7 +135,7 @@ def balance_line(
     None for fewer than two periods, for a ledger that counts no money, and without a newest balance.
     """
     files = [summary for summary in summaries if summary.accounts and is_in_money(summary)]
-    ledgers = by_period(files)
+    ledgers = balances_by_period(files)
     closings = {ledger.resource.period: closing_of([ledger]) for ledger in ledgers}
     periods = periods_of([summary for summary in ledgers if closings[summary.resource.period] is not None])
     known = [summary for _period, summary in periods if summary is not None]

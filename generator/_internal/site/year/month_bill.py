@@ -12,9 +12,10 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_payments import Payment, file_of, listed_payments, standing
 from generator._internal.site.answers.passing_money import passing_remarks, passing_sums
+from generator._internal.site.answers.remarks.carried_books import carried_remark, with_remark
 from generator._internal.site.answers.time_spans import files_of, part_span
 from generator._internal.site.answers.village_answers import lead_answer
-from generator._internal.site.ledger_summary import by_period, closing_of
+from generator._internal.site.ledger_summary import balance_of, by_period, with_idle_books
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import (
@@ -61,14 +62,16 @@ class MonthBill:
         self._village_data = village_data
         self._files = files
         self._summaries = [village_data.summaries[one.path] for one in files]
-        self._closing = closing_of(self._summaries)
+        balance = balance_of(self._summaries)
+        self._closing = balance.total
         self._year_url = bill_of(village_data, resource)
         self.sums = MoneySums(by_period(self._summaries))
         [self._summary] = self.sums.summaries
         self._last_day = village_data.covered_until(self._summary.resource)
-        self.answer = answer._replace(
+        answer = answer._replace(
             lines=() if len(self._summary.accounts) > 1 else answer.lines, remarks=_remarks(answer, self.sums)
         )
+        self.answer = with_remark(answer, carried_remark(balance))
         self.labels = {side: self.sums.label(side) for side in SIDES}
         self.unit = self._summary.unit
         self.path = resource.path
@@ -78,7 +81,8 @@ class MonthBill:
     def lines(self) -> Sequence[SumLine]:
         """Return the sum of all books."""
         brought = previous_closing(self._village_data, self._summary)
-        return total_sum(self._summary, self._last_day, brought=brought, closing=self._closing)
+        summary = with_idle_books(self._summary)
+        return total_sum(summary, self._last_day, brought=brought, closing=self._closing)
 
     @cached_property
     def books(self) -> MonthBooks | None:

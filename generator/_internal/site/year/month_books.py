@@ -9,12 +9,13 @@ from typing import NamedTuple
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.book_kinds import OwnerKind, owner_rank
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import known_sum
+from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.answers.ledger_payments import file_of
+from generator._internal.site.answers.remarks.carried_books import balance_in
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.remarks.left_out_accounts import left_out_accounts
 from generator._internal.site.answers.time_spans import files_of
-from generator._internal.site.ledger_summary import LedgerSummary, by_period
+from generator._internal.site.ledger_summary import LedgerSummary, balances_by_period
 from generator._internal.site.parts.number_text import ledger_figure
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import yuan
@@ -26,12 +27,16 @@ _FEW_OWNERS = 7
 
 
 class AccountLine(NamedTuple):
-    """A book's closing balance in 元, with the path and the page of the file that has its entries."""
+    """A book's closing balance in 元, with the path and the page of the file that has its entries.
+
+    ``reported`` is the title of the earlier period whose balance an idle book keeps, and otherwise "".
+    """
 
     name: str
     closing: Decimal | None
     path: str
     url: str
+    reported: str = ""
 
     @property
     def figure(self) -> str:
@@ -58,9 +63,14 @@ class OwnerMoney(NamedTuple):
         return _balance(_closing([self]))
 
     @property
+    def is_idle(self) -> bool:
+        """Return whether the period lists none of the owner's books."""
+        return all(account.reported for account in self.accounts)
+
+    @property
     def lists_accounts(self) -> bool:
         """Return whether the accounts say more than the owner's balance does."""
-        return len(self.accounts) > 1 or any(one.name for one in self.accounts)
+        return len(self.accounts) > 1 or any(one.name or one.reported for one in self.accounts)
 
 
 class MonthBooks(NamedTuple):
@@ -155,7 +165,7 @@ def _absent_groups(village_data: VillageData, ledger: Resource) -> Iterator[Owne
         owner = book_named(str(names[0]) if len(names) == 1 else "", "").owner
         # The standard word for a group stands for all of them.
         if owner.kind is OwnerKind.GROUP and owner.name != owner.kind.value:
-            label = _("{name} ({unit})").format(name=pgettext("short", "Closing balance"), unit=period.title)
+            label = _earlier_closing(period.title)
             balances.setdefault(owner, []).append(SumLine(label, closing, role="closing"))
     for number, (owner, lines) in enumerate(balances.items(), 1):
         # If a group's accounts stopped in different periods, no single line is the group's balance.
@@ -173,17 +183,36 @@ def _accounts_by_owner(
             closing = known_sum([totals.closing], file.yuan_per_unit)
             line = AccountLine(translate_term(totals.book.account.name), closing, resource.path, url)
             accounts.setdefault(totals.book.owner, []).append(line)
+    for idle in balance_in(village_data, files).carried:
+        name = translate_term(idle.book.account.name)
+        url = village_data.resource_url(idle.source)
+        line = AccountLine(name, idle.yuan, idle.source.path, url, idle.source.period.title)
+        accounts.setdefault(idle.book.owner, []).append(line)
     return accounts
 
 
 def _with_sum(village_data: VillageData, money: OwnerMoney, summaries: Sequence[LedgerSummary]) -> OwnerMoney:
-    paths = {account.path for account in money.accounts}
-    [summary] = by_period(one for one in summaries if one.resource.path in paths)
+    if money.is_idle:
+        return money._replace(lines=[_last_balance(money)])
+    if not any(account.reported for account in money.accounts):
+        paths = {account.path for account in money.accounts}
+        summaries = [one for one in summaries if one.resource.path in paths]
+    [summary] = balances_by_period(summaries)
     # Summaries keep the money of an unstated owner under the schema's default.
     defaults = (one.default for one in summary.resource.item.schema.fields if one.role == "entity")
     entity = money.owner.name or next(defaults, "")
     last_day = village_data.covered_until(summary.resource)
     return money._replace(lines=owner_sum(summary, last_day, entity=entity))
+
+
+def _last_balance(money: OwnerMoney) -> SumLine:
+    """Return the only line of an idle owner, whose income and spending in this period nobody has stated."""
+    periods = dict.fromkeys(account.reported for account in money.accounts)
+    return SumLine(_earlier_closing(_(", ").join(periods)), _closing([money]) or ZERO, role="closing")
+
+
+def _earlier_closing(period: str) -> str:
+    return _("{name} ({unit})").format(name=pgettext("short", "Closing balance"), unit=period)
 
 
 def _closing(owners: Sequence[OwnerMoney]) -> Decimal | None:

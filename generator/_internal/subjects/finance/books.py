@@ -31,6 +31,11 @@ class Book(NamedTuple):
     owner: Owner
     account: Account
 
+    @property
+    def is_deposit(self) -> bool:
+        """Return whether the book is a fixed deposit, which has no entries in most periods."""
+        return self.account.kind is AccountKind.DEPOSIT
+
 
 class BookTotals(NamedTuple):
     """One book's figures in one file, in its unit: opening + money in − money out + moved = closing.

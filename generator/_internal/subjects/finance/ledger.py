@@ -1,15 +1,22 @@
-"""A village's ledger: its entries over any number of files, and what cancels them."""
+"""A village's ledger: its entries over any number of files, what cancels them, and its balances."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cached_property
+from itertools import pairwise
 from operator import attrgetter
 
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.model.period import Period
+from generator._internal.subjects.finance.balances import unit_of
+from generator._internal.subjects.finance.coverage import Coverage
+from generator._internal.subjects.finance.idle_books import IdleBooks
 from generator._internal.subjects.finance.ledger_file import LedgerFile
 from generator._internal.subjects.finance.net_entries import likeness, net_entries
 from generator._internal.subjects.finance.refunds import Refund, TakenBack, refunds_in
 from generator._internal.subjects.finance.rows import LedgerEntry
+from generator._internal.subjects.finance.village_balance import VillageBalance, follow_accounts
 
 _DAY = attrgetter("day")
 
@@ -53,6 +60,46 @@ class Ledger:
         """Return every reversal and refund that ``net_entries`` subtracts."""
         return refunds_in(self.entries, self.net_entries)
 
+    def balances(
+        self, coverage: Coverage, doubted: Collection[Period] = ()
+    ) -> Mapping[Period, VillageBalance]:
+        """Return the balance at the end of each period with a file. It includes the books that are idle.
+
+        A book may have been emptied in a period that is missing, held back or ``doubted``, so no book is
+        carried through one.
+        """
+        balances = dict(follow_accounts((file.resource, file.accounts) for file in self.files.values()))
+        has_absent_money = any(one.closing for balance in balances.values() for one in balance.omitted)
+        if not has_absent_money or not all(map(_has_books_of_money, self.files.values())):
+            return balances
+        unseen = [*doubted, *(file.period for file in coverage.held)]
+        unsure = {period for period in balances if any(map(period.overlaps, unseen))}
+        for earlier, later in pairwise(balances):
+            has_unseen = any(earlier.end < period.start <= later.start for period in unseen)
+            if has_unseen or not coverage.joins(earlier, later):
+                unsure.add(later)
+        return dict(IdleBooks(self.files, self.transfers).carry(balances, unsure))
+
+    def proves_row(self, path: str, row: int) -> bool:
+        """Return whether a row of a file is between two stated balances of its book, which agree with it.
+
+        The later balance is in the same file, or is the stated opening of the next period.
+        """
+        file = self.files[path]
+        series = file.series_of(row)
+        [account] = (one for one in file.accounts if one.series == series)
+        has_opening = file.resource.continues or series in file.stated_openings
+        if account.closing is None or not has_opening or any(file.series.breaks()):
+            return False
+        if file.resource.table.states_closing is not False:
+            return True
+        return any(
+            later.stated_openings.get(series) == account.closing
+            for later in self.files.values()
+            if later.resource.book_set == file.resource.book_set
+            and file.resource.period.leads_to(later.resource.period)
+        )
+
     def taken_back(self, summed: Collection[LedgerEntry]) -> dict[LedgerEntry, TakenBack]:
         """Return what was taken back of the entries of one sum, for those that have a refund.
 
@@ -89,3 +136,10 @@ class Ledger:
             if entry.owner not in largest or entry.amount > largest[entry.owner].amount:
                 largest[entry.owner] = entry
         return largest
+
+
+def _has_books_of_money(file: LedgerFile) -> bool:
+    """Return whether a file keeps a village's money, rather than points, hours or persons' balances."""
+    item = file.resource.item
+    names_books = item.schema.name_of("entity") or item.schema.name_of("account")
+    return bool(names_books and money_factor(unit_of(file.resource))) and not item.is_private

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -18,9 +18,17 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.model.english_names import choice_in_english
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.resource import Resource
-from generator._internal.subjects.finance.balances import Bookkeeping, LedgerSeries, Series, unit_of
+from generator._internal.subjects.finance.balances import (
+    Bookkeeping,
+    Flow,
+    LedgerSeries,
+    Series,
+    Turnover,
+    unit_of,
+)
 from generator._internal.subjects.finance.books import Book, BookTotals, book_in
 from generator._internal.subjects.finance.rows import EntryKind, LedgerEntry, Row, notes_of
+from generator._internal.subjects.finance.village_balance import AccountBalance, accounts_in
 
 
 def kind_of(ledger: DisclosureItem, category: str, side: str) -> EntryKind:
@@ -78,11 +86,20 @@ class LedgerFile:
         return self._bookkeeping.series(self._table)
 
     @cached_property
+    def accounts(self) -> Sequence[AccountBalance]:
+        """Return the balances of each book, under the cells that identify it in later files."""
+        return accounts_in(self.resource, self._bookkeeping.by, self._flows)
+
+    @cached_property
+    def _flows(self) -> Sequence[Flow | Turnover]:
+        return self._bookkeeping.flows(self._table)
+
+    @cached_property
     def books(self) -> Sequence[BookTotals]:
         """Return the figures of each book, in the order of the file."""
         return [
             BookTotals(self.book_of(one.series), one.opening, one.income, one.expense, one.moved, one.closing)
-            for one in self._bookkeeping.flows(self._table)
+            for one in self._flows
         ]
 
     @cached_property
@@ -91,6 +108,19 @@ class LedgerFile:
         keys = self._table.keys(self._bookkeeping.by)
         books = {series: self.book_of(series) for series in set(keys)}
         return [books[series] for series in keys]
+
+    @cached_property
+    def stated_openings(self) -> Mapping[Series, Decimal]:
+        """Return the opening balances that the file itself states, or implies by a balance in every row."""
+        if self.resource.continues or not self._table.lines:
+            return {}
+        states_all = self._table.states_opening or not self._table.is_completed
+        flows = (flow for flow in self._flows if isinstance(flow, Flow))
+        return {flow.series: flow.opening for flow in flows if states_all or flow.is_declared}
+
+    def series_of(self, row: int) -> Series:
+        """Return the cells that name a row's book."""
+        return self._table.keys(self._bookkeeping.by)[row]
 
     def book_of(self, series: Series) -> Book:
         """Return the book whose rows have the cells ``series``."""

@@ -12,6 +12,17 @@ from generator._internal.subjects.finance.rows import LedgerEntry
 # Transfers that were made within a few days of each other, in date order.
 Run = Sequence[LedgerEntry]
 
+# The bank may book its half of a transfer after a weekend, and a clerk may book hers weeks later.
+IN_TRANSIT = timedelta(days=3)
+BOOKED_LATE = timedelta(days=31)
+
+
+def transfers_without_half(transfers: Sequence[LedgerEntry]) -> list[Run]:
+    """Return the runs of transfers whose other half is in none of the books, even weeks later."""
+    # Close halves pair first, because a village may withdraw the same amount every month.
+    left = [entry for run in unmatched_runs(transfers, IN_TRANSIT) for entry in run]
+    return unmatched_runs(left, BOOKED_LATE)
+
 
 def unmatched_runs(transfers: Sequence[LedgerEntry], near: timedelta) -> list[Run]:
     """Return the runs of transfers that do not cancel out within ``near``."""

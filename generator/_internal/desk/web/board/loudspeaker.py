@@ -11,6 +11,7 @@ from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.time_spans import part_span
 from generator._internal.site.answers.village_answers import resource_answers
+from generator._internal.site.ledger_summary import with_idle_books
 from generator._internal.site.parts.number_text import YUAN, in_unit, plain_amount
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import in_yuan
@@ -32,7 +33,7 @@ def loudspeaker_text(
 ) -> str:
     """Return the totals with what they leave out, and as many payments and ``days`` as fit a minute."""
     summary = village_data.summaries[resource.path]
-    total = in_yuan(summary)
+    total = in_yuan(with_idle_books(summary))
     balance = next((one for one in resource_answers(village_data, resource) if one.name == "balance"), None)
     left = ""
     if balance is not None and total.closing is not None:

@@ -6,7 +6,7 @@ from datetime import timedelta
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.balances import flows_of
-from generator._internal.checks.arithmetic.village_balance import balance_on
+from generator._internal.checks.books.ledger_balances import village_balances
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.desk.web.app_context import AppContext
@@ -22,6 +22,7 @@ from generator._internal.desk.web.submitting.following_view import hand_in_notic
 from generator._internal.messages import _
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO, known_sum
+from generator._internal.subjects.finance.village_balance import yuan_in
 
 
 def check_month(context: AppContext, source: VillageMonth) -> MonthCheck:
@@ -58,11 +59,12 @@ def _check(context: AppContext, source: VillageMonth) -> MonthCheck:
     if month not in books.months:
         figures = Figures(last_closing)
     elif flows:
+        balance = books.once(village_balances)[month]
         figures = Figures(
-            known_sum(flow.opening for flow in flows),
+            known_sum([*(flow.opening for flow in flows), yuan_in(balance.carried)]),
             known_sum(flow.income for flow in flows),
             known_sum(flow.expense for flow in flows),
-            balance_on(month.end, ledgers).total,
+            balance.total,
         )
     else:
         figures = Figures(last_closing, ZERO, ZERO, last_closing)
@@ -79,8 +81,8 @@ def _check(context: AppContext, source: VillageMonth) -> MonthCheck:
 
 def _last_closing(books: Books, month: Period) -> Decimal | None:
     """Return the balance before ``month``, carried over months of 本期无; None if a month is missing."""
-    earlier = [one for one in books.resources(LEDGER) if one.period.end < month.start]
-    day = max((one.period.end for one in earlier), default=None)
-    if day is None or not books.covers(day, month.start - timedelta(days=1)):
+    balances = books.once(village_balances)
+    last = max((period for period in balances if period.end < month.start), default=None)
+    if last is None or not books.covers(last.end, month.start - timedelta(days=1)):
         return None
-    return balance_on(day, earlier).total
+    return balances[last].total

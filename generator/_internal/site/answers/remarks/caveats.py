@@ -16,8 +16,10 @@ from generator._internal.messages import N_, _, translate_again, translate_messa
 from generator._internal.model.book_kinds import OwnerKind, owner_kind
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, only_held_back, publishable
+from generator._internal.site.answers.remarks.carried_books import balance_in, carried_remark
 from generator._internal.site.answers.remarks.left_out_accounts import not_carried_remarks
 from generator._internal.site.answers.remarks.repeats import restate_each_other
+from generator._internal.site.answers.remarks.settled_warnings import is_settled
 from generator._internal.site.answers.remarks.uncounted_tables import uncounted_remark
 from generator._internal.site.answers.time_spans import (
     files_by_period,
@@ -168,6 +170,10 @@ def _of_period(village_data: VillageData, resource: Resource) -> list[_Caveat]:
             _Caveat(period, text, True, is_about_balance=True)
             for text in not_carried_remarks(village_data, files)
         ]
+        balance = balance_in(village_data, files)
+        # Nothing is paid from a fixed deposit. Any other book may have entries that are not published yet.
+        if not all(account.book.is_deposit for account in balance.carried):
+            lacks.append(_Caveat(period, carried_remark(balance), True, is_about_balance=True))
         caveats += lacks or _lacking(village_data, files)
     if len(files) > 1 and resource.item.is_ledger and restate_each_other(publishable(files)):
         caveats.append(
@@ -185,6 +191,8 @@ def _of_table(village_data: VillageData, resource: Resource) -> list[_Caveat]:
     first = files_of(village_data, resource)[0] if resource.position else resource
     caveats = list(village_data.once(_of_period, first))
     for finding in resource.findings:
+        if is_settled(village_data, resource, finding):
+            continue
         if finding.code in _WARNINGS:
             text, may_hide_rows = _WARNINGS[finding.code]
             caveats.append(_Caveat(period, translate_message(text), may_hide_rows))

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from itertools import groupby
+from operator import itemgetter
 
 from generator._internal.checks.arithmetic.balances import RunningBalance, balance_check
-from generator._internal.checks.arithmetic.continued_books import continued_books
 from generator._internal.checks.arithmetic.continuity import Continuity, carried_flows
-from generator._internal.checks.arithmetic.village_balance import closing_balances
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, known_sum
@@ -20,6 +20,7 @@ from generator._internal.site.answers.time_spans import files_by_period
 from generator._internal.site.parts.number_text import YUAN
 from generator._internal.site.village_data import VillageData
 from generator._internal.subjects.finance.balances import Series
+from generator._internal.subjects.finance.continued_books import continued_books
 
 # By account, the period in which it was last seen and what it closed with, in 元.
 _LastSeen = dict[Series, tuple[Period, Decimal | None]]
@@ -44,9 +45,19 @@ def not_carried_remarks(village_data: VillageData, files: Sequence[Resource]) ->
         and (item.has_check(RunningBalance) or item.has_check(Continuity))
     ):
         remarks = _account_remarks(village_data, first)
-    if not remarks and any(finding.code == "balance-missing" for one in files for finding in one.findings):
+    if not remarks and _lacks_a_balance(village_data, files):
         return [_("A balance in an earlier table was not carried forward and is not included.")]
     return remarks
+
+
+def _lacks_a_balance(village_data: VillageData, files: Sequence[Resource]) -> bool:
+    """Return whether a check misses an account whose money is neither carried nor in another account."""
+    if not any(finding.code == "balance-missing" for one in files for finding in one.findings):
+        return False
+    summary = village_data.summaries.get(files[0].path)
+    if summary is None or summary.period_balance is None or not files[0].item.is_ledger:
+        return True
+    return any(account.closing for account in summary.period_balance.omitted)
 
 
 def _itemised(resource: Resource) -> str:
@@ -98,7 +109,7 @@ def _entry_name(resource: Resource, index: int) -> str:
     table = resource.table
     listed = [one.name for one in table.schema.fields if "enum" in one.constraints and one.role != "measure"]
     figure = figure_of(Rows(table.schema, [(table, index)]), _itemised(resource), "sum")
-    words = _named(tuple(table.column(name)[index] for name in listed[:2]))
+    words = account_name(tuple(table.column(name)[index] for name in listed[:2]))
     return f"{words} {figure.text}" if figure else words
 
 
@@ -109,7 +120,7 @@ def _account_remarks(village_data: VillageData, ledger: Resource) -> list[str]:
     if None in gone.values():
         return [
             _("There are no accounts for {entity} in this period, so it is not included.").format(
-                entity=_(", ").join(map(_named, gone))
+                entity=_(", ").join(map(account_name, gone))
             )
         ]
     if not (accounts := left_out_accounts(village_data, ledger)):
@@ -118,7 +129,7 @@ def _account_remarks(village_data: VillageData, ledger: Resource) -> list[str]:
     remark = _(
         "There are no accounts for {entity} in this period, so it is not included ({period}: {amount})."
     ).format(
-        entity=_(", ").join(dict.fromkeys(_named(name) for name, _period in accounts)),
+        entity=_(", ").join(dict.fromkeys(account_name(name) for name, _period in accounts)),
         period=periods.pop().title if len(periods) == 1 else _("Before"),
         amount=number(sum(accounts.values()), YUAN).text,
     )
@@ -131,36 +142,46 @@ def left_out_accounts(village_data: VillageData, ledger: Resource) -> dict[tuple
     An entity that is left out altogether is named once.
     """
     seen = village_data.once(_last_seen, ledger.item.name).get(ledger.period, {})
-    check = balance_check(ledger.item)
-    entity = None
-    if check is not None and (column := ledger.item.schema.name_of("entity")) in check.by:
-        entity = check.by.index(column)
     present = [series for series, (period, _closing) in seen.items() if period == ledger.period]
+    summary = village_data.summaries.get(ledger.path)
+    if summary is not None and summary.period_balance is not None:
+        present += [account.series for account in summary.period_balance.carried]
     sums: dict[tuple[Series, Period], Decimal] = {}
     for series, (period, closing) in seen.items():
         if closing and period != ledger.period:
-            own = series[entity : entity + 1] if entity is not None else ()
-            name = own if own and not any(own[0] in other for other in present) else series
+            name = shortest_name(ledger.item, series, present)
             sums[name, period] = sums.get((name, period), ZERO) + closing
     return sums
 
 
-def _named(series: Series) -> str:
+def shortest_name(item: DisclosureItem, series: Series, present: Sequence[Series]) -> Series:
+    """Return the cells that name an absent account: only its owner, if the owner has none ``present``."""
+    check = balance_check(item)
+    column = item.schema.name_of("entity")
+    if check is None or column not in check.by:
+        return series
+    owner = series[check.by.index(column)]
+    return series if any(owner in other for other in present) else (owner,)
+
+
+def account_name(series: Series) -> str:
+    """Return the name of an account as a page prints it."""
     words = [translate_term(str(cell)) for cell in series if cell]
     return (" " if any(word.isascii() for word in words) else "").join(words)
 
 
 def _last_seen(village_data: VillageData, item_name: str) -> dict[Period, _LastSeen]:
-    """Return every account as of each period; none for a period of which a table is held back."""
+    """Return the listed and omitted accounts of each period; none if one of its tables is held back."""
     tables = village_data.items[item_name]
-    published = [table for table in tables if table.path in village_data.summaries]
+    summaries = (village_data.summaries[one.path] for one in tables if one.path in village_data.summaries)
+    balances = {one.resource.period: one.period_balance for one in summaries if one.period_balance}
     incomplete = {table.period for table in tables if table.path not in village_data.summaries}
     by_period = {}
     # Pages name the accounts in the order in which they first appeared.
     order: dict[Series, None] = {}
-    for period, balance in closing_balances(published):
+    for period, balance in sorted(balances.items(), key=itemgetter(0)):
         seen: _LastSeen = {}
-        for account in balance.accounts:
+        for account in (*balance.listed, *balance.omitted):
             # Readers cannot tell apart two accounts of the same name, so only the newest period counts.
             newest, amount = seen.get(account.series, (account.source.period, ZERO))
             if newest == account.source.period:

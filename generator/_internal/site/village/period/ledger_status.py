@@ -11,6 +11,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.ledger_wording import flows_sentence
 from generator._internal.site.answers.passing_money import passing_remarks, passing_sums
 from generator._internal.site.answers.remarks.left_out_accounts import not_carried_remarks
+from generator._internal.site.answers.remarks.settled_warnings import settled_warnings
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import (
     day,
@@ -67,7 +68,8 @@ def ledger_notes(
         remarks = not_carried_remarks(village_data, files)
         yield from (remark for remark in remarks if remark not in " ".join(printed))
     for resource in files:
-        for note in notes_of(resource, without=_BOOK_MISSING):
+        settled = settled_warnings(village_data, resource)
+        for note in notes_of(resource, without=_BOOK_MISSING, settled=settled):
             yield _("{span}: {text}").format(span=resource.title, text=note) if files[1:] else note
 
 

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
+from dataclasses import replace
+
 from generator._internal.checks.arithmetic.balances import no_balance_text
 from generator._internal.checks.arithmetic.own_words import words_set_apart
 from generator._internal.checks.calendar.dates import Stages
@@ -11,6 +14,7 @@ from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC
 from generator._internal.messages.findings.legal_findings import STATUTES
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Resource
+from generator._internal.model.spoken_references import ENTRY, key_at
 from generator._internal.site.ledger_summary import LedgerSummary, may_omit_closing
 from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.year.ledger_charts import is_in_money
@@ -42,14 +46,18 @@ def _vote_lines(resource: Resource) -> set[int]:
     return {line for part in resource.parts.values() if part.schema.name_of("yes") for line in part.lines}
 
 
-def notes_of(resource: Resource, *, without: str = "") -> tuple[str, ...]:
-    """Return the public warnings of ``resource``, each with its row. ``without`` is a code to omit."""
+def notes_of(resource: Resource, *, without: str = "", settled: Container[Finding] = ()) -> tuple[str, ...]:
+    """Return the public warnings of ``resource``, each with its row.
+
+    The warnings with the code ``without`` are omitted, and so are the ``settled`` ones.
+    """
     masked = _(
         "To protect personal data, some words are masked both here and "
         "in the downloads. No figures were changed."
     )
     warnings = [one for one in public_warnings(resource) if one.code != without]
-    notes = tuple(_note_of(resource, one) for one in warnings if _is_certain(resource, one))
+    unsettled = [one for one in warnings if one not in settled]
+    notes = tuple(_note_of(resource, one) for one in unsettled if _is_certain(resource, one))
     return (masked, *notes) if resource.is_masked else notes
 
 
@@ -107,7 +115,17 @@ def _word_note(word: str, standard: str) -> str:
 
 def _note_of(resource: Resource, finding: Finding) -> str:
     """Return one warning with its row."""
-    return _("{where}{message}.").format(where=_where(resource, finding), message=finding.translated()[0])
+    message, _hint = _citing_entries(resource, finding).translated()
+    return _("{where}{message}.").format(where=_where(resource, finding), message=message)
+
+
+def _citing_entries(resource: Resource, finding: Finding) -> Finding:
+    """Return a finding that cites another row by its number on the page, and not by its line in a file."""
+    line = finding.facts.get("line")
+    if not isinstance(line, int) or resource.item.is_document or resource.item.is_private:
+        return finding
+    key = finding.facts.get(ENTRY, key_at(resource.table, line))
+    return replace(finding, facts={**finding.facts, "line": key}) if key else finding
 
 
 def _where(resource: Resource, finding: Finding) -> str:

@@ -1,0 +1,60 @@
+"""Says which books a balance includes although its period does not list them, and when they were reported."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator._internal.messages import _
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO
+from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.figures import number
+from generator._internal.site.answers.remarks.left_out_accounts import account_name, shortest_name
+from generator._internal.site.ledger_summary import balance_of
+from generator._internal.site.parts.number_text import YUAN, join_sentences
+from generator._internal.site.village_data import VillageData
+from generator._internal.subjects.finance.village_balance import AccountBalance, VillageBalance, yuan_in
+
+
+def balance_in(village_data: VillageData, files: Sequence[Resource]) -> VillageBalance:
+    """Return the balance at the end of the last period of the published ones among ``files``."""
+    summaries = [village_data.summaries[one.path] for one in files if one.path in village_data.summaries]
+    return balance_of(summaries) if summaries else VillageBalance()
+
+
+def carried_remark(balance: VillageBalance, counted: Sequence[AccountBalance] | None = None) -> str:
+    """Return the remark on the carried books of a balance, or of its ``counted`` part; "" if it has none."""
+    keys = {account.key for account in (balance.carried if counted is None else counted)}
+    by_period: dict[Period, list[AccountBalance]] = {}
+    for account in balance.carried:
+        if account.key in keys:
+            by_period.setdefault(account.source.period, []).append(account)
+    return join_sentences(*(_sentence(period, by_period[period], balance) for period in sorted(by_period)))
+
+
+def with_remark(answer: Answer, remark: str) -> Answer:
+    """Return an answer that has ``remark``. No other remark may displace it, because it dates the figure."""
+    if not remark or any(remark in other for other in answer.remarks):
+        return answer
+    return answer._replace(remarks=(*answer.remarks, remark))
+
+
+def _sentence(period: Period, accounts: Sequence[AccountBalance], balance: VillageBalance) -> str:
+    names = dict.fromkeys(_name(account, balance) for account in accounts)
+    wording = _(
+        "There are no accounts for {entity} in this period. "
+        "The balance includes the {amount} last reported for {period}."
+    )
+    amount = number(yuan_in(accounts) or ZERO, YUAN).text
+    return wording.format(entity=_(", ").join(names), amount=amount, period=period.title)
+
+
+def _name(account: AccountBalance, balance: VillageBalance) -> str:
+    """Return a book's name, or the title of its table if the name does not tell it from the listed books."""
+    present = [one.series for one in balance.listed]
+    if account.series in present:
+        return account.source.title
+    name = shortest_name(account.source.item, account.series, present)
+    unnamed = account.source.item.schema.unnamed_book
+    return account_name(tuple(cell for cell in name if cell not in unnamed)) or account.source.title
