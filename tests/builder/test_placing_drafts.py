@@ -36,7 +36,7 @@ def draft_of(config: CountyConfig, *entries: Mapping[str, str], foot: Footer = F
     (item,) = (item for item in config.catalogue.latest() if item.name == "finance")
     blank = {column.name: "" for column in item.schema.fields}
     records = tuple(
-        Record(blank | dict(entry), item.schema.ledger_columns, row, 0, None)
+        Record(blank | dict(entry), row, 0, None, ledger_columns=item.schema.ledger_columns)
         for row, entry in enumerate(entries, start=3)
     )
     return ParsedTable("Sheet1", item, village, Period.parse("2026-08"), "", records, ({},), foot)

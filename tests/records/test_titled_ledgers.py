@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.checks.arithmetic.balances import flows_of
+from generator._internal.messages import _
 from generator._internal.model.publication_log import NAME, START, LogEntry, LogKind
 from generator._internal.model.resource import Resource
 from tests.support.pages.drawing import SmallCounty, page_at
@@ -160,6 +161,18 @@ def test_a_published_budget_keeps_its_page_and_leaves_the_home_page(tmp_path: Pa
     page = page_at(site, "finance/2026-10/").content
     assert "鱼塘租金" in page and "收支预算" in page and "不计入村里的结余和收支" in page
     assert "5,500" not in page_at(site, "").content
+
+
+def test_no_page_says_that_a_published_budget_is_offline(tmp_path: Path):
+    offline = (
+        "{title} is awaiting correction; its figures are not published until then",
+        "Not published online until it is corrected",
+    )
+    endings = [_(message).removeprefix("{title}") for message in offline]
+
+    site = county_with(tmp_path, {"2026-10": BUDGET}, ("2026-10",)).site(TODAY)
+
+    assert [page.url for page in site.pages if any(ending in page.content for ending in endings)] == []
 
 
 def test_no_later_balance_is_computed_from_a_published_budget(tmp_path: Path):

@@ -208,11 +208,13 @@ def _complete_item(
         last[resource.slug] = resource
 
         is_reliable = not is_balance_doubted and _has_reliable_amounts(resource, amounts, held)
+        closings = closing_amounts(completed) if is_reliable else {}
+        if is_reliable and period < last_period_with_gaps.get(slug, period):
+            completed = _with_carries(completed, openings, closings)
+        # An uncounted ledger keeps its ``carries``, which the log has, but passes on no balance.
+        is_reliable = is_reliable and not resource.is_uncounted
         if is_reliable:
-            closings = closing_amounts(completed)
             closings_by_slug[slug] = period, {**openings, **closings}
-            if period < last_period_with_gaps.get(slug, period):
-                completed = _with_carries(completed, openings, closings)
         else:
             chain.lose(period)
             closings_by_slug[slug] = period, _of_other_files(openings, resource, periods[period].files)
@@ -254,11 +256,8 @@ def _entry_doubts(derived: DerivedTable) -> tuple[list[Finding], bool]:
 def _has_reliable_amounts(resource: Resource, amounts: Amounts, held: Container[str]) -> bool:
     """Return whether a table's amounts can be trusted, even if it is held back for another mistake.
 
-    They cannot if the table is not the village's, if a number is unreadable, or if the table is held back and
-    its amounts are inconsistent.
+    They cannot if a number is unreadable, or if the table is held back and its amounts are inconsistent.
     """
-    if resource.is_uncounted:
-        return False
     is_held = resource.is_held_back or resource.path in held
     return _has_readable_numbers(resource) and not (is_held and _is_contradicted(resource, amounts))
 

@@ -129,7 +129,9 @@ def import_row(
     if taken := _taken_key(draft, rows, index):
         return ImportReport(findings=[("", taken)])
     ledger_columns = item.schema.ledger_columns
-    records = tuple(Record(row, ledger_columns, number, 0) for number, row in enumerate(rows, start=1))
+    records = tuple(
+        Record(row, number, 0, ledger_columns=ledger_columns) for number, row in enumerate(rows, start=1)
+    )
     parsed = ParsedTable("", item, draft.village, draft.period, draft.slug, records, ({},))
     parsed, findings = with_new_receipts(parsed, receipts, config)
     target = target_of(parsed, config)

@@ -193,6 +193,9 @@ class LedgerColumns(NamedTuple):
     book: tuple[str, ...]
 
 
+NO_LEDGER_COLUMNS = LedgerColumns("", "", "", "", ())
+
+
 class RowSummary(NamedTuple):
     """What a schema states under ``row``.
 

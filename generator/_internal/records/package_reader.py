@@ -165,7 +165,7 @@ class PackageReader:
         self, resource: Resource, resources: Sequence[Resource], mapping_errors: Sequence[Finding]
     ) -> Resource:
         is_open = (
-            resource.table.signed_amount or resource.mappings or (resource.findings and resource.is_held_back)
+            resource.table.signed_amount or resource.mappings or (resource.findings and resource.is_withheld)
         )
         if not (is_open and resource.item.is_ledger and resource.committed):
             return resource

@@ -123,7 +123,7 @@ def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgr
     findings = [f for r in held.values() if record_name(r) in published for f in r.errors]
     leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
     findings += (leak for leak in leaks if record_of(leak.place.file) in published)
-    shown = [r for r in resources if not r.is_withheld and published.get(record_name(r)) == r.sha256]
+    shown = [r for r in resources if not r.is_held_back and published.get(record_name(r)) == r.sha256]
     return RecordsUpgrade(
         tuple(steps),
         tuple(finding for finding in findings if finding.is_error),

@@ -32,6 +32,7 @@ from generator._internal.tables.answers import Series
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.row_data.book_balances import by_account, fill_balances
 from generator._internal.tables.row_data.row_records import Record
+from generator._internal.tables.rows.shared_books import BookRow, shared_books
 from generator._internal.tables.schema_roles import opening_words
 
 
@@ -178,19 +179,15 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
 
 
 def _continue_unnamed_books(draft: ParsedTable, last: Mapping[Series, Decimal]) -> None:
-    """Put the rows of a book without any balance into the earlier book that is known only by its kind."""
-    schema = draft.item.schema
-    fields = schema.book_fields
-    if not fields or draft.opening is not None:
+    """Put the rows of a new name without any balance into the earlier book that the name must mean."""
+    fields = draft.item.schema.book_fields
+    if not fields or not last or draft.opening is not None:
         return
-    accounts = by_account(draft.records)
-    for series, records in accounts.items():
-        if series in last or any(record.balance is not None for record in records):
-            continue
-        kinds = {field.name: field.standard_name(records[0].cells[field.name]) for field in fields}
-        if tuple(kinds.values()) in last.keys() - accounts.keys():
-            for record in records:
-                record.cells.update(kinds)
+    rows = [BookRow(one.book, one.net_amount, one.balance, one.is_opening) for one in draft.records]
+    shared = shared_books(rows, fields, last)
+    for record in draft.records:
+        if book := shared.get(record.book):
+            record.cells.update(zip((field.name for field in fields), book, strict=True))
 
 
 def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Closings) -> ParsedTable:

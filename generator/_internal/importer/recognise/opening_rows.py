@@ -62,7 +62,6 @@ def _brought_forward(source: Record, draft: ParsedTable) -> Record:
         cells[column.name] = source.cells[column.name] if is_kept else by_role.get(column.role, "")
     return Record(
         cells,
-        source.ledger_columns,
         source.row,
         source.block,
         source.village,
@@ -70,4 +69,5 @@ def _brought_forward(source: Record, draft: ParsedTable) -> Record:
         source.sheet,
         is_opening=True,
         has_balance=source.has_balance,
+        ledger_columns=source.ledger_columns,
     )

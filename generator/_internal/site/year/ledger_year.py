@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _, pgettext
+from generator._internal.messages import pgettext
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.counted_books import (
@@ -16,6 +16,7 @@ from generator._internal.site.answers.counted_books import (
     keeps_village_money,
     money_tables,
 )
+from generator._internal.site.answers.remarks.uncounted_tables import held_back_remark
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,
     bill_url,
@@ -120,12 +121,7 @@ def left_out(village_data: VillageData, year: LedgerYear) -> Iterator[str]:
     """Yield the note on what the year's sums leave out."""
     counted = [summary.resource for summary in year.summaries]
     if not counted:
-        yield from (
-            _("{title} is awaiting correction; its figures are not published until then").format(
-                title=r.title
-            )
-            for r in year.held_back
-        )
+        yield from map(held_back_remark, year.held_back)
         return
     yield from year_remarks(village_data, counted, year.held_back)[:1]
 

@@ -21,7 +21,7 @@ from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.cells.units import measure_in
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
-from generator._internal.model.item import Field, LedgerColumns, TableSchema
+from generator._internal.model.item import NO_LEDGER_COLUMNS, Field, LedgerColumns, TableSchema
 from generator._internal.model.period import Period
 from generator._internal.model.table import WrittenAccount
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells, SkippedKind
@@ -52,7 +52,6 @@ class Record:
     """
 
     cells: dict[str, str]
-    ledger_columns: LedgerColumns
     row: int
     block: int
     village: str = ""
@@ -78,6 +77,8 @@ class Record:
     month: Period | None = None
     # The titles of the source file and sheet that the privacy scan reads together with the cells.
     titles: tuple[str, ...] = ()
+    # Where the typed properties find their cells. A record of no ledger has no amounts and no book.
+    ledger_columns: LedgerColumns = NO_LEDGER_COLUMNS
 
     def meaning(self, name: str) -> str:
         """Return the standard value that the cell in column ``name`` counts as, or else the cell itself."""
@@ -252,8 +253,9 @@ def parse_record(
         village = context.grid.rows[position[0]][position[1]].text
     added = {c.index: c.field.name for c in block.columns if c.index in context.added}
     reporter = context.reporter
-    ledger_columns = context.schema.ledger_columns
-    return Record(cells, ledger_columns, row, number, village, reporter.file, reporter.sheet, added), month
+    columns = context.schema.ledger_columns
+    record = Record(cells, row, number, village, reporter.file, reporter.sheet, added, ledger_columns=columns)
+    return record, month
 
 
 def _put_on_side(context: ReadContext, block: TableBlock, cells: dict[str, str], row: int) -> None:

@@ -31,6 +31,15 @@ def uncounted_remark(
     )
 
 
+def held_back_remark(held: Resource) -> str:
+    """Return what a page says in place of the figures of a held-back table."""
+    if held.is_withheld:
+        remark = _("{title} is awaiting correction; its figures are not published until then")
+    else:
+        remark = _("{title} is awaiting correction and is not included in this page's figures")
+    return remark.format(title=held.title)
+
+
 def held_title(village_data: VillageData, held: Resource) -> str:
     """Return a held-back table's title, unless readers would take that for a book that is counted."""
     if any(one.code == "book-repeated" for one in held.errors) or _names_counted_book(village_data, held):
