@@ -169,6 +169,14 @@ def test_hook_and_server_stop_a_new_voucher_register_that_names_a_person(tmp_pat
     assert staged == pushed == [(PARTY_COLUMN, 2, "科目")] * is_refused
 
 
+def test_the_hook_stops_a_trial_balance_that_names_a_person(tmp_path: Path):
+    repo = county(tmp_path)
+    repo.write(REGISTER_PATH, "科目,期初余额,借方,贷方,期末余额\n银行存款,5,,,5\n内部往来-何秀英,3,,,3\n")
+    repo.git("add", "--all")
+
+    assert [(leak.kind, leak.line) for leak in scan_staged(repo.root)] == [(PARTY_COLUMN, 3)]
+
+
 def test_a_name_that_a_voucher_register_already_had_does_not_block_its_correction(tmp_path: Path):
     repo = county(tmp_path)
     text = REGISTER.format("内部往来-何秀英")

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from pathlib import Path
+from string import digits
 
 from generator._internal.diff.table_diff import CellChange
-from generator._internal.formats.cells.grid import BLANK, Workbook
+from generator._internal.formats.cells.grid import BLANK, Workbook, parse_cell_name
 from generator._internal.importer.account.cell_dispositions import CellSpan
 from generator._internal.importer.account.source_lines import SourceLine
 from generator._internal.importer.links.link_entries import LinkOffer
@@ -179,6 +180,7 @@ class ImportReport:
     documents: list[ImportedDocument] = field(default_factory=list)
     dispositions: list[tuple[str, CellSpan]] = field(default_factory=list)
     waiting: Mapping[Village, tuple[StagedTable, ...]] = field(default_factory=dict)  # as in the options
+    trial_files: set[str] = field(default_factory=set)  # the files that have a trial balance
     # Each village's records from before the import, so that ``add_readings`` need not read them again.
     packages: dict[Village, Package] = field(default_factory=dict, repr=False, compare=False)
 
@@ -189,6 +191,24 @@ class ImportReport:
     def read_back(self) -> list[tuple[str, CellFinding]]:
         """Return the notices of what was filled in or left out automatically, each with its file."""
         return [(file, finding) for file, finding in self._findings() if finding.is_read_back]
+
+    def in_own_cells(self, findings: Iterable[tuple[str, CellFinding]]) -> list[tuple[str, CellFinding]]:
+        """Return ``findings`` for printing, without the letter of any column that the import added."""
+        widths = {
+            (file, grid.name): min(grid.added, default=grid.width)
+            for file, workbook in self.workbooks.items()
+            for grid in workbook.grids
+        }
+        cited = []
+        for file, finding in findings:
+            letters = finding.cell.rstrip(digits)
+            position = parse_cell_name(f"{letters}1")
+            width = widths.get((file, finding.sheet))
+            if position is not None and width is not None and position[1] >= width:
+                cited.append((file, replace(finding, cell=finding.cell.removeprefix(letters))))
+            else:
+                cited.append((file, finding))
+        return cited
 
     def workbook_to_mark(self, file: str) -> Workbook:
         """Return a file's sheets without the balances that we computed: a re-import would trust them."""

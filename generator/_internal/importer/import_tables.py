@@ -21,6 +21,11 @@ from generator._internal.importer.place_tables import place_tables
 from generator._internal.importer.prove.check_tables import check_tables, sound_by_village
 from generator._internal.importer.prove.given_figures import compare_given
 from generator._internal.importer.prove.skipped_periods import note_skipped_periods
+from generator._internal.importer.prove.trial_balances import (
+    proved_by_trials,
+    with_opening_advice,
+    with_trial_openings,
+)
 from generator._internal.importer.read.read_sources import read_sources
 from generator._internal.importer.recognise.bank_statements import without_statements
 from generator._internal.importer.recognise.join_tables import joined_tables
@@ -66,10 +71,15 @@ def import_tables(
     drafts = with_direction_questions(drafts, run.context)
     drafts = list(with_shared_answers(drafts))
     drafts = with_stored_groups(drafts, run.stored_package)
+    drafts = with_trial_openings(drafts, parsed.trial_sheets)
     drafts = with_quiet_months(drafts, run.full_package)
     joined = joined_tables(
         drafts, run.context.closings, lambda finished: carried_over(finished, run.full_package)
     )
+    joined, unused = proved_by_trials(joined, parsed.trial_sheets)
+    joined = with_opening_advice(joined, run.stored_package)
+    report.findings += unused
+    report.trial_files = {sheet.reporter.file for sheet in parsed.trial_sheets}
     place_tables(joined, parsed.pictures, run)
 
     _hold_unfinished(report)

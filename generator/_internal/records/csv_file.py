@@ -243,8 +243,12 @@ def _read_saved(
 ) -> SavedTable:
     # The full table reader is slow to load, and plain files do not need it.
     from generator._internal.records.committed_table import read_committed
+    from generator._internal.records.committed_trial_balance import trial_balance_findings
 
-    return read_committed(text, file, reader, village, entries, limits)
+    saved = read_committed(text, file, reader, village, entries, limits)
+    if reader.schema.account_field and (refusal := trial_balance_findings(text, file)):
+        return replace(saved, mistakes=refusal)
+    return saved
 
 
 def _read_columns(

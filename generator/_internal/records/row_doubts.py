@@ -17,7 +17,7 @@ BESIDE_THE_ROWS = ("total-wrong", "header-personal")
 # The codes of errors about commas and quotation marks that change the cells of a valid CSV file.
 PUNCTUATION = ("row-swallowed", "amount-split")
 # The codes of errors about what kind of table a file is. Any other finding may only follow from them.
-_OF_THE_LAYOUT = ("sheet-vouchers",)
+_OF_THE_LAYOUT = ("sheet-vouchers", "trial-balance-unused")
 # The codes of errors with which a table can still be read. On a published table, they become notes.
 MISTAKES = (*PUNCTUATION, *_OF_THE_LAYOUT, "currency-other", "months-missing", "sheet-opening-late")
 NOTE = "shown-error"

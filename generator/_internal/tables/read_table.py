@@ -36,6 +36,7 @@ from generator._internal.tables.layouts.minus_payments import normalise_signs
 from generator._internal.tables.layouts.money_notation import in_standard_notation, notation_findings
 from generator._internal.tables.layouts.month_dates import clear_days, mark_months
 from generator._internal.tables.layouts.red_figures import read_red_figures
+from generator._internal.tables.layouts.row_balances import read_row_balances
 from generator._internal.tables.layouts.short_days import complete_dates
 from generator._internal.tables.layouts.split_amounts import split_amounts
 from generator._internal.tables.rows.lookalike_rows import note_lookalikes
@@ -117,6 +118,7 @@ def read_table(
     restore_own_words(reading, written, labels)
     read_account_titles(reading)
     note_lookalikes(reading)
+    read_row_balances(reading)
     return reading
 
 

@@ -92,7 +92,8 @@ def _sorted(
     if given.village is not None and {d.village for d in found.drafts} != {given.village}:
         found = recognise_tables(workbook, given, context)
     periods = _periods_from_path(workbook, found, components)
-    villages = tuple(dict.fromkeys(filter(None, (given.village, *(d.village for d in found.drafts)))))
+    named = [*(draft.village for draft in found.drafts), *(sheet.village for sheet in found.trial_sheets)]
+    villages = tuple(dict.fromkeys(filter(None, (given.village, *named))))
     covered = sorted([*(draft.period for draft in found.drafts), *periods.values()], key=lambda p: p.start)
     identity = (
         [v.slug for v in villages],

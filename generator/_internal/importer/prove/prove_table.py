@@ -53,7 +53,7 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
         return draft, TableVerdict(tuple(_sums((side,), own, side) for side, own in entries.items() if own))
     ledger = _LedgerProof(draft, closings(draft.village, draft.item, draft.period))
     findings = [finding for claim in draft.claims for finding in ledger.check(claim)]
-    draft = replace(draft, findings=(*draft.findings, *findings))
+    draft = replace(draft, records=ledger.with_stated_closings(), findings=(*draft.findings, *findings))
     if draft.item.schema.field_named(balance).unit != "元":
         return draft, TableVerdict()
     return draft, TableVerdict(

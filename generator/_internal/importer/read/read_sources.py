@@ -20,6 +20,7 @@ from generator._internal.importer.recognise.last_balances import (
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.recognise_tables import recognise_tables
 from generator._internal.importer.recognise.table_identity import GivenIdentity
+from generator._internal.importer.recognise.trial_sheets import TrialSheet
 from generator._internal.model.finding import Finding
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.workbooks.open_file import holds_anything, open_workbook
@@ -35,6 +36,7 @@ class ParsedSources:
 
     drafts: list[tuple[str, ParsedTable]] = field(default_factory=list)
     pictures: dict[tuple[str, str], Grid] = field(default_factory=dict)
+    trial_sheets: list[TrialSheet] = field(default_factory=list)
 
 
 def read_sources(sources: Iterable[tuple[str, bytes | Finding]], run: ImportRun) -> ParsedSources:
@@ -85,6 +87,7 @@ def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: I
         report.dispositions += [(file, span) for span in recognised.dispositions]
         report.findings += [(file, finding) for finding in recognised.findings]
         report.skipped += [(file, skipped) for skipped in recognised.skipped]
+        parsed.trial_sheets += recognised.trial_sheets
         for draft in recognised.drafts:
             report.skipped += [(file, skipped) for skipped in draft.skipped]
             parsed.drafts.append((file, _with_checked_identity(draft, edited, identity, options)))

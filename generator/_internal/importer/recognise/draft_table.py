@@ -60,6 +60,7 @@ from generator._internal.importer.recognise.table_identity import (
     villages_in,
     years_in,
 )
+from generator._internal.importer.recognise.trial_sheets import TrialSheet
 from generator._internal.importer.recognise.value_aliases import spellings_for, suggested_words
 from generator._internal.messages import _
 from generator._internal.model.finding import Place
@@ -109,6 +110,7 @@ class RecognisedWorkbook:
     findings: list[CellFinding] = field(default_factory=list)
     skipped: list[SkippedCells] = field(default_factory=list)
     dispositions: list[CellSpan] = field(default_factory=list)
+    trial_sheets: list[TrialSheet] = field(default_factory=list)
 
 
 def draft_table(

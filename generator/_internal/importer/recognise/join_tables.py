@@ -25,7 +25,7 @@ from generator._internal.importer.recognise.number_records import renumbered
 from generator._internal.importer.recognise.pair_transfers import with_paired_transfers
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.tables.answers import Series
@@ -33,7 +33,7 @@ from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.row_data.book_balances import by_account, fill_balances
 from generator._internal.tables.row_data.row_records import Record
 from generator._internal.tables.rows.shared_books import BookRow, shared_books
-from generator._internal.tables.schema_roles import opening_words
+from generator._internal.tables.schema_roles import ledger_sides, opening_words
 
 
 def joined_tables(
@@ -47,7 +47,9 @@ def joined_tables(
     of earlier periods, ``carried`` says which of the ``closings`` may be brought forward.
     """
     result: list[tuple[str, ParsedTable]] = []
-    for file, draft in found:
+    for file, unsorted in found:
+        # Sort each sheet first, because another sheet's balances would keep the joined rows in place.
+        draft = _sorted_by_date(unsorted)
         for index, (first_file, first) in enumerate(result):
             if _is_same_target(first, draft) and completes(first, draft):
                 result[index] = (first_file, _join_drafts(first_file, first, file, draft))
@@ -200,7 +202,7 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
     has_finding = any(one.finding.place.column == balance.name for one in draft.findings)
     if has_finding or all(record.cells[balance.name] for record in draft.records):
         return draft
-    draft = _sorted_by_date(draft, balance)
+    draft = _sorted_by_date(draft)
     last = closings(draft.village, item, draft.period)
     _continue_unnamed_books(draft, last)
     accounts = by_account(draft.records)
@@ -245,11 +247,13 @@ def _stated_opening(draft: ParsedTable, record: Record) -> Decimal | None:
     return stated.pop() if len(stated) == 1 else None
 
 
-def _sorted_by_date(draft: ParsedTable, balance: Field) -> ParsedTable:
+def _sorted_by_date(draft: ParsedTable) -> ParsedTable:
     """Return ``draft`` sorted by date if its income and its expense are listed apart, without balances."""
+    if not draft.item.has_check(RunningBalance) or not ledger_sides(draft.item.schema):
+        return draft
     column = date_field(draft.item)
     entries = [record for record in draft.records if not record.is_opening]
-    if column is None or any(record.cells[balance.name] for record in entries):
+    if column is None or any(record.balance is not None for record in entries):
         return draft
     income = draft.item.schema.name_of("income") or ""
     side_changes = sum(

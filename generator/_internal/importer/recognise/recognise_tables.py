@@ -45,6 +45,7 @@ from generator._internal.importer.recognise.table_identity import (
     village_of,
     villages_in,
 )
+from generator._internal.importer.recognise.trial_sheets import trial_sheet
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
@@ -96,6 +97,8 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     county_index = sheet.context.directory
     top_texts = title_texts(grid)
     village = _village_so_far(sheet, top_texts, grid)
+    if _add_trial_balance(grid, sheet, result):
+        return
     try:
         name, slug = _item(sheet, top_texts, grid, village)
     except UnidentifiedTableError as error:
@@ -124,6 +127,23 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
         result.findings.append(sheet.reporter.finding("sheet-item-document", item=latest.title))
         return
     read_mapped(grid, latest, village, sheet, result, partial(_draft_tables, grid, latest, slug, village))
+
+
+def _add_trial_balance(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook) -> bool:
+    """Add a sheet to ``result`` if it is a trial balance, and return whether it is one."""
+    try:
+        trial = trial_sheet(grid, sheet)
+    except UnidentifiedTableError as error:
+        facts: dict[str, Any] = error.facts
+        result.findings.append(sheet.reporter.finding(error.code, **facts))
+        return True
+    if trial is None:
+        return False
+    why = _("a trial balance, of which only the cash and bank balances are used")
+    result.trial_sheets.append(trial)
+    result.skipped.append(SkippedCells(grid.name, None, None, why))
+    result.dispositions += whole_sheet(grid, Disposition.LEFT_OUT, why)
+    return True
 
 
 def _draft_if_mapped(

@@ -52,7 +52,9 @@ def report_facts(report: ImportReport) -> dict[str, object]:
     """Return what ``--format json`` prints."""
     return {
         "rows": [row for imported in report.placed for row in imported.rows()],
-        "findings": [_finding_json(file, finding) for file, finding in report.all_findings()],
+        "findings": [
+            _finding_json(file, finding) for file, finding in report.in_own_cells(report.all_findings())
+        ],
         "skipped": [
             {
                 "file": file,
@@ -79,7 +81,8 @@ def report_facts(report: ImportReport) -> dict[str, object]:
             for empty in report.nothing
         ],
         "filled": [
-            _finding_json(file, finding) | {"severity": "note"} for file, finding in report.read_back()
+            _finding_json(file, finding) | {"severity": "note"}
+            for file, finding in report.in_own_cells(report.read_back())
         ],
         "account": account_facts(report),
         **following_facts(report),
@@ -119,7 +122,7 @@ def findings_to_print(report: ImportReport) -> list[tuple[str, CellFinding]]:
     """Return the findings for a text report, in which a proposal replaces the errors that it answers."""
     # A line of the register is the next step, and no fault of the sheet.
     findings = [entry for entry in report.all_findings() if entry[1].finding.code != "sheet-register-open"]
-    return without_answered(findings)
+    return report.in_own_cells(without_answered(findings))
 
 
 def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
@@ -242,7 +245,8 @@ def _with_cell(finding: CellFinding) -> Finding:
 
 def report_findings(report: ImportReport) -> list[Finding]:
     """Return the findings of an import, each in the clerk's file, for the formats of ``check``."""
-    return [_with_label(finding, finding.cell, file=file) for file, finding in report.all_findings()]
+    findings = report.in_own_cells(report.all_findings())
+    return [_with_label(finding, finding.cell, file=file) for file, finding in findings]
 
 
 def _with_label(finding: CellFinding, cell: str, **changes: Any) -> Finding:

@@ -160,21 +160,23 @@ def check_drafts(
     derivable = derivable_cells(with_drafts)
     changes = {
         target.display_path: _file_changes(
-            draft, derivable[target.display_path], is_shortened=draft.item.name in shortened
+            draft, target, derivable[target.display_path], is_shortened=draft.item.name in shortened
         )
         for draft, target in drafts
     }
     return package, found, changes
 
 
-def _file_changes(draft: ParsedTable, derivable: DerivableCells, *, is_shortened: bool) -> FileChanges:
+def _file_changes(
+    draft: ParsedTable, target: TargetFile, derivable: DerivableCells, *, is_shortened: bool
+) -> FileChanges:
     redundant = derivable.redundant if is_shortened else frozenset()
     if not can_be_marked(draft):
         # Without remarks, only a balance can show that a doubtful row is an entry.
         return FileChanges(
-            frozenset(), redundant | (derivable.redundant & _computed_cells(draft)), frozenset()
+            frozenset(), redundant | (derivable.redundant & _computed_cells(draft, target)), frozenset()
         )
-    computed = derivable.cells & _computed_cells(draft)
+    computed = derivable.cells & _computed_cells(draft, target)
     unproved = derivable.rows_like_balances & {row for _name, row in computed}
     return FileChanges(computed, redundant, unproved | _rows_to_mark(draft))
 
@@ -207,10 +209,16 @@ def locate_in_sheet(findings: Iterable[Finding], draft: ParsedTable) -> list[Cel
     return [_locate(finding, draft, lines) for finding in findings]
 
 
-def _computed_cells(draft: ParsedTable) -> set[tuple[str, int]]:
+def _computed_cells(draft: ParsedTable, target: TargetFile) -> set[tuple[str, int]]:
     """Return the cells (column, row) of the balances that no sheet states."""
     column = draft.item.schema.name_of("balance") if draft.item.has_check(RunningBalance) else None
-    return {(column, row) for row, record in enumerate(draft.records) if column and not record.has_balance}
+    if column is None:
+        return set()
+    rows = {row for row, record in enumerate(draft.records) if not record.has_balance}
+    # An English file has a row for the stated closing. Any other keeps it as the book's last balance.
+    if not target.stays_english:
+        rows -= {row for row, record in enumerate(draft.records) if record.has_stated_closing}
+    return {(column, row) for row in rows}
 
 
 def _strict(finding: Finding) -> Finding:
@@ -309,17 +317,36 @@ def _unconfirmed_unit(draft: ParsedTable) -> str:
 
 
 def _lines(draft: ParsedTable) -> list[int]:
-    """Return each record's row in the clerk's sheet; joined tables are numbered in order instead."""
-    if draft.parts:
-        return list(range(2, len(draft.records) + 2))
-    return [record.row + 1 for record in draft.records]
+    """Return a line for each record that identifies it: its row in the clerk's sheet, if no two share one.
+
+    Otherwise, as in side-by-side or joined tables, the records are numbered in order.
+    """
+    rows = [record.row + 1 for record in draft.records]
+    if draft.parts or len(set(rows)) < len(rows):
+        return list(range(FIRST_LINE, len(rows) + FIRST_LINE))
+    return rows
 
 
 def _locate(finding: Finding, draft: ParsedTable, lines: Mapping[int, int]) -> CellFinding:
     index = lines.get(finding.place.line or 0)
     if index is None:
         return CellFinding(finding, draft.sheet)
+    finding = _citing_sheet_row(finding, draft, lines)
+    finding = replace(finding, place=replace(finding.place, line=draft.records[index].row + 1))
     return _cell_finding(finding, draft, index, finding.place.column)
+
+
+def _citing_sheet_row(finding: Finding, draft: ParsedTable, lines: Mapping[int, int]) -> Finding:
+    """Return a finding whose message cites another record of the draft by its row in the clerk's sheet."""
+    line = finding.facts.get("line")
+    is_of_other_table = "period" in finding.facts or "file" in finding.facts
+    if is_of_other_table or not isinstance(line, int) or line not in lines:
+        return finding
+    row = draft.records[lines[line]].row + 1
+    if row == line:
+        return finding
+    reworded = Finding.of(finding.code, finding.place, **{**finding.facts, "line": row})
+    return replace(reworded, severity=finding.severity)
 
 
 def _cell_finding(finding: Finding, draft: ParsedTable, index: int, column: str | None) -> CellFinding:

@@ -160,6 +160,14 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         ),
         example="表.xlsx 第 3 行 | reason=从这一行开始的凭证借贷不平，相差 100.00",
     ),
+    "trial-balance-unused": Wording(
+        N_("This trial balance cannot be used, because {reason}"),
+        N_(
+            "Keep it out of the repository, and run cunwu import on it together with the voucher register or journals of the same period. Only its cash and bank balances are used"
+        ),
+        at_desk=N_("Submit it together with the voucher register or journals of the same period"),
+        example="finance/2026-02.csv 第 3 行 | reason=表里没有逐笔收支，明细科目里还可能有人名",
+    ),
     "sheet-category-sums": Wording(
         N_(
             "This sheet has only totals by category. Income and expenses must be published as individual entries"

@@ -161,9 +161,9 @@ class PublicFolders:
         return _refusal(path, PARTY_COLUMN, None, column) if column else None
 
     def people_in_accounts(self, path: str, read: _Read) -> dict[str, Leak]:
-        """Return an error for each sub-account of a public voucher register that names a person."""
+        """Return an error for each person in the sub-accounts of a voucher register or a trial balance."""
         item, _name = self._place_of(path) or (None, "")
-        if item is None or not self._schemas[item][-1].is_ledger:
+        if item is None:
             return {}
         name, read_table = self._as_table(path, cache(read))
         text = decode_or_none(read_table() or b"") if name.lower().endswith(".csv") else None

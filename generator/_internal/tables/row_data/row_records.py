@@ -71,6 +71,8 @@ class Record:
     account: WrittenAccount | None = None
     # The clerk has answered that the row is an entry.
     is_confirmed: bool = False
+    # The row is the last of its book, and the sheet states its balance as the closing, in another row.
+    has_stated_closing: bool = False
     # The row equals an earlier one, except in a column that is not read.
     is_lookalike: bool = False
     # The month of a ledger entry that states no day. Its date cell is empty.

@@ -6,6 +6,7 @@ A *claim* is such a figure, and a *series* the key of one account.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
@@ -54,12 +55,20 @@ class LedgerClaims:
         }
         self._opened = set(self._continued)
         self._closed: set[Series] = set()
+        self._closed_alone: set[Series] = set()
         self._summed: set[tuple[Series, str]] = set()
 
     @property
     def states_closing(self) -> bool:
         """Return whether each account's closing balance is in its last row, or in a claim checked so far."""
         return all(series in self._closed or rows[-1].has_balance for series, rows in self._accounts.items())
+
+    def with_stated_closings(self) -> tuple[Record, ...]:
+        """Return the records, marking each account's last one if a checked claim gives its balance."""
+        closing_rows = {id(self._accounts[series][-1]) for series in self._closed_alone}
+        return tuple(
+            replace(one, has_stated_closing=True) if id(one) in closing_rows else one for one in self._records
+        )
 
     def _opening_balance(self, series: Series) -> Decimal:
         return self._accounts[series][0].balance_before or _ZERO
@@ -170,6 +179,7 @@ class LedgerClaims:
             map(self._closing_balance, scope), _ZERO
         ):
             self._closed.update(scope if role else ())
+            self._closed_alone.update(scope if role and len(scope) == 1 else ())
             return True
         if role in (Role.OPENING, Role.BALANCE, None) and claim.amount == sum(
             map(self._opening_balance, scope), _ZERO

@@ -76,10 +76,12 @@ def keep_original(
     )
     # A copy of the draft would include the bank's unredacted export.
     has_statement = any(one.finding.code == "sheet-bank-statement" for _file, one in imported.report.findings)
+    # A trial balance may name debtors, and nothing of it is kept but the ledger's balances.
+    may_be_copied = not has_statement and not imported.report.trial_files
     store = context.originals
     try:
         store.begin(submission)
-        if is_whole and not has_statement and len(own) == len(imported.report.placed):
+        if is_whole and may_be_copied and len(own) == len(imported.report.placed):
             copy = store.drafts_of(submission).copy_from(context.uploads, upload, upload.begun)
             original = replace(original, draft=copy.key)
         store.keep(original, [*sheets.values(), *texts], [content for _name, content in files])
