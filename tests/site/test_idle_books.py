@@ -157,3 +157,10 @@ def test_a_book_is_carried_over_a_month_with_nothing_to_report(county: SmallCoun
     county.register("finance,2026-08,1,本期无,会计,监委会,,,,,")
 
     assert home_balance(county)[0] == 105000
+
+
+def test_a_deposit_that_is_listed_again_later_is_not_taken_for_a_misdated_ledger(county: SmallCounty):
+    for month, rows in ((7, [DEPOSIT]), (8, [GROUP]), (9, [DEPOSIT])):
+        put(county, month, *rows)
+
+    assert not any(table.is_held_back for table in county.book().items["finance"])

@@ -72,3 +72,14 @@ def test_spending_an_earmarked_grant_is_not_called_a_deficit(county: SmallCounty
     assert answers["income"].details == ("同期支出 76,000 元。",)
     assert "本期收入9,000.00元" in page and "本期支出76,000.00元" in page
     assert "花的比收的多" not in page
+
+
+def test_no_other_note_displaces_the_grant_beside_a_year_s_income(county: SmallCounty):
+    county.put(
+        "finance/2026-08.csv",
+        HEAD + OPENING + "2026-08-02,收修路款,专项应付款,80000,,\n" + SALT.format("") * 2,
+    )
+
+    head = text_of(county.site(), "year/").partition("怎么算的")[0]
+
+    assert "算重" in head and "专项应付款80,000元" in head

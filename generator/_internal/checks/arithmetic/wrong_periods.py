@@ -53,6 +53,9 @@ def continues_a_later_period(ledger: Resource, ledgers: Sequence[Resource]) -> I
     # A ledger that was handed in late leads up to the next one, whatever the balance is afterwards.
     if not opening or _balances(later[0])[0] in (opening, closing):
         return
+    # An idle book has the same balance in every period.
+    if not _entry_dates(ledger):
+        return
     for other in later:
         is_continued = any(other.period.leads_to(one.period) for one in later)
         if not is_continued and _balances(other)[1] == opening:

@@ -10,7 +10,7 @@ from itertools import groupby
 from operator import itemgetter
 from typing import Any
 
-from generator._internal.config.catalogue.chart import is_earmarked
+from generator._internal.config.catalogue.chart import is_earmarked, is_earmarked_receipt
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.period import Period
@@ -70,6 +70,14 @@ def passing_remarks(sums: Iterable[Sequence[Any]]) -> Iterator[str]:
         clauses.append(wording.format(parts=join_words(parts)))
     if clauses:
         yield _("{text}.").format(text=reduce(_one_after_another, clauses))
+
+
+def earmarked_remarks(summaries: Iterable[LedgerSummary]) -> tuple[str, ...]:
+    """Return the ``passing_remarks`` if they name an earmarked grant. It often dwarfs the income."""
+    passing = passing_sums(summaries)
+    if any(is_earmarked_receipt(category, side) for side, category, _amount in passing):
+        return tuple(passing_remarks(passing))
+    return ()
 
 
 def _one_after_another(first: str, second: str) -> str:

@@ -6,12 +6,11 @@ from collections.abc import Sequence
 from functools import cached_property
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.config.catalogue.chart import is_earmarked_receipt
 from generator._internal.messages import _, pgettext
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_payments import Payment, file_of, listed_payments, standing
-from generator._internal.site.answers.passing_money import passing_remarks, passing_sums
+from generator._internal.site.answers.passing_money import earmarked_remarks, passing_remarks, passing_sums
 from generator._internal.site.answers.remarks.carried_books import carried_remark, with_remark
 from generator._internal.site.answers.time_spans import files_of, part_span
 from generator._internal.site.answers.village_answers import lead_answer
@@ -242,8 +241,5 @@ def whole_period_bill(
 
 
 def _remarks(answer: Answer, money: MoneySums) -> tuple[str, ...]:
-    """Return the answer's note. An earmarked grant often dwarfs the income, so no caveat displaces it."""
-    passing = passing_sums(money.summaries)
-    if not any(is_earmarked_receipt(category, side) for side, category, _amount in passing):
-        return answer.remarks
-    return tuple(dict.fromkeys((*passing_remarks(passing), *answer.remarks)))
+    """Return the answer's note. No caveat displaces the one on an earmarked grant."""
+    return tuple(dict.fromkeys((*earmarked_remarks(money.summaries), *answer.remarks)))

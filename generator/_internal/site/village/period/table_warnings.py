@@ -91,7 +91,8 @@ def unchecked_of(resource: Resource, summary: LedgerSummary | None) -> str:
         # The village's ledger has it in its answer.
         said.append("" if resource.item.is_ledger else why)
     elif summary is not None and table.schema.name_of("balance") and is_in_money(summary):
-        if summary.is_closing_written:
+        # No file states a balance that includes idle books.
+        if summary.is_closing_written and not (summary.period_balance and summary.period_balance.carried):
             said.append(_("The closing balance is as stated in the ledger."))
         elif summary.is_closing_written is False and not may_omit_closing(summary):
             said.append(_("The balances here are calculated from the entries. "))
