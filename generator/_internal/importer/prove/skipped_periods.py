@@ -29,9 +29,11 @@ def _skipped_period(draft: ParsedTable, run: ImportRun) -> Period | None:
     """Return the first period before ``draft`` that is not stored, imported or declared to be empty."""
     package = run.full_package(draft.village)
     periods = [ledger.period for ledger in package.of_item(draft.item.name)]
-    for table in (*run.report.placed, *run.report.nothing):
-        if (table.draft.village, table.draft.item.name) == (draft.village, draft.item.name):
-            periods.append(table.draft.period)
+    imported = [table.draft for table in run.report.placed]
+    imported += (empty.draft for empty in run.report.nothing)
+    for other in imported:
+        if (other.village, other.item.name) == (draft.village, draft.item.name):
+            periods.append(other.period)
     earlier = [period for period in periods if period.start < draft.period.start]
     if not earlier:
         return None
