@@ -166,6 +166,7 @@ COLUMN_CONTENTS: dict[str, Wording] = {
             "Keep it out of the repository, and run cunwu import on it together with the voucher register or journals of the same period. Only its cash and bank balances are used"
         ),
         at_desk=N_("Submit it together with the voucher register or journals of the same period"),
+        in_sheet=N_("Submit it together with the voucher register or journals of the same period"),
         example="finance/2026-02.csv 第 3 行 | reason=表里没有逐笔收支，明细科目里还可能有人名",
     ),
     "sheet-category-sums": Wording(
