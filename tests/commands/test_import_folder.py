@@ -227,7 +227,7 @@ PATHS = [
     ("白云乡/青石村/王村/2017/3月.csv", "", "3月3日", "sheet-path-conflict"),
     ("王村/2018/12月.csv", "上年12月", "12月3日", "sheet-path-period"),
     ("王村/2019/承包租赁合同/3月.csv", "王村", "3月3日", "sheet-path-conflict"),
-    ("2020/王村3月.csv", "河西村", "3月3日", "sheet-path-conflict"),
+    ("2020/王村3月.csv", "河西村", "3月3日", "title-village"),
     ("杂/3月.csv", "", "3月3日", "sheet-village-absent"),
 ]
 

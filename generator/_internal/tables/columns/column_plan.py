@@ -55,8 +55,8 @@ class ColumnPlan:
     numbered: Field | None = None
     stated: dict[str, str] = field(default_factory=dict)
     added: dict[int, Field] = field(default_factory=dict)
-    currencies: list[tuple[int, str]] = field(default_factory=list)
     around: tuple[str, ...] = ()
+    currencies: list[tuple[int, str]] = field(default_factory=list)
     cells: dict[tuple[int, int], Cell] = field(default_factory=dict)
     passed: set[int] = field(default_factory=set)
     label_values: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
