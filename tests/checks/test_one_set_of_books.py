@@ -181,7 +181,7 @@ def test_a_balance_sheet_is_compared_with_the_balance_that_pages_show(tmp_path, 
     findings = village.items["balance_sheet"][0].findings
     assert [books.closing for books in newest_books(village)] == [f"{shown}.00"]
     assert [one.code for one in findings] == codes
-    assert all("47,000.00" in one.message for one in findings)
+    assert all("49,000.00" in one.message for one in findings)
 
 
 def test_a_balance_sheet_that_includes_an_omitted_account_says_so(tmp_path):

@@ -8,7 +8,9 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.flags.find_flags import village_flags
 from generator._internal.checks.arithmetic.balances import flows_of
+from generator._internal.checks.books.village_books import Books
 from generator._internal.messages import _
 from generator._internal.model.publication_log import NAME, START, LogEntry, LogKind
 from generator._internal.model.resource import Resource
@@ -173,6 +175,16 @@ def test_no_page_says_that_a_published_budget_is_offline(tmp_path: Path):
     site = county_with(tmp_path, {"2026-10": BUDGET}, ("2026-10",)).site(TODAY)
 
     assert [page.url for page in site.pages if any(ending in page.content for ending in endings)] == []
+
+
+def test_an_auditor_is_not_told_that_a_published_budget_is_withheld(tmp_path: Path):
+    village = county_with(tmp_path, {"2026-10": BUDGET}, ("2026-10",)).book(TODAY)
+    books = Books(village.checked_village.package, village.config, TODAY)
+
+    found = repr(village_flags(books))
+
+    assert "不计入村里的结余和收支，没有比对" in found
+    assert "暂不公开" not in found
 
 
 def test_no_later_balance_is_computed_from_a_published_budget(tmp_path: Path):

@@ -91,11 +91,21 @@ def test_only_the_balances_that_include_an_idle_book_mention_it(county: SmallCou
         (["09,收款,村委会,基本户,存款投资,30000,,"], 35000),
         (["09,收款,村委会,基本户,,100000,,"], 105000),
         (["09,本息,村委会,基本户,利息,103250,,"], 108250),
+        (["09,收款,村委会,基本户,,150000,,"], 155000),
         (["09,支取定期,村委会,基本户,,30000,,"], 35000),
         (["09,收款,村委会,基本户,其他收入,60000,,", "20,收款,村委会,基本户,其他收入,40000,,"], 105000),
         (["01,期初,村委会,专户,期初,,,101500"], 106500),
     ],
-    ids=["transfer", "investment", "whole", "with interest", "named", "in parts", "in an opening"],
+    ids=[
+        "transfer",
+        "investment",
+        "whole",
+        "with interest",
+        "with other money",
+        "named",
+        "in parts",
+        "in an opening",
+    ],
 )
 def test_a_deposit_that_may_be_in_another_book_is_named_but_not_counted(county, rows: list[str], listed: int):
     put(county, 7, BANK, DEPOSIT)
@@ -113,9 +123,10 @@ def test_a_deposit_that_may_be_in_another_book_is_named_but_not_counted(county, 
     [
         ("09,定期存款利息,村委会,基本户,利息,1500,,", 106500),
         ("09,收鱼塘租金,村委会,基本户,,8000,,", 113000),
+        ("09,收鱼塘租金,村委会,基本户,租赁收入,150000,,", 255000),
         ("01,期初,二组,现金,期初,,,900", 105900),
     ],
-    ids=["interest", "rent", "a group's first book"],
+    ids=["interest", "rent", "large rent", "a group's first book"],
 )
 def test_other_money_does_not_end_an_idle_deposit(county: SmallCounty, row: str, balance: int):
     put(county, 8, BANK, DEPOSIT)
@@ -149,6 +160,19 @@ def test_no_book_is_carried_over_a_missing_month(county: SmallCounty):
     put(county, 9, BANK)
 
     assert home_balance(county)[0] == 5000
+
+
+def test_a_balance_names_both_a_held_back_table_and_an_idle_book(county: SmallCounty):
+    cash = "01,上月结转,村委会,现金,上月结转,,,300"
+    put(county, 8, BANK, cash, GROUP)
+    put(county, 9, cash)
+    county.put("finance/2026-09--2.csv", f"{HEAD}2026-09-{BANK}\n2026-09-{BILL}9999\n")
+    site = county.site()
+
+    for url in ("", "finance/", "finance/2026-09/", "year/"):
+        text = text_of(site, url)
+        assert "这一期没有一组的账，未计入（2026年8月还有700元）" in text, url
+        assert "待更正" in text, url
 
 
 def test_a_book_is_carried_over_a_month_with_nothing_to_report(county: SmallCounty):

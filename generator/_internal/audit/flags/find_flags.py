@@ -40,7 +40,6 @@ from generator._internal.history.log_cache import has_log
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, NotCompared, id_of_subject
 from generator._internal.model.frozen import frozen
-from generator._internal.model.resource import only_held_back
 from generator._internal.subjects.finance.balances import unit_of
 
 _Found = TypeVar("_Found")
@@ -107,7 +106,7 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
     standing: dict[str, str] = {}
     slug = books.village.slug
     red_flags = red_flags_of(books.config)
-    held_back = {resource.item.name for resource in only_held_back(books.package.resources)}
+    held_back = {one.item.name for one in books.package.resources if one.is_withheld and not one.is_uncounted}
     overdue = {} if only_facts else missing_tables(books, red_flags.values())
     for name, red_flag in red_flags.items():
         lacks_lists = red_flag.names_persons and books.config.settings.private_content is None
@@ -320,10 +319,11 @@ def _why_missing(rule: str, item: str, books: Books) -> NotCompared:
 
 def _left_out(books: Books) -> Iterator[str]:
     for resource in books.package.resources:
-        if resource.is_held_back:
-            yield _("{file} has errors and is withheld; it was not compared").format(
-                file=mask_digits(resource.path)
-            )
+        file = mask_digits(resource.path)
+        if resource.is_withheld:
+            yield _("{file} has errors and is withheld; it was not compared").format(file=file)
+        elif resource.is_uncounted:
+            yield _("{file} is not counted in the village's figures; it was not compared").format(file=file)
     held = [resource.period for resource in books.unusable(LEDGER)]
     if missing := [m for m in books.gaps if not any(one.start <= m.start <= one.end for one in held)]:
         yield _("{village} has no ledger for {months}, so that period was not compared").format(

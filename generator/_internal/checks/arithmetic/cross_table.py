@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
@@ -31,10 +31,14 @@ from generator._internal.checks.options import (
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Resource
+from generator._internal.model.resource import Resource, only_held_back
 from generator._internal.model.table import OF_WHICH, ZERO, Table, known_sum
 from generator._internal.records.stored_files import canonical_path
 from generator._internal.subjects.finance.balances import Series
+from generator._internal.subjects.finance.coverage import Coverage
+from generator._internal.subjects.finance.ledger import Ledger
+from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.village_balance import AccountBalance
 
 _ONE_DAY = timedelta(days=1)
 _YEAR = 366
@@ -115,10 +119,12 @@ class CrossTotal(CrossRule):
             computed = other_sums.get(key, ZERO if self.other_series is None else stated)
             if stated == computed:
                 continue
-            # The ledger's pages leave out the accounts that its last period omits. Their balance is accepted
-            # too, and is the one that the message quotes.
-            computed = self._listed_balances(rows).get(key, computed)
-            if stated == computed:
+            # The balance of the accounts that the last period lists is accepted too. So is the balance on
+            # the ledger's pages, which adds the idle books, and which the message quotes.
+            listed = self._listed_balances(rows)
+            computed = listed.get(key, computed)
+            shown = self._with_idle_books(rows, listed).get(key, computed)
+            if stated in (computed, shown):
                 continue
             # Tolerate a difference that custom categories can explain: the clerk may have counted them under
             # another standard category than the program does.
@@ -131,7 +137,7 @@ class CrossTotal(CrossRule):
                     "item": self.other_title(rows),
                     "other": self.other,
                 }
-                sums = {"stated": money(stated), "computed": money(computed)}
+                sums = {"stated": money(stated), "computed": money(shown)}
                 yield Finding.of(
                     "cross-total", rows.place(index, self.of), period=period.title, **message_args, **sums
                 )
@@ -143,6 +149,21 @@ class CrossTotal(CrossRule):
         if self.other_series is None or not all(map(self._asks_for_ledger_balance, last)):
             return {}
         return self.other_sums(last, period) or {}
+
+    def _with_idle_books(self, rows: Rows, listed: Mapping[Series, Decimal]) -> dict[Series, Decimal]:
+        """Return the ``listed`` balances with the books that the ledger carries to the end of this table."""
+        sums = dict(listed)
+        if not listed:
+            return sums
+        published = rows.context.others[self.item]
+        periods = (files for (item, _period), files in rows.context.ledgers.items() if item == self.item)
+        held = only_held_back(file for period in periods for file in period.files)
+        balances = Ledger(map(LedgerFile, published)).balances(Coverage(published, held))
+        for period, balance in balances.items():
+            if period.end == rows.resource.period.end:
+                for key, closing in self._selected_closings(balance.carried):
+                    sums[key] = sums.get(key, ZERO) + (closing or ZERO)
+        return sums
 
     def _in_own_words(self, rows: Rows) -> tuple[dict[Series, Decimal], Decimal]:
         """Return how much of the other item's money has a custom category: in each group, and in total."""
@@ -207,7 +228,7 @@ class CrossTotal(CrossRule):
     def _other_balances(self, others: Sequence[Resource], day: date) -> dict[Series, Decimal]:
         """Return the other item's known balances on ``day``, added up by ``other_by``."""
         if all(map(self._asks_for_ledger_balance, others)):
-            balances = self._ledger_balances(others, day)
+            balances = self._selected_closings(balance_on(day, others).accounts)
         else:
             balances = self._last_cells(others)
         sums: dict[Series, Decimal | None] = {}
@@ -221,10 +242,11 @@ class CrossTotal(CrossRule):
             return False
         return set(self.other_series or ()) == set(check.by) >= {*self.other_by, *self.other_where}
 
-    def _ledger_balances(
-        self, ledgers: Sequence[Resource], day: date
+    def _selected_closings(
+        self, accounts: Sequence[AccountBalance]
     ) -> Iterator[tuple[Series, Decimal | None]]:
-        for account in balance_on(day, ledgers).accounts:
+        """Yield the ``other_by`` cells and the closing of each account that ``other_where`` selects."""
+        for account in accounts:
             field_named = account.source.table.schema.field_named
             cells = {name: field_named(name).standard_name(cell) for name, cell in account.cells.items()}
             conditions = self.other_where.items()

@@ -14,11 +14,15 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.derived_amounts import DerivedTable, series_columns
 from generator._internal.checks.arithmetic.own_words import doubted_rows, proposed_category
 from generator._internal.checks.arithmetic.transfer_pairs import Half, mentions_movement, pair_transfers
+from generator._internal.checks.figures import money
 from generator._internal.messages import _
+from generator._internal.model.book_kinds import account_kind
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Package, Resource
+from generator._internal.model.table import ZERO
 
 _ROLES = ("category", "account", "date", "lead", "income", "expense")
 
@@ -37,12 +41,29 @@ class _Row(NamedTuple):
         return table.texts[table.schema.name_of("lead") or ""][self.row]
 
 
+class _Doubt(NamedTuple):
+    """Rows that mirror each other. ``interest_hint`` is "" unless more arrived than left."""
+
+    rows: Sequence[_Row]
+    interest_hint: str = ""
+
+
 def transfer_categories(item: DisclosureItem) -> Sequence[str]:
     """Return the categories of transfers; nothing if the item lacks a column that pairing needs."""
     check = item.check(RunningBalance)
     if check is None or not all(map(item.schema.name_of, _ROLES)):
         return ()
     return check.transfers.get(item.schema.name_of("category") or "", ())
+
+
+def interest_hint(halves: Sequence[Half]) -> str:
+    """Return how to book a receipt that exceeds its withdrawals. ``halves`` begin with the receipt."""
+    interest = sum((half.flow for half in halves), ZERO)
+    hint = _(
+        "If the extra {interest} is interest, divide the receipt into two rows: "
+        "{principal} for the transfer, and {interest} for the interest"
+    )
+    return hint.format(interest=money(interest), principal=money(halves[0].flow - interest))
 
 
 def with_transfers(package: Package) -> Package:
@@ -64,21 +85,25 @@ def transfer_doubts(derived: DerivedTable) -> Iterator[Finding]:
     ledger = derived.resource
     if not _lacks_categories(ledger):
         return
-    for entries in derived.siblings.once(_mirrored_rows):
+    for entries, hint in derived.siblings.once(_mirrored_rows):
         own = [entry for entry in entries if entry.ledger is ledger and not entry.has_category]
         if own:
             asked = max(own, key=lambda entry: entry.row)
             other = entries[1] if asked is entries[0] else entries[0]
-            yield _doubt(asked, other)
+            yield _finding(asked, other, hint)
 
 
-def _mirrored_rows(files: Sequence[Resource]) -> list[list[_Row]]:
-    """Return each group of rows that cancel out, and about which the clerk must be asked."""
+def _mirrored_rows(files: Sequence[Resource]) -> list[_Doubt]:
+    """Return each group of rows that mirror each other, and about which the clerk must be asked."""
     if _has_one_account(files):
         return []
     rows = _halves_of(files)
-    doubts = filter(_deserves_question, pair_transfers(rows).doubts)
-    return [[rows[half] for half in halves] for halves in doubts]
+    pairing = pair_transfers(rows)
+    exact = filter(_deserves_question, pairing.doubts)
+    doubts = [_Doubt([rows[half] for half in halves]) for halves in exact]
+    for halves in pairing.with_interest:
+        doubts.append(_Doubt([rows[half] for half in halves], interest_hint(halves)))
+    return doubts
 
 
 def _deserves_question(halves: Sequence[Half]) -> bool:
@@ -89,7 +114,7 @@ def _deserves_question(halves: Sequence[Half]) -> bool:
     return is_same_day or any(half.is_worded for half in halves)
 
 
-def _doubt(asked: _Row, other: _Row) -> Finding:
+def _finding(asked: _Row, other: _Row, interest_hint: str) -> Finding:
     ledger = asked.ledger
     line = other.ledger.table.lines[other.row]
     where = _("row {line}").format(line=line)
@@ -97,8 +122,9 @@ def _doubt(asked: _Row, other: _Row) -> Finding:
         where = _("row {line} of {file}").format(file=other.ledger.path.rpartition("/")[2], line=line)
     place = Place(ledger.path, ledger.table.lines[asked.row])
     category = transfer_categories(ledger.item)[0]
-    is_newer = not _was_asked_before(asked, other)
-    return Finding.of("transfer-doubt", place, line=line, other=where, category=category, is_newer=is_newer)
+    is_newer = bool(interest_hint) or not _was_asked_before(asked, other)
+    facts = {"line": line, "other": where, "category": category, "first_hint": interest_hint}
+    return Finding.of("transfer-doubt", place, is_newer=is_newer, **facts)
 
 
 def _was_asked_before(asked: _Row, other: _Row) -> bool:
@@ -178,13 +204,16 @@ def _halves_in(ledger: Resource) -> Iterator[tuple[Half, _Row]]:
     owners = table.keys([name for name in series_columns(item) if name != account])
     cells = zip(table.column(category), table.amounts(income), table.amounts(expense), strict=True)
     alike = _like_transfers(ledger)
+    balances = table.values.get(table.schema.name_of("balance") or "")
     for row, (stated, came, went) in enumerate(cells):
         if came == went or (stated not in (default, *transfers) and row not in alike):
             continue
         summary = table.texts[lead][row]
         side = "income" if came > went else "expense"
         has_category = stated in transfers
-        is_unexplained = not proposed_category(summary, item.suggested.get(side, {}), ())
+        proposed = proposed_category(summary, item.suggested.get(side, {}), ())
+        # Money that is invested or recovered is a transfer if the village publishes the deposit's book.
+        is_unexplained = not proposed or item.natures.get(proposed) is Nature.INVESTED
         half = Half(
             day=table.column(day)[row],
             owner=owners[row],
@@ -195,6 +224,8 @@ def _halves_in(ledger: Resource) -> Iterator[tuple[Half, _Row]]:
             # Nobody reviews this pairing, so a bare 现金 or 银行 is too weak: it may say how a bill was paid.
             is_hinted=mentions_movement(summary),
             is_unexplained=is_unexplained,
+            kind=account_kind(table.column(account)[row] or ""),
+            empties_account=balances is not None and balances[row] == 0,
         )
         yield half, _Row(ledger, row, has_category)
 

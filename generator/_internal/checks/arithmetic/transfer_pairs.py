@@ -1,7 +1,8 @@
 """Matches the two halves of each transfer between a village's own accounts, such as a cash withdrawal.
 
 Committed ledgers and the importer both use this pairing. Entries are paired only if their amounts cancel out
-and their words say that money was moved. If only the amounts match, the caller asks the clerk.
+and their words, or the kind of their account, show that money was moved. If only the amounts match, or if the
+receipt may include interest, the caller asks the clerk.
 """
 
 from __future__ import annotations
@@ -13,6 +14,8 @@ from decimal import Decimal
 from itertools import combinations, islice
 from typing import NamedTuple
 
+from generator._internal.model.book_kinds import AccountKind
+from generator._internal.subjects.finance.books import MOST_INTEREST
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MOVEMENTS = lazy_regex("[取提][款现钱]|支取|[送缴交转解]存|存[入款现钱]|[缴解]款")
@@ -33,6 +36,8 @@ class Half:
     - ``is_called`` means that the entry's category, or a keyword of the schema, calls it a transfer.
     - ``is_hinted`` means that its summary has weaker evidence, which counts only if both halves have it.
     - ``is_unexplained`` means that nothing suggests another category for the entry.
+    - ``kind`` is the kind of the entry's account.
+    - ``empties_account`` means that the ledger states a balance of zero after the entry.
     """
 
     day: date | None
@@ -42,22 +47,31 @@ class Half:
     is_called: bool
     is_hinted: bool
     is_unexplained: bool
+    kind: AccountKind
+    empties_account: bool
 
     @property
     def is_worded(self) -> bool:
-        """Return whether any of the entry's words suggest a transfer."""
-        return self.is_called or self.is_hinted
+        """Return whether any of the entry's words, or the name of its account, suggest a transfer."""
+        return self.is_called or self.is_hinted or self.kind is AccountKind.DEPOSIT
+
+    @property
+    def needs_no_other_words(self) -> bool:
+        """Return whether a matching amount proves the transfer. No bills are paid from a fixed deposit."""
+        return self.is_called or (self.kind is AccountKind.DEPOSIT and self.is_unexplained)
 
 
 class Pairing(NamedTuple):
     """The result of ``pair_transfers``.
 
     ``paired`` are the halves of proved transfers. Each of ``doubts`` is an entry, followed by the entries of
-    another account that mirror it. ``lone`` entries are called transfers, but nothing cancels them out.
+    another account that mirror it. Each of ``with_interest`` is a receipt, followed by the slightly smaller
+    withdrawals that it may come from. ``lone`` entries are called transfers, but nothing cancels them out.
     """
 
     paired: list[Half]
     doubts: list[tuple[Half, ...]]
+    with_interest: list[tuple[Half, ...]]
     lone: list[Half]
 
 
@@ -78,17 +92,19 @@ def pair_transfers(halves: Iterable[Half]) -> Pairing:
     for half in sorted(halves, key=lambda half: not half.is_called):
         by_owner.setdefault(half.owner, []).append(half)
 
-    pairing = Pairing([], [], [])
+    pairing = Pairing([], [], [], [])
     for entries in by_owner.values():
         paired = _proved_halves(entries)
         unpaired = _without(entries, paired)
         doubts = list(_mirrored_by_one(unpaired))
         doubts += _mirrored_by_several(_without(unpaired, *doubts))
+        with_interest = list(_mirrored_with_interest(_without(unpaired, *doubts)))
         pairing.paired.extend(paired)
+        pairing.with_interest.extend(with_interest)
         pairing.doubts.extend(doubts)
         called = [half for half in unpaired if half.is_called]
         if sum(half.flow for half in called):
-            pairing.lone.extend(_without(called, *doubts))
+            pairing.lone.extend(_without(called, *doubts, *with_interest))
     return pairing
 
 
@@ -127,7 +143,7 @@ def _counterparts(half: Half, halves: Iterable[Half], size: int) -> Iterator[tup
     if size > 1:
         others = [other for other in others if other.is_worded][:_MAX_CANDIDATES]
     for parts in combinations(others, size):
-        is_worded = half.is_called or all(part.is_worded for part in parts)
+        is_worded = half.needs_no_other_words or all(part.is_worded for part in parts)
         if is_worded and sum(part.flow for part in parts) == -half.flow:
             yield parts
 
@@ -174,6 +190,55 @@ def _mirrored_by_several(halves: Sequence[Half]) -> Iterator[tuple[Half, ...]]:
             yield whole, *parts
 
 
+def _mirrored_with_interest(halves: Sequence[Half]) -> Iterator[tuple[Half, ...]]:
+    """Yield each receipt that may be a withdrawal with its interest, followed by that withdrawal."""
+    taken = set[Half]()
+    for withdrawals in _withdrawals_of_savings(halves):
+        if not taken.isdisjoint(withdrawals):
+            continue
+        first = withdrawals[0]
+        principal = -sum(half.flow for half in withdrawals)
+        receipts = [
+            half
+            for half in halves
+            if principal < half.flow <= principal * (1 + MOST_INTEREST)
+            and half not in taken
+            and _may_receive(half, first)
+        ]
+        if receipts:
+            receipt = min(receipts, key=lambda half: (half.day != first.day, half.flow))
+            taken |= {receipt, *withdrawals}
+            yield receipt, *withdrawals
+
+
+def _withdrawals_of_savings(halves: Sequence[Half]) -> Iterator[Sequence[Half]]:
+    """Yield the withdrawals on which a bank may pay interest: those of one day together, and then each."""
+    by_day: dict[tuple[date | None, str], list[Half]] = {}
+    for half in filter(_withdraws_savings, halves):
+        by_day.setdefault((half.day, half.account), []).append(half)
+    for withdrawals in by_day.values():
+        yield withdrawals
+        yield from ([half] for half in withdrawals)
+
+
+def _withdraws_savings(half: Half) -> bool:
+    """Return whether an entry takes money out of a fixed deposit, or may close another bank account."""
+    if half.flow > 0 or half.kind is AccountKind.CASH:
+        return False
+    if half.kind is AccountKind.DEPOSIT:
+        return True
+    return half.empties_account and (half.is_worded or half.is_unexplained)
+
+
+def _may_receive(receipt: Half, withdrawal: Half) -> bool:
+    """Return whether a receipt is in another account, and near enough in time to come from ``withdrawal``."""
+    if receipt.account == withdrawal.account:
+        return False
+    if withdrawal.kind is not AccountKind.DEPOSIT:
+        return receipt.day == withdrawal.day
+    return _are_close(withdrawal.day, receipt.day)
+
+
 def _days_around(day: date) -> Iterator[date]:
     """Yield the dates on which the other half of a transfer may be booked, nearest first."""
     for shift in sorted(range(-_MAX_DAYS_APART, _MAX_DAYS_APART + 1), key=abs):
@@ -182,4 +247,4 @@ def _days_around(day: date) -> Iterator[date]:
 
 
 def _are_close(first: date | None, second: date | None) -> bool:
-    return first is None or second is None or (second - first).days <= _MAX_DAYS_APART
+    return first is None or second is None or abs(second - first).days <= _MAX_DAYS_APART

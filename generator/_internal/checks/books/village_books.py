@@ -37,6 +37,9 @@ class Books:
         self._usable: dict[str, list[Resource]] = {}
         self._unusable: dict[str, list[Resource]] = {}
         for resource in package.resources:
+            # A budget or another body's ledger is not a record of the village's money, and leaves no gap.
+            if resource.is_uncounted:
+                continue
             is_unusable = resource.is_held_back or resource.is_forgotten or resource.item.schema.currency
             kept = self._unusable if is_unusable else self._usable
             kept.setdefault(resource.item.name, []).append(resource)

@@ -6,11 +6,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
-from generator._internal.checks.arithmetic.ledger_transfers import transfer_categories
+from generator._internal.checks.arithmetic.ledger_transfers import interest_hint, transfer_categories
 from generator._internal.checks.arithmetic.transfer_pairs import Half, hints_at_transfer, pair_transfers
 from generator._internal.formats.cells.grid import cell_name
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.model.book_kinds import account_kind
 from generator._internal.model.finding import Finding, Place
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.row_data.row_records import Record
@@ -36,6 +37,8 @@ def with_paired_transfers(file: str, draft: ParsedTable) -> ParsedTable:
             entries.accept_or_ask(parts, [whole])
         else:
             entries.accept_or_ask([whole], parts)
+    for halves in pairing.with_interest:
+        entries.ask_about_interest(halves)
     for half in pairing.lone:
         if not entries.is_stated(half):
             entries.report("sheet-transfer-alone", half)
@@ -66,6 +69,7 @@ class _DraftEntries:
     def _halves(self) -> Iterator[tuple[Half, Record]]:
         item = self._draft.item
         category, account, day, summary = (item.schema.name_of(role) or "" for role in _ROLES)
+        balance = item.schema.name_of("balance") or ""
         for record in self._draft.records:
             cells = record.cells
             is_called = record.meaning(category) in self._transfers
@@ -78,6 +82,8 @@ class _DraftEntries:
                     is_called=is_called,
                     is_hinted=hints_at_transfer(cells[summary]),
                     is_unexplained=self._guess(record) is not None,
+                    kind=account_kind(cells[account]),
+                    empties_account=bool(cells.get(balance)) and not record.amount(balance),
                 )
                 yield half, record
 
@@ -94,16 +100,28 @@ class _DraftEntries:
     def accept_or_ask(self, halves: Sequence[Half], others: Sequence[Half]) -> None:
         """Take ``halves`` for transfers if the clerk or the sheet says so of the ``others``; else ask."""
         if not all(map(self.is_stated, others)):
-            other = self.records[others[0]]
-            where = f"{other.sheet} {cell_name(other.row, None)}".strip()
             code = "sheet-transfer-open" if len(others) == 1 else "sheet-transfer-split"
-            self.report(code, halves[0], column=self._category, account=others[0].account, row=where)
+            self._ask(code, halves[0], others[0])
             return
         for half in halves:
             record = self.records[half]
             record.cells[self._category] = self._transfers[0]
             self.findings = [finding for finding in self.findings if finding is not self._guess(record)]
             self.report("sheet-transfer-paired", half)
+
+    def ask_about_interest(self, halves: Sequence[Half]) -> None:
+        """Ask about a receipt and the smaller withdrawals after it, until all of them have a category."""
+        unstated = [half for half in halves if not self.is_stated(half)]
+        if not unstated:
+            return
+        asked = unstated[0]
+        other = halves[1] if asked is halves[0] else halves[0]
+        self._ask("sheet-transfer-open", asked, other, first_hint=interest_hint(halves))
+
+    def _ask(self, code: str, half: Half, other: Half, **facts: str) -> None:
+        record = self.records[other]
+        where = f"{record.sheet} {cell_name(record.row, None)}".strip()
+        self.report(code, half, column=self._category, account=other.account, row=where, **facts)
 
     def is_stated(self, half: Half) -> bool:
         """Return whether the clerk or the sheet gave an entry the category of transfers."""

@@ -401,7 +401,7 @@ BOOKS: dict[str, Wording] = {
     ),
     "sheet-transfer-open": Wording(
         N_(
-            "This entry and one in “{account}” (row {row}) have the same amount in opposite directions, which looks like a transfer between accounts"
+            "This entry and one in “{account}” (row {row}) have the same amount in opposite directions, apart from any interest, which looks like a transfer between accounts"
         ),
         N_(
             'If so, confirm it with --map "{column}:DESCRIPTION={value}"; if not, give its category in the same way. The answer is remembered for next month'

@@ -482,7 +482,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "transfer-doubt": Wording(
         N_(
-            "One account paid out the same amount that another received, so it is unclear whether these are two separate transactions or a deposit or withdrawal"
+            "One account paid out the same amount that another received, apart from any interest, so it is unclear whether these are two separate transactions or a deposit or withdrawal"
         ),
         N_(
             "Enter the “category” for this row and for {other}, adding the column if necessary. For a deposit or withdrawal, give both rows the category {category}, which is neither income nor expense"

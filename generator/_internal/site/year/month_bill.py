@@ -11,7 +11,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_payments import Payment, file_of, listed_payments, standing
 from generator._internal.site.answers.passing_money import earmarked_remarks, passing_remarks, passing_sums
-from generator._internal.site.answers.remarks.carried_books import carried_remark, with_remark
+from generator._internal.site.answers.remarks.carried_books import with_absent_books
 from generator._internal.site.answers.time_spans import files_of, part_span
 from generator._internal.site.answers.village_answers import lead_answer
 from generator._internal.site.ledger_summary import balance_of, by_period, with_idle_books
@@ -61,8 +61,7 @@ class MonthBill:
         self._village_data = village_data
         self._files = files
         self._summaries = [village_data.summaries[one.path] for one in files]
-        balance = balance_of(self._summaries)
-        self._closing = balance.total
+        self._closing = balance_of(self._summaries).total
         self._year_url = bill_of(village_data, resource)
         self.sums = MoneySums(by_period(self._summaries))
         [self._summary] = self.sums.summaries
@@ -70,7 +69,7 @@ class MonthBill:
         answer = answer._replace(
             lines=() if len(self._summary.accounts) > 1 else answer.lines, remarks=_remarks(answer, self.sums)
         )
-        self.answer = with_remark(answer, carried_remark(balance))
+        self.answer = with_absent_books(answer, village_data, files)
         self.labels = {side: self.sums.label(side) for side in SIDES}
         self.unit = self._summary.unit
         self.path = resource.path

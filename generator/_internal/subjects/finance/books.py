@@ -10,6 +10,9 @@ from typing import NamedTuple
 from generator._internal.model.book_kinds import AccountKind, OwnerKind, account_kind, owner_kind
 from generator._internal.model.item import Field
 
+# The largest share of a balance that is taken for its interest: five years at five per cent.
+MOST_INTEREST = Decimal("0.25")
+
 
 class Owner(NamedTuple):
     """A body that owns money, under the village's own ``name``. The name is "" if no file states it."""

@@ -16,7 +16,7 @@ from generator._internal.model.book_kinds import AccountKind, OwnerKind, account
 from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO, known_sum
-from generator._internal.subjects.finance.books import Book, Owner
+from generator._internal.subjects.finance.books import MOST_INTEREST, Book, Owner
 from generator._internal.subjects.finance.continued_books import Account
 from generator._internal.subjects.finance.ledger_file import LedgerFile, kind_of
 from generator._internal.subjects.finance.rows import EntryKind, LedgerEntry
@@ -27,9 +27,6 @@ from generator._internal.subjects.finance.village_balance import (
     groups_of,
     yuan_in,
 )
-
-# The largest share of a balance that is taken for its interest: five years at five per cent.
-_MOST_INTEREST = Decimal("0.25")
 
 
 class _Movement(NamedTuple):
@@ -102,7 +99,7 @@ class IdleBooks:
                         yield _Movement(entry, inflow([entry]) * file.yuan_per_unit)
 
     def _may_involve(self, movement: _Movement, account: AccountBalance) -> bool:
-        """Return whether an entry's category or words suggest that ``account`` is its other side."""
+        """Return whether an entry's category, amount or words suggest that ``account`` is its other side."""
         entry = movement.entry
         if entry.kind is EntryKind.TRANSFER:
             return True
@@ -111,7 +108,10 @@ class IdleBooks:
         if _recovers_own_money(entry, entry.filed_as):
             return True
         balance = account.yuan or ZERO
-        interest = balance * _MOST_INTEREST
+        # The book's money may have been entered together with other money.
+        if entry.kind is not EntryKind.STANDARD and movement.yuan >= balance:
+            return True
+        interest = balance * MOST_INTEREST
         if movement.yuan > balance + interest:
             return False
         # The interest on a deposit names the deposit too, and is booked as income.
@@ -160,7 +160,7 @@ def _may_have_emptied(receipts: Sequence[_Movement], balances: set[Decimal]) -> 
         by_day[day] = by_day.get(day, ZERO) + receipt.yuan
     parts = [receipt.yuan for receipt in receipts]
     for amount in (*parts, *by_day.values()):
-        if any(balance <= amount <= balance * (1 + _MOST_INTEREST) for balance in balances):
+        if any(balance <= amount <= balance * (1 + MOST_INTEREST) for balance in balances):
             return True
     unclassified = [one.yuan for one in receipts if one.entry.kind is not EntryKind.STANDARD]
     if sum(unclassified, ZERO) in balances:

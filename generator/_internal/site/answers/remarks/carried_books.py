@@ -6,11 +6,16 @@ from collections.abc import Sequence
 
 from generator._internal.messages import _
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Resource
+from generator._internal.model.resource import Resource, publishable
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.figures import number
-from generator._internal.site.answers.remarks.left_out_accounts import account_name, shortest_name
+from generator._internal.site.answers.remarks.left_out_accounts import (
+    account_name,
+    not_carried_remarks,
+    shortest_name,
+)
+from generator._internal.site.answers.time_spans import files_of
 from generator._internal.site.ledger_summary import balance_of
 from generator._internal.site.parts.number_text import YUAN, join_sentences
 from generator._internal.site.village_data import VillageData
@@ -33,8 +38,24 @@ def carried_remark(balance: VillageBalance, counted: Sequence[AccountBalance] | 
     return join_sentences(*(_sentence(period, by_period[period], balance) for period in sorted(by_period)))
 
 
+def absent_book_remarks(village_data: VillageData, files: Sequence[Resource]) -> list[str]:
+    """Return the remarks on the books that the balance of one period's ``files`` omits or carries."""
+    is_whole_period = len(files) >= len(publishable(files_of(village_data, files[-1])))
+    remarks = not_carried_remarks(village_data, files) if is_whole_period else []
+    if carried := carried_remark(balance_in(village_data, files)):
+        remarks.append(carried)
+    return remarks
+
+
+def with_absent_books(answer: Answer, village_data: VillageData, files: Sequence[Resource]) -> Answer:
+    """Return an answer on the balance of one period's ``files`` with all ``absent_book_remarks``."""
+    for remark in absent_book_remarks(village_data, files):
+        answer = with_remark(answer, remark)
+    return answer
+
+
 def with_remark(answer: Answer, remark: str) -> Answer:
-    """Return an answer that has ``remark``. No other remark may displace it, because it dates the figure."""
+    """Return an answer that has ``remark``. No other remark may displace it, because it limits the figure."""
     if not remark or any(remark in other for other in answer.remarks):
         return answer
     return answer._replace(remarks=(*answer.remarks, remark))

@@ -165,11 +165,13 @@ def _of_period(village_data: VillageData, resource: Resource) -> list[_Caveat]:
     period = resource.period
     files = files_of(village_data, resource)
     caveats: list[_Caveat] = []
-    if not only_held_back(files):
-        lacks = [
-            _Caveat(period, text, True, is_about_balance=True)
-            for text in not_carried_remarks(village_data, files)
-        ]
+    lacks = [
+        _Caveat(period, text, True, is_about_balance=True)
+        for text in not_carried_remarks(village_data, files)
+    ]
+    if only_held_back(files):
+        caveats += lacks
+    else:
         balance = balance_in(village_data, files)
         # Nothing is paid from a fixed deposit. Any other book may have entries that are not published yet.
         if not all(account.book.is_deposit for account in balance.carried):

@@ -13,7 +13,7 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Resource
+from generator._internal.model.resource import Resource, only_held_back, publishable
 from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.answers.figures import Rows, figure_of, number
 from generator._internal.site.answers.time_spans import files_by_period
@@ -31,6 +31,9 @@ _Entry = tuple[Resource, int, Decimal]
 
 def not_carried_remarks(village_data: VillageData, files: Sequence[Resource]) -> list[str]:
     """Return remarks on the balances that the published ``files`` of a period do not carry forward."""
+    files = publishable(files)
+    if not files:
+        return []
     first = files[0]
     remarks = []
     item = first.item
@@ -171,11 +174,14 @@ def account_name(series: Series) -> str:
 
 
 def _last_seen(village_data: VillageData, item_name: str) -> dict[Period, _LastSeen]:
-    """Return the listed and omitted accounts of each period; none if one of its tables is held back."""
+    """Return the listed and omitted accounts of each period.
+
+    An account in a held-back table counts as listed, with no money, because pages name that table instead.
+    """
     tables = village_data.items[item_name]
     summaries = (village_data.summaries[one.path] for one in tables if one.path in village_data.summaries)
     balances = {one.resource.period: one.period_balance for one in summaries if one.period_balance}
-    incomplete = {table.period for table in tables if table.path not in village_data.summaries}
+    held = _accounts_held_back(tables)
     by_period = {}
     # Pages name the accounts in the order in which they first appeared.
     order: dict[Series, None] = {}
@@ -186,7 +192,20 @@ def _last_seen(village_data: VillageData, item_name: str) -> dict[Period, _LastS
             newest, amount = seen.get(account.series, (account.source.period, ZERO))
             if newest == account.source.period:
                 seen[account.series] = newest, known_sum((amount, account.yuan))
+        listed = {account.series for account in balance.listed}
+        for series in held.get(period, set()) - listed:
+            if series in seen:
+                seen[series] = period, ZERO
         order |= dict.fromkeys(seen)
-        if period not in incomplete:
-            by_period[period] = {series: seen[series] for series in order if series in seen}
+        by_period[period] = {series: seen[series] for series in order if series in seen}
     return by_period
+
+
+def _accounts_held_back(tables: Sequence[Resource]) -> dict[Period, set[Series]]:
+    """Return by period the village's accounts that have rows in a held-back table."""
+    accounts: dict[Period, set[Series]] = {}
+    for held in only_held_back(tables):
+        check = balance_check(held.item)
+        if check is not None and not held.is_uncounted:
+            accounts.setdefault(held.period, set()).update(held.table.keys(check.by))
+    return accounts
