@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from datetime import date
-from decimal import Decimal
 from pathlib import Path
 from random import Random
 
@@ -24,6 +23,9 @@ TODAY = date(2026, 10, 20)
 # A seed decides the fate of a book, and whether a month has one sheet or one for each book.
 SEEDS = range(80)
 QUICK = (0, 1, 6, 7)
+OMISSION = re.compile(r"这一期没有([^。]+?)的账，未计入（[^）]*还有([\d,]+)元）")
+# The exact figure of a balance. A rounded one may come first, and May's is the year's opening.
+BALANCE = re.compile(r"(?:(?<!5月31日)账上还?有|账上结余|以上合计)(?:[\d.]+万元)?([\d,]+)(?:\.00)?元")
 
 
 def committed(root: Path, sheets: dict[int, list[str]]) -> VillageData:
@@ -54,15 +56,34 @@ def assert_same_books(village: VillageData, month: Month) -> None:
     assert sum(one.money_out for one in books) == month.money_out
 
 
-def assert_true_balance(page: str, month: Month) -> None:
-    """Assert that a page has the true balance, less the money that it says it omits.
+def omitted_books(page: str, month: Month) -> dict[Book, int]:
+    """Return the books that a page names as left out, and assert that it states their true last balance."""
+    remarks = OMISSION.findall(page)
+    if not remarks:
+        return {}
+    names, amount = remarks[-1]
+    absent = month.idle | month.emptied
+    omitted = {}
+    for name in names.split("、"):
+        named = {book: money for book, money in absent.items() if name in (book.owner, "".join(book))}
+        assert named, name
+        omitted |= named
+    assert amount == f"{sum(omitted.values()):,}"
+    return omitted
+
+
+def assert_true_balance(page: str, month: Month) -> int:
+    """Assert that each balance on a page is the true one, less the idle books that it names; return it.
 
     Nothing is omitted unless a book was emptied. That book's money is in the bank, and counts there.
     """
-    named = re.search(r"的账，未计入（[^）]*还有([\d,]+)元）", page)
-    omitted = int(named[1].replace(",", "")) if named else 0
-    assert omitted >= month.unsure if month.unsure else omitted == 0
-    assert re.search(f"(有|结余|万元){month.total - omitted + month.unsure:,}", page)
+    omitted = omitted_books(page, month)
+    assert omitted.keys() >= month.emptied.keys()
+    assert month.emptied or not omitted
+    expected = month.total - sum(money for book, money in omitted.items() if book in month.idle)
+    stated = {match[1] for match in BALANCE.finditer(page)}
+    assert stated == {f"{expected:,}"}
+    return expected
 
 
 @pytest.mark.parametrize("seed", with_soak(SEEDS, *(seed for seed in SEEDS if seed not in QUICK)))
@@ -78,8 +99,5 @@ def test_both_workflows_give_the_model_s_books_and_balances(tmp_path: Path, seed
         for month in months:
             assert_same_books(village, month)
             assert_true_balance(text_of(site, f"finance/2026-{month.number:02}/"), month)
-        for url in ("", "finance/", "year/"):
-            assert_true_balance(text_of(site, url), months[-1])
-        in_township = newest_books(village)
-        omitted = Decimal(in_township[0].left_out or 0)
-        assert total_of(in_township, "closing") == months[-1].total - omitted + months[-1].unsure
+        balances = {assert_true_balance(text_of(site, url), months[-1]) for url in ("", "finance/", "year/")}
+        assert balances == {total_of(newest_books(village), "closing")}

@@ -31,7 +31,8 @@ _OTHERS = (Book("村委会", "现金"), Book("村委会", "定期存款"), Book(
 class Month:
     """A month's rows by book, and the truth. ``closings`` has the listed books, and ``total`` all of them.
 
-    ``unsure`` is the last reported money of the books that were emptied without a row of their own.
+    ``idle`` has the balances of the open books that are not listed, and ``emptied`` the last reported money
+    of those that were emptied without a row of their own.
     """
 
     number: int
@@ -40,7 +41,8 @@ class Month:
     money_in: int = 0
     money_out: int = 0
     total: int = 0
-    unsure: int = 0
+    idle: dict[Book, int] = field(default_factory=dict)
+    emptied: dict[Book, int] = field(default_factory=dict)
 
     def open(self, book: Book, balance: int) -> None:
         self.rows[book] = [(self._day(1), "上月结转", "上月结转", "", "", balance)]
@@ -89,7 +91,7 @@ def generate(random: Random, fate: str) -> list[Month]:
     balances = {book: size + random.randrange(100) for book, size in zip(books, sizes, strict=False)}
     fateful = random.choice(MONTHS[1:])
     months = []
-    unsure = 0
+    emptied: dict[Book, int] = {}
     for number in MONTHS:
         month = Month(number)
         last = balances.pop(victim) if number == fateful else 0
@@ -101,10 +103,13 @@ def generate(random: Random, fate: str) -> list[Month]:
                 month.open(book, balance)
                 _ordinary_entries(random, month, book)
         if last:
-            unsure = _meet_fate(random, month, fate, victim=victim, bank=bank, balance=last)
+            _meet_fate(random, month, fate, victim=victim, bank=bank, balance=last)
+        if last and fate == "emptied":
+            emptied = {victim: last}
         balances |= {book: closing for book, closing in month.closings.items() if closing}
         month.total = sum(balances.values())
-        month.unsure = unsure
+        month.idle = {book: balance for book, balance in balances.items() if book not in month.closings}
+        month.emptied = emptied
         months.append(month)
     return months
 
@@ -119,8 +124,8 @@ def _ordinary_entries(random: Random, month: Month, book: Book) -> None:
         month.enter(book, random.randrange(10, 20), ("付电费", "水电费"), -random.randrange(21, 100, 2))
 
 
-def _meet_fate(random: Random, month: Month, fate: str, *, victim: Book, bank: Book, balance: int) -> int:
-    """Write what became of a book, and return the money whose whereabouts the rows do not state."""
+def _meet_fate(random: Random, month: Month, fate: str, *, victim: Book, bank: Book, balance: int) -> None:
+    """Write what became of a book."""
     if fate == "renamed":
         month.open(victim._replace(account=_NEW_NAMES[victim.account]), balance)
     if fate == "closed":
@@ -128,8 +133,7 @@ def _meet_fate(random: Random, month: Month, fate: str, *, victim: Book, bank: B
         month.enter(victim, 25, ("销户转出", "内部转账"), -balance)
         month.enter(bank, 25, ("销户转入", "内部转账"), balance)
     if fate == "emptied":
-        category = random.choice(["内部转账", "其他收入", "利息"])
-        interest = random.choice([0, balance // 30])
-        month.enter(bank, 25, ("收款", category), balance + interest)
-        return balance
-    return 0
+        category = random.choice(["内部转账", "其他收入", "利息", ""])
+        # An entry without a category may have any other money in it, and not only interest.
+        extra = random.choice([0, balance // 30]) if category else balance // 2
+        month.enter(bank, 25, ("收款", category), balance + extra)
