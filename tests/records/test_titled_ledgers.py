@@ -14,6 +14,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.messages import _
 from generator._internal.model.publication_log import NAME, START, LogEntry, LogKind
 from generator._internal.model.resource import Resource
+from generator._internal.records.row_doubts import NOTE
 from tests.support.pages.drawing import SmallCounty, page_at
 
 TODAY = date(2027, 1, 15)
@@ -175,6 +176,21 @@ def test_no_page_says_that_a_published_budget_is_offline(tmp_path: Path):
     site = county_with(tmp_path, {"2026-10": BUDGET}, ("2026-10",)).site(TODAY)
 
     assert [page.url for page in site.pages if any(ending in page.content for ending in endings)] == []
+
+
+def test_a_published_deposit_with_its_interest_stays_online_with_a_note(tmp_path: Path):
+    rows = (
+        "日期,摘要,账户,收入,支出,结余",
+        "2026-10-01,上月结转,定期存款,,,8000",
+        "2026-10-01,上月结转,银行,,,100",
+        "2026-10-09,销户,定期存款,,8000,0",
+        "2026-10-09,本息,银行,8200,,8300",
+    )
+
+    ledger = last_ledger(county_with(tmp_path, {"2026-10": "\n".join(rows) + "\n"}, ("2026-10",)))
+
+    assert not ledger.is_held_back
+    assert [one.code for one in ledger.findings] == [NOTE]
 
 
 def test_an_auditor_is_not_told_that_a_published_budget_is_withheld(tmp_path: Path):

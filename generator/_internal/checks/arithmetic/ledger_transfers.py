@@ -61,7 +61,8 @@ def interest_hint(halves: Sequence[Half]) -> str:
     interest = sum((half.flow for half in halves), ZERO)
     hint = _(
         "If the extra {interest} is interest, divide the receipt into two rows: "
-        "{principal} for the transfer, and {interest} for the interest"
+        "{principal} for the transfer, and {interest} for the interest. "
+        "Otherwise, decide whether the whole amount is a transfer"
     )
     return hint.format(interest=money(interest), principal=money(halves[0].flow - interest))
 
