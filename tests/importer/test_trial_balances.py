@@ -2,11 +2,18 @@
 
 from __future__ import annotations
 
+from datetime import date
+from pathlib import Path
+
 import pytest
 
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.import_options import ImportOptions
 from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.import_tables import import_tables
 from generator._internal.importer.reports.import_report import report_facts, report_lines
 from tests.support.importer.outcomes import errors, put
+from tests.support.pages.drawing import SmallCounty
 from tests.support.readers.committing import committed, errors_of
 
 # The sample's bank account closes September with 130396.47.
@@ -112,3 +119,15 @@ def test_a_committed_trial_balance_gets_one_error(folder: str):
     record = committed(TITLE + HEADER + BANK, f"content/dong/xi/{folder}/2026-10.csv")
 
     assert errors_of(record) == [(2, "trial-balance-unused")]
+
+
+def test_a_proved_closing_is_stored_although_it_could_be_computed(tmp_path: Path):
+    county = SmallCounty(tmp_path)
+    september = "2026-09-01,银行,上月结转,,130000\n2026-09-09,银行,利息,396.47,\n"
+    county.put("finance/2026-09.csv", "日期,账户,摘要,收入,结余\n" + september)
+    texts = {"余额.csv": TITLE + HEADER + BANK, "凭证.csv": REGISTER}
+    files = [(name, text.replace("石桥村", "柳河村").encode()) for name, text in texts.items()]
+
+    report = import_tables(files, load_config(county.root), ImportOptions(), date(2026, 11, 20))
+
+    assert "130996.47" in report.placed[0].target.path.read_text("utf-8")

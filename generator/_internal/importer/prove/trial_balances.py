@@ -237,7 +237,7 @@ class _CoveredLedger:
         """Make the balance after a book's last row a stated one, from which the others follow."""
         index = self._index_of(last)
         draft = self._found[index][1]
-        closed = _with_stated_balance(last, closing, draft)
+        closed = replace(_with_stated_balance(last, closing, draft), has_stated_closing=True)
         records = tuple(closed if record is last else record for record in draft.records)
         fill_balances([record for record in records if record.book == last.book], draft.item.schema, None)
         self._replace(index, replace(draft, records=records))

@@ -170,7 +170,8 @@ def check_drafts(
 def _file_changes(
     draft: ParsedTable, target: TargetFile, derivable: DerivableCells, *, is_shortened: bool
 ) -> FileChanges:
-    redundant = derivable.redundant if is_shortened else frozenset()
+    # A stated closing could be computed too, but it is the proof of the entries above it.
+    redundant = derivable.redundant - _closing_cells(draft, target) if is_shortened else frozenset()
     if not can_be_marked(draft):
         # Without remarks, only a balance can show that a doubtful row is an entry.
         return FileChanges(
@@ -214,11 +215,17 @@ def _computed_cells(draft: ParsedTable, target: TargetFile) -> set[tuple[str, in
     column = draft.item.schema.name_of("balance") if draft.item.has_check(RunningBalance) else None
     if column is None:
         return set()
-    rows = {row for row, record in enumerate(draft.records) if not record.has_balance}
+    cells = {(column, row) for row, record in enumerate(draft.records) if not record.has_balance}
+    return cells - _closing_cells(draft, target)
+
+
+def _closing_cells(draft: ParsedTable, target: TargetFile) -> set[tuple[str, int]]:
+    """Return the cells (column, row) of the closings that a sheet or a trial balance states."""
     # An English file has a row for the stated closing. Any other keeps it as the book's last balance.
-    if not target.stays_english:
-        rows -= {row for row, record in enumerate(draft.records) if record.has_stated_closing}
-    return {(column, row) for row in rows}
+    if target.stays_english:
+        return set()
+    column = draft.item.schema.ledger_columns.balance
+    return {(column, row) for row, record in enumerate(draft.records) if record.has_stated_closing}
 
 
 def _strict(finding: Finding) -> Finding:

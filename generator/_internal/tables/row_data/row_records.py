@@ -71,7 +71,7 @@ class Record:
     account: WrittenAccount | None = None
     # The clerk has answered that the row is an entry.
     is_confirmed: bool = False
-    # The row is the last of its book, and the sheet states its balance as the closing, in another row.
+    # The row is the last of its book, and another row or a trial balance states its balance as the closing.
     has_stated_closing: bool = False
     # The row equals an earlier one, except in a column that is not read.
     is_lookalike: bool = False
