@@ -50,6 +50,18 @@ def is_spelt_in(name: str, latin: str) -> bool:
     return re.search(pattern, "".join(filter(str.isalpha, latin.lower()))) is not None
 
 
+def is_pinyin(word: str) -> bool:
+    """Return whether ``word`` consists of pinyin syllables, as "Qingshi" does and "Willow" does not."""
+    syllables = set(re.findall("[a-z]+", SYLLABLES))
+    letters = word.lower().replace("ü", "v")
+    # The positions at which a syllable may begin.
+    starts = [0]
+    for end in range(1, len(letters) + 1):
+        if any(letters[start:end] in syllables for start in starts):
+            starts.append(end)
+    return bool(letters) and starts[-1] == len(letters)
+
+
 def typed(name: str) -> str:
     """Return the search keys of ``name``: its usual pinyin and its initials, "qingshicun qsc"."""
     usual = [_readings_or_itself(character)[0] for character in name if not character.isspace()]

@@ -51,6 +51,11 @@ def numbered_groups(label: str, village: str = "", other_words: Collection[str] 
     return names - set(map(short_group_name, names))
 
 
+def describes_table(words: str) -> bool:
+    """Return whether ``words`` end by saying what a table is or who keeps it, and so are not a place."""
+    return _ABOUT_THE_TABLE.fullmatch(words) is not None
+
+
 def _place_before(text: str, village: str) -> str:
     """Return the last words of ``text`` that are not a time, a village or a description of the table."""
     last_words = _LAST_WORDS.search(without_times(text))

@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping
 
 from generator._internal.formats.cells.amounts import is_money
 from generator._internal.formats.cells.grid import BLANK
-from generator._internal.formats.cells.normalise_label import listed_word
+from generator._internal.formats.cells.normalise_label import listed_word, normalise_label
 from generator._internal.formats.cells.row_words import balance_role
 from generator._internal.formats.cells.units import MEASURES, money_factor, unit_of_heading
 from generator._internal.messages import _
@@ -23,6 +23,7 @@ from generator._internal.tables.columns.proved_columns import take_dates, take_m
 from generator._internal.tables.columns.single_amount import mark_of
 from generator._internal.tables.heading.header_rows import HeadingLabel, MappedColumn
 from generator._internal.tables.heading.split_tables import has_own_heading
+from generator._internal.tables.village_names import names_a_place, names_other_village
 
 _SECOND_MEANINGS = {"说明": "备注", "类型": "类别", "收支类型": "类别", "科目": "类别"}
 _DIRECTIONS = frozenset(("借", "贷", "平"))
@@ -91,6 +92,9 @@ class NamedColumns:
             return
         own = [name.removesuffix("村") for name in (village.name, village.slug, *village.former_names)]
         for row, text in draft.cells.texts(label).items():
+            place = normalise_label(text)
+            if names_a_place(place) and not names_other_village([place], village):
+                continue
             if not any(name in text.lower() for name in own):
                 draft.report("title-village", row, village=village.name)
                 return

@@ -7,29 +7,31 @@ from collections.abc import Iterator, Sequence
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates, written_time
-from generator._internal.formats.pinyin import is_spelt_in
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
-from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.heading.split_tables import SheetTable, row_texts
-
-# Matches the name of a village or community. The name must start a phrase, or follow a date or the name of a
-# township or county.
-_PLACE = lazy_regex(
-    r"(?:^|(?<=[\W0-9年月份度于镇乡县道]))[^\W0-9年月份度于镇乡县道]{2,6}?(?<![农本全各政然驻])(?:村(?![级干])|社区|嘎查)"
-)
-_KIND_OF_PLACE = lazy_regex("(?:村|社区|嘎查)$")
+from generator._internal.tables.titles.sheet_texts import Where, texts_in
+from generator._internal.tables.village_names import names_a_place, names_other_village
 
 
 def title_texts(grid: Grid, tables: Sequence[SheetTable]) -> list[tuple[int, str]]:
-    """Return the normalised texts in the tables' title rows, each with its line number."""
+    """Return the normalised texts in the tables' title rows, each with its line number.
+
+    A remark below the title is left out, because it may speak of other places and times.
+    """
     return [
         (row + 1, normalise_label(text))
         for table in tables
         for row in table.title_rows
+        if row == table.title_rows[0] or not _is_remark(grid, row)
         for text in row_texts(grid, row)
     ]
+
+
+def _is_remark(grid: Grid, row: int) -> bool:
+    texts = list(texts_in(grid, [row], Where.TITLE))
+    return bool(texts) and all(text.is_note for text in texts)
 
 
 def title_findings(
@@ -47,8 +49,8 @@ def title_findings(
     also include the file's last day.
     """
     if village is not None and village.kind in ("village", "community"):
-        places = [line for line, text in texts if _PLACE.search(text)]
-        if places and not any(_names_village(text, village) for _line, text in texts):
+        places = [line for line, text in texts if names_a_place(text)]
+        if places and names_other_village([text for _line, text in texts], village):
             yield Finding.of("title-village", Place(file, places[0]), village=village.name)
             return
     if period is not None:
@@ -59,16 +61,6 @@ def title_findings(
                 yield Finding.of(
                     "title-period", Place(file, line), stated=written_time(text), period=period.title
                 )
-
-
-def _names_village(text: str, village: Village) -> bool:
-    """Return whether ``text`` has a name of ``village``, or the Chinese for a name that is in pinyin."""
-    if any(normalise_label(name) in text for name in (village.name, *village.former_names)):
-        return True
-    if not village.name.isascii():
-        return False
-    names = (_KIND_OF_PLACE.sub("", place) for place in _PLACE.findall(text))
-    return any(is_spelt_in(name, village.name) for name in names)
 
 
 def _fits(text: str, period: Period, must_reach_end: bool) -> list[bool]:
