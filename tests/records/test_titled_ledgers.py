@@ -207,3 +207,57 @@ def test_no_later_balance_is_computed_from_a_published_budget(tmp_path: Path):
     county = county_with(tmp_path, {"2026-10": BUDGET, "2026-11": NOVEMBER}, ("2026-10", "2026-11"))
 
     assert closings(last_ledger(county)) == {"集体/未分账户": None}
+
+
+def test_a_chinese_title_is_not_compared_with_a_translated_name(tmp_path: Path):
+    county = county_with(tmp_path, {"2026-10": f"柳湾村收支明细\n{OCTOBER}"})
+    settings = tmp_path / FOLDER / "village.yaml"
+    settings.write_text(settings.read_text("utf-8").replace("柳河村", "Willow"), "utf-8")
+
+    assert not last_ledger(county).errors
+
+
+@pytest.mark.parametrize(
+    ("title", "codes"),
+    [
+        ("柳河社区收支明细", []),
+        ("第三村民小组收支明细", []),
+        ("收支明细\n编制单位：本村村委会", []),
+        ("收支明细\n注：含付石桥村2025年水费", []),
+        ("柳河湾村收支明细", ["title-village"]),
+    ],
+)
+def test_only_a_title_that_names_another_village_is_refused(tmp_path: Path, title: str, codes: list[str]):
+    county = county_with(tmp_path, {"2026-10": f"{title}\n{OCTOBER}"})
+
+    assert [one.code for one in last_ledger(county).errors] == codes
+
+
+def test_a_committed_quarter_opens_on_its_first_day_with_the_balance_at_its_foot(tmp_path: Path):
+    rows = "2026-08-12,山林租金,300,2026-09-08,修机耕路,200\n,上期结余,800,,本期结余,900\n"
+    county = county_with(tmp_path, {"2026Q3": f"收入,,,支出,,\n日期,项目,金额,日期,项目,金额\n{rows}"})
+
+    table = last_ledger(county).table
+
+    assert (table.column("日期")[0], table.column("结余")[0]) == (date(2026, 7, 1), 800)
+
+
+CANONICAL = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"
+CANONICAL_OCTOBER = CANONICAL + "001,2026-10-01,,上月结转,村集体,现金,上月结转,,,90.00,\n"
+
+
+@pytest.mark.parametrize(("published", "codes"), [((), ["sheet-opening-late"]), (("2026-11",), [])])
+def test_a_new_file_in_canonical_form_is_asked_about_a_late_opening(tmp_path: Path, published, codes):
+    november = CANONICAL + (
+        "001,2026-11-03,,电费,村集体,现金,水电费,,10.00,,\n"
+        "002,2026-11-10,,上月结转,村集体,现金,上月结转,,,80.00,\n"
+    )
+    county = county_with(tmp_path, {"2026-10": CANONICAL_OCTOBER, "2026-11": november}, published)
+
+    assert [one.code for one in last_ledger(county).errors] == codes
+
+
+def test_an_end_mark_is_not_an_entry_of_a_file_in_canonical_form(tmp_path: Path):
+    text = CANONICAL_OCTOBER + "002,2026-10-31,,以下空白,村集体,现金,其他支出,,,,\n"
+
+    assert len(last_ledger(county_with(tmp_path, {"2026-10": text})).table) == 1

@@ -56,7 +56,10 @@ def plain_columns(text: str, reader: TableReader) -> dict[str, list[str]] | None
     has_own_books = any(not all(map(f.is_standard, set(texts[f.name]) - {""})) for f in schema.book_fields)
     if has_own_books or _may_have_split_amount(texts, schema) or _has_private_labels(texts, schema):
         return None
-    return None if schema.rows.accounts is not None and _may_hold_sums(texts, schema) else texts
+    if schema.rows.accounts is None:
+        return texts
+    doubts = (_may_hold_sums, _may_open_late, _has_row_without_money)
+    return None if any(doubt(texts, schema) for doubt in doubts) else texts
 
 
 def read_canonical(
@@ -114,6 +117,26 @@ def _may_hold_sums(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> b
         first.strip("0.") and other.strip("0.")
         for first, other in zip(income, expense, strict=False)
         if first and other
+    )
+
+
+def _may_open_late(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> bool:
+    """Return whether an opening balance is dated after another row, which the full reader may ask about."""
+    days = texts.get(schema.name_of("date") or "")
+    if not days:
+        return False
+    first_day = min(days)
+    categories = texts[schema.name_of("category") or ""]
+    openings = schema.rows.openings
+    return any(day > first_day for day, word in zip(days, categories, strict=True) if word in openings)
+
+
+def _has_row_without_money(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> bool:
+    """Return whether a row other than an opening has no amount, as one that only ends the form does."""
+    income, expense, category = (texts.get(schema.name_of(role) or "", ()) for role in _LEDGER_ROLES)
+    return any(
+        not (received or paid or word in schema.rows.openings)
+        for received, paid, word in zip(income, expense, category, strict=False)
     )
 
 

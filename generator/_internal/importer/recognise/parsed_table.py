@@ -186,6 +186,11 @@ def drafts_of(
     if numbered is not None:
         findings.append(_numbering_finding(numbered, plan, reporter))
     shared = tuple(findings)
+    if origin.item.is_ledger:
+        # The opening goes to the first draft and the closing to the last, but the rows may be in any order.
+        slugs = list(villages)
+        keys = sorted(groups, key=lambda key: (slugs.index(key[0]), periods[key[1]].start))
+        groups = {key: groups[key] for key in keys}
     for number, ((slug, text), records) in enumerate(groups.items()):
         group = records
         if numbered is not None:

@@ -17,6 +17,7 @@ from generator._internal.tables.cell_findings import CellFinding, FindingFactory
 from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.heading.header_rows import BY_CAPTION
 from generator._internal.tables.layouts.late_openings import late_openings
+from generator._internal.tables.layouts.sheet_openings import put_sheet_openings_first
 from generator._internal.tables.row_data.book_balances import fill_balances
 from generator._internal.tables.row_data.row_records import Record, TableRows
 from generator._internal.tables.schema_roles import account_columns
@@ -38,8 +39,9 @@ def put_in_order(
 ) -> None:
     """Fill in missing dates, reverse a newest-first ledger, and move a sole opening balance to the top.
 
-    ``reading`` is changed in place. The opening balance is moved only with ``moves_rows``, in a ledger of one
-    account, and not if it is between two months. Nothing is done if the schema has no date column.
+    ``reading`` is changed in place. Opening balances are moved only with ``moves_rows``. One that is among
+    the entries is moved only in a ledger of one account, and not if it is between two months. Nothing is done
+    if the schema has no date column.
     """
     day = schema.name_of("date")
     records = reading.records
@@ -51,6 +53,9 @@ def put_in_order(
     if reading.is_backwards:
         records.reverse()
         reading.findings.append(reporter.finding("sheet-newest-first"))
+    is_split_by_side = len(plan.blocks) > 1 or plan.blocks[0].sides == BY_CAPTION
+    if moves_rows:
+        put_sheet_openings_first(records, schema, is_split_by_side=is_split_by_side)
     openings = [record for record in records if record.is_opening]
     names = account_columns(schema)
     accounts = {tuple(map(record.cells.get, names)) for record in records if not record.is_opening}
@@ -66,7 +71,6 @@ def put_in_order(
             openings[0].cells[day] = ""
     _date_openings(records, day, schema)
     # If income and expense are listed separately, each list is numbered from 1, so row numbers may clash.
-    is_split_by_side = len(plan.blocks) > 1 or plan.blocks[0].sides == BY_CAPTION
     is_moved = any(first is not other for first, other in zip(before, records, strict=True))
     if plan.serial is not None and (is_split_by_side or is_moved):
         _clear_unordered_numbers(records, plan.serial.name)

@@ -29,7 +29,7 @@ _DAY = lazy_regex(r"[12][0-9]{3}[./-][0-9]{1,2}[./-][0-9]{1,2}")
 _MOST_FOOT_ROWS = 20
 _UNUSED = (RowKind.BLANK, RowKind.NUMBERED, RowKind.END)
 # The roles of the columns that are often filled down, or computed, for the unused rows of a form too.
-_PREFILLED = ("date", "balance", "entity", "account", "group", "standard", "measure")
+_PREFILLED = ("date", "balance", "entity", "account", "category", "group", "standard", "measure")
 
 
 def row_kinds_of(
