@@ -128,3 +128,57 @@ def test_a_group_s_idle_first_month_is_filed_beside_the_village_s_stored_ledger(
 
     january = [one for one in county.book().summaries.values() if one.resource.period.end.month == 1]
     assert closing_of(january) == 12500
+
+
+def import_board(county: SmallCounty, rows: str, today: date = date(2026, 10, 20)) -> set[str]:
+    """Import a group's third quarter, with income beside expenses, and return the error codes."""
+    table = rows_of(f"收入,,,支出,,;日期,项目,金额,日期,项目,金额;{rows}")
+    sheet = xlsx([["柳河村东三组2026年第三季度收支公布表"], *table])
+    report = import_tables([("账.xlsx", sheet)], load_config(county.root), ImportOptions(), today)
+    return {one.finding.code for _file, one in report.all_findings() if one.finding.is_error}
+
+
+@pytest.mark.parametrize("closing", ["本期结余,900", ","])
+@pytest.mark.parametrize(("income_month", "expense_month", "july"), [(7, 9, 1100), (9, 7, 600)])
+def test_an_opening_at_the_foot_opens_the_whole_sheet(county, closing, income_month, expense_month, july):
+    entries = f"2026-0{income_month}-12,山林租金,300,2026-0{expense_month}-08,修机耕路,200"
+
+    assert import_board(county, f"{entries};,收入合计,300,,支出合计,200;,上期结余,800,,{closing}") == set()
+    assert balances(county) == {7: july, 8: july, 9: 900}
+
+
+JULY = "2026-07-12,山林租金,300,2026-07-18,修机耕路,200;,上期结余,800,,"
+
+
+@pytest.mark.parametrize(
+    ("closing", "today", "months"),
+    [
+        ("本期结余,900", date(2026, 10, 20), [7, 8, 9]),
+        ("本期结余,900", date(2026, 8, 20), [7]),
+        ("本月结余,900", date(2026, 10, 20), [7]),
+        (",", date(2026, 10, 20), [7]),
+    ],
+)
+def test_the_closing_of_a_finished_quarter_proves_its_last_idle_months(county, closing, today, months):
+    assert import_board(county, JULY + closing, today) == set()
+    assert balances(county) == dict.fromkeys(months, 900)
+
+
+def test_a_group_s_sheet_gets_files_of_its_own_beside_the_village_s(county):
+    county.put("finance/2026-07.csv", "日期,摘要,主体,账户,结余\n2026-07-01,上月结转,村委会,现金,500\n")
+
+    # The second import finds the files of the first.
+    for _attempt in range(2):
+        assert import_board(county, JULY + "本期结余,900") == set()
+
+    stems = {one.resource.stem for one in county.book().summaries.values()}
+    assert stems == {"2026-07", "2026-07--dongsanzu", "2026-08--dongsanzu", "2026-09--dongsanzu"}
+
+
+def test_a_sheet_that_names_the_owner_of_a_stored_ledger_is_not_filed_beside_it(county):
+    stored = (
+        "日期,摘要,收入,支出\n2026-07-01,上月结转,800,\n2026-07-12,山林租金,300,\n2026-07-18,修机耕路,,200\n"
+    )
+    county.put("finance/2026-07.csv", stored)
+
+    assert import_board(county, JULY + ",") == {"sheet-differs"}

@@ -28,6 +28,7 @@ from generator._internal.importer.prove.trial_balances import (
 )
 from generator._internal.importer.read.read_sources import read_sources
 from generator._internal.importer.recognise.bank_statements import without_statements
+from generator._internal.importer.recognise.group_files import with_group_slugs
 from generator._internal.importer.recognise.join_tables import joined_tables
 from generator._internal.importer.recognise.last_balances import (
     carried_over,
@@ -71,8 +72,9 @@ def import_tables(
     drafts = with_direction_questions(drafts, run.context)
     drafts = list(with_shared_answers(drafts))
     drafts = with_stored_groups(drafts, run.stored_package)
+    drafts = with_group_slugs(drafts, run.full_package)
     drafts = with_trial_openings(drafts, parsed.trial_sheets)
-    drafts = with_quiet_months(drafts, run.full_package)
+    drafts = with_quiet_months(drafts, run.full_package, as_of)
     joined = joined_tables(
         drafts, run.context.closings, lambda finished: carried_over(finished, run.full_package)
     )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
 from generator._internal.records.stored_files import format_of
@@ -20,8 +21,25 @@ def overlap_finding(ledger: Resource, others: Iterable[Resource]) -> Finding | N
         is_other = other.item.name == ledger.item.name and other.period != ledger.period
         if is_other and other.period.overlaps(ledger.period):
             periods = {"period": ledger.period.title, "other": other.period.title}
-            return Finding.of("period-overlap", Place(ledger.path), **periods)
+            return Finding.of("period-overlap", Place(ledger.path), **periods, **_advice(ledger, other))
     return None
+
+
+def owners_of(ledger: Resource) -> set[str]:
+    """Return the owners of a ledger's books."""
+    return set(ledger.table.texts.get(ledger.table.schema.name_of("entity") or "", ()))
+
+
+def _advice(ledger: Resource, other: Resource) -> dict[str, str]:
+    """Return a hint for a longer ledger that overlaps another owner's month, and so cannot be merged."""
+    is_beside_month = other.period.kind == "month"
+    if is_beside_month and owners_of(ledger).isdisjoint(owners_of(other)):
+        hint = _(
+            "To publish another owner's ledger beside the monthly ones, move this file out of the repository "
+            "and give it to cunwu import, which divides it into months"
+        )
+        return {"first_hint": hint}
+    return {}
 
 
 def without_overlaps(

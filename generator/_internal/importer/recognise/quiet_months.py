@@ -2,13 +2,15 @@
 
 The importer splits such a sheet into one draft for each month. Without a row of its own, an idle account
 would be missing from that month, and so would a month without any entry. This includes the months between
-the start of the time that the sheet states and an account's first entry.
+the start of the time that the sheet states and an account's first entry, and those after the last entry that
+the closing balance proves.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 from functools import cached_property
 from itertools import pairwise
@@ -20,7 +22,12 @@ from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.last_balances import period_before
 from generator._internal.importer.recognise.opening_rows import with_balance, with_opening_rows
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.stated_start import is_contradicted, stated_start
+from generator._internal.importer.recognise.stated_time import (
+    is_contradicted,
+    lists_all_entries,
+    stated_end,
+    stated_start,
+)
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import ZERO
@@ -34,7 +41,7 @@ from generator._internal.tables.row_data.row_records import Record
 class _Account(NamedTuple):
     """An account's last row in each month that has one, with its balance filled in.
 
-    ``stated`` are the months in which the sheet itself states a balance.
+    ``stated`` are the months for which the sheet itself states or proves a balance.
     """
 
     first_month: Period
@@ -49,7 +56,7 @@ class _Account(NamedTuple):
 class _LongTable:
     """The monthly drafts of one table. It has no ``accounts`` if its balances cannot be relied on."""
 
-    def __init__(self, file: str, drafts: Sequence[ParsedTable], package: Package) -> None:
+    def __init__(self, file: str, drafts: Sequence[ParsedTable], package: Package, as_of: date) -> None:
         self.file = file
         ordered = sorted(drafts, key=lambda draft: draft.period)
         self.first = ordered[0]
@@ -57,6 +64,7 @@ class _LongTable:
         accounts = _accounts(ordered) if all(draft.is_sound for draft in drafts) else {}
         stored = package.of_item(self.first.item.name)
         self.accounts = {series: _since_start(series, accounts, ordered, stored) for series in accounts}
+        self.accounts = _until_end(self.accounts, ordered, stored, as_of)
         # The accounts whose first rows are on record already, so that the sheet is being imported again.
         self.reimported = {
             series
@@ -79,7 +87,7 @@ class _LongTable:
 
 
 def with_quiet_months(
-    found: Sequence[tuple[str, ParsedTable]], read: Callable[[Village], Package]
+    found: Sequence[tuple[str, ParsedTable]], read: Callable[[Village], Package], as_of: date
 ) -> list[tuple[str, ParsedTable]]:
     """Return the drafts and their files, with a balance brought forward wherever an account was idle."""
     parts: dict[tuple[str, object], list[ParsedTable]] = {}
@@ -87,7 +95,7 @@ def with_quiet_months(
         table = (draft.sheet, draft.split_from, draft.village) if _is_split(draft) else position
         parts.setdefault((file, table), []).append(draft)
     tables = {
-        key: _LongTable(key[0], drafts, read(drafts[0].village))
+        key: _LongTable(key[0], drafts, read(drafts[0].village), as_of)
         for key, drafts in parts.items()
         if _is_split(drafts[0])
     }
@@ -171,11 +179,27 @@ def _accounts(drafts: Sequence[ParsedTable]) -> dict[Series, _Account]:
             has_opening_row=records[0].is_opening,
         )
     total = sum(account.closing for account in accounts.values())
-    if any(claim.role is Role.CLOSING and claim.amount == total for claim in drafts[-1].claims):
-        return {
-            series: one._replace(stated=[*one.stated, drafts[-1].period]) for series, one in accounts.items()
-        }
+    is_closed = any(claim.role is Role.CLOSING and claim.amount == total for claim in drafts[-1].claims)
+    if is_closed or lists_all_entries(drafts):
+        return _stated_in(drafts[-1].period, accounts)
     return accounts
+
+
+def _stated_in(month: Period, accounts: Mapping[Series, _Account]) -> dict[Series, _Account]:
+    return {series: one._replace(stated=[*one.stated, month]) for series, one in accounts.items()}
+
+
+def _until_end(
+    accounts: dict[Series, _Account], drafts: Sequence[ParsedTable], stored: Sequence[Resource], as_of: date
+) -> dict[Series, _Account]:
+    """Return accounts that hold their closing balances until the end of the time that their sheet states."""
+    end = stated_end(drafts, sum((account.closing for account in accounts.values()), ZERO), as_of)
+    if end is None:
+        return accounts
+    later = [one for one in stored if drafts[-1].period.end < one.period.start <= end.end]
+    if any(is_contradicted(series, account.closing, later) for series, account in accounts.items()):
+        return accounts
+    return _stated_in(end, accounts)
 
 
 def _since_start(

@@ -53,6 +53,13 @@ def _with_stored_group(draft: ParsedTable, read: Callable[[Village], Package]) -
     return replace(draft, records=records, findings=findings)
 
 
+def repeats_rows(draft: ParsedTable, stored: Resource) -> bool:
+    """Return whether a draft has an entry or an opening balance in common with a ``stored`` table."""
+    schema = draft.item.schema
+    new = _contents((record.cells for record in draft.records), schema)
+    return not new.isdisjoint(_contents(_rows(stored), schema))
+
+
 def _note_on_filling(draft: ParsedTable, column: str | None) -> CellFinding | None:
     """Return the note that the importer filled ``column``. A name in the clerk's own cells is never cut."""
     notes = (one for one in draft.findings if one.finding.code == "sheet-column-filled")

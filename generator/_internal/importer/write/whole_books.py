@@ -88,8 +88,18 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
         parts = dict.fromkeys((*move.series, move.side) for move in lost)
         part = _(", ").join(join_texts(" ", map(translate_term, words)) for words in parts)
         facts = {"period": draft.period.title, "part": part, "count": len(lost)}
+        if _owners(move.series for move in lost).isdisjoint(_owners(_accounts(draft.item, _cells(draft)))):
+            facts["first_hint"] = _(
+                "If this is another owner's ledger, store it beside the existing one: add --slug NAME, "
+                "with the same name for every period"
+            )
         return Finding.of("sheet-part-lost", Place(table.file), **facts)
     return None
+
+
+def _owners(accounts: Iterable[Series]) -> set[Series]:
+    """Return the keys of ``accounts`` without the account's own name, which comes last."""
+    return {series[:-1] for series in accounts}
 
 
 def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Transaction]:

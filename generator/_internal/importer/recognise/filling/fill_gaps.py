@@ -132,7 +132,9 @@ class _Gaps:
         self.fill_saved_defaults()
         if account is not None and is_assumed and not is_one_book(self.reading):
             self.apply_named_accounts(account, plan)
-        if not self.around.names_books:
+        # A group need not name its accounts just because the village does.
+        is_of_groups = all(_groups_in(record.book) for record in self.reading.records)
+        if not self.around.names_books or is_of_groups:
             self.fill_unnamed_book()
 
     def fill_group(self) -> None:

@@ -1,11 +1,12 @@
-"""Decides whether a sheet's opening balance belongs to a month before that of the account's first entry."""
+"""Decides whether a sheet's balances belong to months before its first entry, or after its last."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import date
 from decimal import Decimal
 
-from generator._internal.formats.cells.row_words import period_kind_in
+from generator._internal.formats.cells.row_words import Role, period_kind_in
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
@@ -31,14 +32,44 @@ def stated_start(drafts: Sequence[ParsedTable], first_row: Record) -> Period | N
         label = first_row.cells.get(schema.name_of("lead") or "", "")
     elif first.opening is None:
         return None
-    start, end = first.stated_span
-    year = Period.holding(start, "year")
-    if (start, end) == (year.start, year.end):
+    start, _end = first.stated_span
+    if _states_only_year(first):
         # A title often names only the year, although the sheet has one month or the last few.
         brought_from = period_kind_in(label) or ("year" if len(drafts) > 1 else "month")
         if brought_from != "year":
             return None
     return Period.holding(start, "month")
+
+
+def stated_end(drafts: Sequence[ParsedTable], closing: Decimal, as_of: date) -> Period | None:
+    """Return the last month of the time that a sheet states, if its ``closing`` balance belongs to it.
+
+    A sheet that is titled with a year, or with a time that is not over, shows only the balance so far.
+    """
+    last = drafts[-1]
+    if last.stated_span is None or _states_only_year(last):
+        return None
+    _start, end = last.stated_span
+    month = Period.holding(end, "month")
+    own_sheets = {(record.file, record.sheet) for record in last.records}
+    is_stated = any(
+        (claim.file, claim.sheet) in own_sheets and period_kind_in(claim.label) != "month"
+        for claim in last.claims
+        if claim.role is Role.CLOSING and claim.amount == closing
+    )
+    return month if is_stated and end == month.end and end <= as_of else None
+
+
+def lists_all_entries(drafts: Sequence[ParsedTable]) -> bool:
+    """Return whether a sheet states its months, and has totals which show that no entry is missing."""
+    if drafts[0].stated_span is None or _states_only_year(drafts[0]):
+        return False
+    return all(record.is_summed or record.is_opening for draft in drafts for record in draft.records)
+
+
+def _states_only_year(draft: ParsedTable) -> bool:
+    year = Period.holding(draft.period.start, "year")
+    return draft.stated_span == (year.start, year.end)
 
 
 def is_contradicted(series: Series, opening: Decimal, stored: Sequence[Resource]) -> bool:
