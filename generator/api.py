@@ -345,7 +345,7 @@ class RecordTable:
     @property
     def is_held_back(self) -> bool:
         """Whether an error keeps it off the site; its rows are then as written, mistakes included."""
-        return self.resource.is_held_back
+        return self.resource.is_withheld
 
     @property
     def parts(self) -> Mapping[str, list[dict[str, Any]]]:

@@ -126,9 +126,12 @@ def _may_open_late(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> b
     if not days:
         return False
     first_day = min(days)
-    categories = texts[schema.name_of("category") or ""]
-    openings = schema.rows.openings
-    return any(day > first_day for day, word in zip(days, categories, strict=True) if word in openings)
+    income, expense, category = (texts.get(schema.name_of(role) or "", ()) for role in _LEDGER_ROLES)
+    # A row with an amount is an entry with the wrong category, which the checks report.
+    return any(
+        day > first_day and word in schema.rows.openings and not (received or paid)
+        for day, received, paid, word in zip(days, income, expense, category, strict=False)
+    )
 
 
 def _has_row_without_money(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> bool:

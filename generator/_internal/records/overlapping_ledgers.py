@@ -33,7 +33,8 @@ def owners_of(ledger: Resource) -> set[str]:
 def _advice(ledger: Resource, other: Resource) -> dict[str, str]:
     """Return a hint for a longer ledger that overlaps another owner's month, and so cannot be merged."""
     is_beside_month = other.period.kind == "month"
-    if is_beside_month and owners_of(ledger).isdisjoint(owners_of(other)):
+    owners = owners_of(ledger)
+    if is_beside_month and owners and owners.isdisjoint(owners_of(other)):
         hint = _(
             "To publish another owner's ledger beside the monthly ones, move this file out of the repository "
             "and give it to cunwu import, which divides it into months"
