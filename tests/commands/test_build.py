@@ -11,6 +11,7 @@ from tests.support.cli import cunwu, started
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.soak
 def test_a_clean_county_is_built_into_site_and_site_audit(small):
     done = started("build", "--root", with_compiled_templates(small), "--workers", "2")
 

@@ -105,6 +105,7 @@ def test_an_opening_of_nothing_follows_in_its_place(books: Books):
     assert books.month(2).read_bytes() == FEBRUARY.format(**OLD).encode()
 
 
+@pytest.mark.soak
 def test_a_committed_correction_is_carried_once(books: Books):
     books.month(2).write_bytes(BALANCES.format(**OLD).encode())
     books.correct()

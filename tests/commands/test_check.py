@@ -13,6 +13,7 @@ from tests.support.cli import cunwu, started
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.soak
 def test_warnings_alone_end_with_zero(county):
     done = cunwu("check", "--root", county)
 

@@ -65,6 +65,7 @@ def test_an_old_error_that_moved_is_a_warning_and_a_second_of_its_kind_an_error(
     assert brought(county) == [(JANUARY, "cell-type")]
 
 
+@pytest.mark.soak
 def test_an_old_error_whose_message_names_a_moved_line_is_not_brought(county: Repo):
     county.write(JANUARY, "日期,摘要,收入,支出,结余\n2026-01-01,上月结转,,,1000\n2026-01-05,电费,,300,600\n")
     county.commit()

@@ -27,6 +27,7 @@ def test_a_database_is_written_and_what_is_not_in_it_is_reported(tmp_path: Path)
         assert database.execute("SELECT count(*) FROM villages").fetchone() == (11,)
 
 
+@pytest.mark.soak
 def test_a_clone_without_the_lists_of_persons_is_read_and_says_so_once(tmp_path: Path):
     root = lean(county_at(tmp_path / "county"))
     shutil.copy(ROOT / "mkdocs.yml", root)

@@ -98,6 +98,7 @@ def test_the_first_push_is_on_the_page_and_in_the_log(hub: Hub):
     assert (hub.www / "current" / "disclosure-log.jsonl").read_bytes() == log
 
 
+@pytest.mark.soak
 def test_a_push_lands_on_the_page(hub: Hub):
     changed(hub.clone.root, NOTICE, ("三组蓄水池清淤停水通知", "三组停水改到周五"))
     hub.commit()

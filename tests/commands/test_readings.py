@@ -103,6 +103,7 @@ def test_the_json_of_import_keeps_its_released_line(county: NewCounty, tmp_path:
     assert "上月结余 52,000.00 ＋ 收入 2 笔 58,000.00 － 支出 1 笔 3,200.00 ＝ 本月结余 106,800.00" in report
 
 
+@pytest.mark.soak
 def test_a_broken_change_is_not_read_back_as_its_published_version(county: NewCounty):
     county.write(AUGUST, LEDGER)
     county.commit()

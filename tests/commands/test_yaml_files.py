@@ -72,6 +72,7 @@ def test_replacing_writes_the_new_rows_as_yaml(root: Path):
     assert text.endswith("# 完\n")
 
 
+@pytest.mark.soak
 def test_replacing_an_earlier_month_carries_its_balance_into_the_yaml_file(root: Path):
     before = (root / FEBRUARY).read_text("utf-8")
     january = (root / FINANCE / "2026-01.csv").read_text("utf-8")
@@ -107,6 +108,7 @@ def test_a_list_of_people_in_yaml_is_imported_into_the_private_folder(tmp_path: 
     assert "王小明" in (root / "content_private/dong/xi/subsidy/2026Q1--elderly.csv").read_text("utf-8")
 
 
+@pytest.mark.soak
 def test_fixing_leaves_yaml_as_it_is(root: Path):
     before = changed(root, FEBRUARY, ("2026-02-12", "2026/2/12")).joinpath(FEBRUARY).read_text("utf-8")
 

@@ -113,6 +113,7 @@ def test_the_first_payment_of_a_corrected_month_is_whole_above_the_bottom_bar(pa
         assert 0 <= box["y"] <= page.locator(".cw-tabs").bounding_box()["y"] - box["height"], part
 
 
+@pytest.mark.soak
 def test_rows_are_marked_for_a_receipt_a_reply_and_a_correction(page: Page):
     visit(page, SEPTEMBER)
     marks = page.locator(":is(#n018, #n019, #n026) [data-mark]:visible")
@@ -307,6 +308,7 @@ def test_a_shared_row_names_nobody_and_keeps_its_caveat(page: Page, row: str, to
     assert told in text and untold not in text + picture.words
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("has_scripts", [True, False])
 def test_one_tap_shows_the_money_of_one_of_forty_groups(browser: Browser, address: str, has_scripts: bool):
     narrow = {"width": 320, "height": 568}
@@ -336,6 +338,7 @@ def test_a_chosen_group_has_only_its_own_entries_until_the_reader_goes_back(page
     expect(payments).to_have_count(40)
 
 
+@pytest.mark.soak
 def test_the_balance_chart_never_splits_a_long_amount(page: Page):
     page.goto("en/qingshi/finance/")
     amounts = page.locator(".trend p:first-child > *")

@@ -27,6 +27,7 @@ def results(page: Page, label: str, typed: str) -> list[str]:
     return page.locator(".typed", has_text=label).locator("[role=status] b").all_inner_texts()
 
 
+@pytest.mark.soak
 def test_shares_are_read_as_people_write_them(calculator: Page):
     expected = {
         **{

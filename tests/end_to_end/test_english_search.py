@@ -45,6 +45,7 @@ def qingshi(willow: Page) -> Page:
     return page
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("question", "answer"),
     [

@@ -139,6 +139,7 @@ def test_a_list_on_display_is_passed_on_without_any_name(page: Page, address: st
     assert "高龄津贴" in picture.words
 
 
+@pytest.mark.soak
 def test_a_list_is_passed_on_with_the_site_s_address_and_not_the_browser_s(page: Page, address: str):
     path = "qingshi/subsidy/2026Q3--elderly/"
     page.goto(address)
@@ -150,6 +151,7 @@ def test_a_list_is_passed_on_with_the_site_s_address_and_not_the_browser_s(page:
     assert text.endswith(picture.address)
 
 
+@pytest.mark.soak
 def test_a_day_that_has_passed_is_in_no_picture(page: Page, address: str):
     page.goto(address + LEDGER)
     page.evaluate("document.querySelector('[data-today]').setAttribute('datetime', '2026-10-31')")
@@ -302,6 +304,7 @@ def test_the_panel_is_accessible_in_light_and_dark(page: Page, address: str):
         assert violations_of_whole(page) == []
 
 
+@pytest.mark.soak
 def test_an_old_month_s_picture_dates_its_balance_and_the_coming_days(page: Page, address: str):
     page.goto(address + "qingshi/finance/2025-10/")
     picture, _text = shared(page)
@@ -315,6 +318,7 @@ def test_an_old_month_s_picture_dates_its_balance_and_the_coming_days(page: Page
         assert words in picture.words
 
 
+@pytest.mark.soak
 def test_a_year_s_picture_prints_its_exact_spending_once(page: Page, address: str):
     page.goto(address + "qingshi/year/")
     picture, text = shared(page)

@@ -63,6 +63,7 @@ def opened(browser: Browser, real_address: str) -> Callable[[datetime], Page]:
     return lambda moment: open_page(browser, real_address + LIST, moment)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("year", [2020, 2031])
 def test_the_sample_s_pages_take_its_own_day_for_today_whenever_they_are_opened(
     browser: Browser, address: str, year: int

@@ -108,6 +108,7 @@ def test_a_button_forgets_the_household(page: Page, url: str):
     expect(page.locator("article")).not_to_contain_text("375")
 
 
+@pytest.mark.soak
 def test_the_calculator_restores_every_line_with_its_kind_of_land(page: Page):
     fill_in(page)
     page.get_by_role("button", name="再加一块地").click()
@@ -119,6 +120,7 @@ def test_the_calculator_restores_every_line_with_its_kind_of_land(page: Page):
     expect(page.locator(".typed b")).to_have_text(["375 元", "每月 50 元", "330 元", "120 元"])
 
 
+@pytest.mark.soak
 def test_a_corrected_rate_changes_the_estimate(page: Page):
     remember(page)
     republish(page, CALCULATOR, 'data-rate="50.00"', 'data-rate="40.00"')

@@ -168,6 +168,7 @@ def test_rare_characters_are_searched_for(phone: Page, address: str):
     assert "2026年9月 财务收支" in phone.locator("[data-search-hits] li").first.inner_text()
 
 
+@pytest.mark.soak
 def test_one_record_none_and_a_heading_alone_each_say_what_they_are(phone: Page, address: str):
     phone.goto(address + "odd/contracts/2026/")
     assert phone.locator("caption").inner_text() == "共1条"

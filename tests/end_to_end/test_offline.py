@@ -65,6 +65,7 @@ def seen(context: BrowserContext, address: str, url: str) -> Page:
     return page
 
 
+@pytest.mark.soak
 def test_a_page_seen_once_opens_without_network_and_looks_the_same(phone: BrowserContext, address: str):
     page = seen(phone, address, LEDGER)
     before = page.locator("article").inner_text()
@@ -171,6 +172,7 @@ def test_search_goes_on_without_network_where_it_was_used_before(phone: BrowserC
     assert "路灯" in ask(page, "路燈").locator("mark").all_inner_texts()
 
 
+@pytest.mark.soak
 def test_the_cache_of_an_earlier_service_worker_is_removed(browser: Browser, address: str):
     with browser.new_context() as context:
         page = context.new_page()
@@ -202,6 +204,7 @@ def test_a_page_not_opened_for_thirty_days_is_removed(phone: BrowserContext, add
     assert page.get_by_text("没有存在这台手机上").is_visible()
 
 
+@pytest.mark.soak
 def test_the_board_for_supervisors_keeps_nothing(browser: Browser, sample: Path):
     with hosted(sample / "site-audit") as board, browser.new_context() as context:
         page = context.new_page()

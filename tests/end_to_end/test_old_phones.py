@@ -60,6 +60,7 @@ def test_a_table_is_no_longer_than_on_a_new_phone(old: Page, browser: Browser, a
         assert 0 < height(old) <= height(new.new_page())
 
 
+@pytest.mark.soak
 def test_the_row_that_the_address_names_is_open_until_it_is_tapped(old: Page, address: str):
     old.goto(f"{address}{LEDGER}#n026")
     voucher = old.locator('#n026 [data-label="凭证号"]')

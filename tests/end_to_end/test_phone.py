@@ -11,7 +11,6 @@ from playwright.sync_api import Browser, BrowserContext, Locator, Page, Request,
 
 from tests.support.browser.addresses import PER_TEMPLATE
 from tests.support.browser.browsing import DESK, LARGE_TYPE, PHONE, on_the_sample_s_day
-from tests.support.soak import with_soak
 from tests.support.web import served
 
 DEMO = "演示数据：均为虚构"
@@ -156,7 +155,7 @@ def test_the_audit_board_fits_too(browser: Browser, board: str):
         Watch(context, board).open("")
 
 
-@pytest.mark.parametrize("village", with_soak(("qingshi", "zhuyuan", "shiqiao", "hexin"), "shiqiao", "hexin"))
+@pytest.mark.parametrize("village", ("qingshi", "zhuyuan", "shiqiao", "hexin"))
 def test_the_balance_is_on_the_first_screen_of_a_village_s_home(phone: Watch, village: str):
     phone.open(f"{village}/")
 
@@ -173,7 +172,8 @@ def test_the_subjects_and_two_dates_are_on_the_first_screen_of_a_village_s_home(
     assert phone.bottom_of(".dates li:nth-child(2)") <= PHONE["height"] - BAR
 
 
-@pytest.mark.parametrize("village", with_soak(("qingshi", "zhuyuan", "shiqiao", "hexin"), "shiqiao", "hexin"))
+@pytest.mark.soak
+@pytest.mark.parametrize("village", ("qingshi", "zhuyuan", "shiqiao", "hexin"))
 def test_the_closing_balance_is_on_the_first_screen_of_a_ledger(phone: Watch, village: str):
     phone.open(f"{village}/finance/2026-08/")
 

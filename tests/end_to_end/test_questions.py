@@ -321,6 +321,7 @@ def test_a_question_in_fewer_words_is_shown_or_offered_its_answer(village: Page,
     assert offer in village.locator("[data-answer], [data-offers]").first.inner_text()
 
 
+@pytest.mark.soak
 def test_a_question_for_an_amount_finds_the_line_that_has_one_first(village: Page, address: str):
     def with_fee(route: Route) -> None:
         route.fulfill(body=route.fetch().text().replace("带上本人身份证件即可", "个人缴费每人 400 元"))
@@ -357,6 +358,7 @@ def test_a_total_says_when_it_is_no_profit(village: Page):
     assert "没有减去成本" in earned["sentence"] and "没有减去成本" not in sold["sentence"]
 
 
+@pytest.mark.soak
 def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
     village: Page, address: str, sample: Path
 ):
@@ -386,6 +388,7 @@ def test_a_total_is_never_of_the_other_side_than_its_verb(village: Page, sample:
     assert [key for key, one in found.items() if income in (one["sentence"] or "")] == []
 
 
+@pytest.mark.soak
 def test_a_total_sees_no_other_word_inside_a_longer_one(village: Page, address: str):
     def renamed(route: Route) -> None:
         route.fulfill(body=route.fetch().text().replace("五组新装太阳能路灯", "五组自来水费"))

@@ -93,10 +93,11 @@ def test_no_read_only_command_with_formats_is_missing_from_the_list():
     assert with_formats - READ_ONLY.keys() == {"import"}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("make", "month", "entry"),
     [
-        pytest.param(make_sample, "2026-09", "公厕疏通", marks=pytest.mark.soak),
+        (make_sample, "2026-09", "公厕疏通"),
         (follow_tutorial, "2026-10", "修水渠"),
     ],
     ids=["sample", "tutorial"],

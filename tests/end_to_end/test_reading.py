@@ -77,6 +77,7 @@ def test_targets_in_large_type_are_sixty_pixels_high(elder: BrowserContext, addr
     assert low == []
 
 
+@pytest.mark.soak
 def test_without_scripts_all_rows_are_there(browser: Browser, address: str):
     with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:
         page = context.new_page()

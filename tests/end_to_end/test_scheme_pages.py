@@ -18,6 +18,7 @@ def phone(browser: Browser) -> Iterator[Page]:
         yield context.new_page()
 
 
+@pytest.mark.soak
 def test_the_name_box_searches_all_groups_and_then_restores_the_chosen_one(phone: Page, address: str):
     phone.goto(address + LIST)
     rows = phone.locator(".payees tbody tr:visible")

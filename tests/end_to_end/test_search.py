@@ -112,6 +112,7 @@ def test_a_village_answers_what_a_reader_types(village: Page, query: str, title:
     assert title in found or title in answered if title else found == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("query", "name"), NAMED)
 def test_a_village_is_found_by_name_pinyin_and_initials(county: Page, query: str, name: str):
     found = titles(ask(county, query))

@@ -115,6 +115,7 @@ def test_a_first_visit_asks_for_the_titles_only_after_the_page_is_painted(browse
         assert page.evaluate(start, "first-contentful-paint") < page.evaluate(start, address + TITLES)
 
 
+@pytest.mark.soak
 def test_a_reader_s_history_is_sent_nowhere(phone: BrowserContext, address: str):
     sent: list[str] = []
     phone.on("request", lambda request: sent.append(f"{request.method} {request.url} {request.post_data}"))

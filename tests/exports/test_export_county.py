@@ -110,6 +110,7 @@ def test_every_table_that_is_there_is_explained(formats: Path):
     assert {path.stem for path in (formats / "csv").glob("*.csv")} == tables
 
 
+@pytest.mark.soak
 def test_the_same_records_give_the_same_bytes(tmp_path: Path):
     root = lean_sample(tmp_path / "county", "finance", "subsidy", "notice")
     for form in FORMATS[:3]:

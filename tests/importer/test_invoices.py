@@ -218,6 +218,7 @@ def shown_text(root: Path) -> str:
     return PdfReader(path).pages[0].extract_text()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("suffix", ["pdf", "ofd"])
 def test_a_shops_invoice_is_attached_at_once_without_its_telephone(root: Path, tmp_path: Path, suffix: str):
     runs = older_runs(below=f"地址、电话: 东山镇正街 {MOBILE}")
@@ -292,6 +293,7 @@ def test_an_earlier_receipt_is_read_later_and_erased_with_what_was_read(root: Pa
     assert SELLER not in (root / KEPT).read_text("utf-8")
 
 
+@pytest.mark.soak
 def test_one_invoice_attached_in_two_villages_is_flagged_in_both(root: Path, tmp_path: Path):
     shutil.copytree(root / "content/dong/xi", root / "content/dong/bei")
     changed(

@@ -40,6 +40,7 @@ def typed(text: str, kind: str) -> Any:
     return date.fromisoformat(text) if kind == "date" else text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("slug", "path"), TABLES, ids=[Path(path).parent.name for _slug, path in TABLES])
 def test_a_table_of_the_sample_comes_back_from_a_workbook(slug: str, path: str):
     config, walked = county()

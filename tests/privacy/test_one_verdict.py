@@ -31,6 +31,7 @@ SEED = 7
 TEXTS = judged_texts()
 EXPECTED = {one.text: one.verdict for one in TEXTS}
 FURTHER_CARRIERS = (
+    "json",
     "yaml",
     "mapping",
     "wrapped markdown",

@@ -147,9 +147,12 @@ def pipeline(tmp_path_factory: pytest.TempPathFactory) -> Pipeline:
     return Pipeline(as_first_made(tmp_path_factory, _begin_pipeline))
 
 
-@pytest.fixture(params=[(Pipeline, _begin_pipeline), (Server, _begin_server)], ids=["pipeline", "server"])
+_ROADS = {"pipeline": (Pipeline, _begin_pipeline), "server": (Server, _begin_server)}
+
+
+@pytest.fixture(params=_ROADS)
 def road(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Server:
-    kind, begin = request.param
+    kind, begin = _ROADS[request.param]
     return kind(as_first_made(tmp_path_factory, begin))
 
 
@@ -173,7 +176,12 @@ def take_step(road: Server, step: str, chance: Random) -> None:
 
 
 @pytest.mark.parametrize(
-    ("seed", "rounds"), [(1, 1), *(pytest.param(seed, 4, marks=pytest.mark.soak) for seed in (2, 3, 4))]
+    ("road", "seed", "rounds"),
+    [
+        ("pipeline", 1, 1),
+        *(pytest.param(name, seed, 4, marks=pytest.mark.soak) for name in _ROADS for seed in (2, 3, 4)),
+    ],
+    indirect=["road"],
 )
 def test_after_each_of_a_series_of_pushes_the_site_equals_a_build_from_nothing(road, seed, rounds):
     chance = Random(seed)

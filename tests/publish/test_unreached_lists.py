@@ -93,7 +93,7 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Publisher:
     ("road", "address", "code", "stays"),
     [
         ("staged", "gone", 0, False),
-        ("staged", "", 0, False),
+        pytest.param("staged", "", 0, False, marks=pytest.mark.soak),
         ("gitea", "gone", 1, True),
         ("server", "gone", 1, True),
     ],

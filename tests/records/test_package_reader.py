@@ -85,6 +85,7 @@ odd = st.sampled_from(
 odd |= st.text(max_size=6)
 
 
+@pytest.mark.soak
 @given(
     file=st.sampled_from([TABLE, SHEET, LIST, REGISTER]),
     rows=st.lists(st.lists(odd, max_size=12), max_size=5),
@@ -99,6 +100,7 @@ def test_a_csv_of_any_shape_below_the_right_header_is_never_a_traceback(
     judged(file, "\n".join([head, *body[:2], *spoilt]).encode("utf-8", "replace"))
 
 
+@pytest.mark.soak
 @given(
     file=st.sampled_from([TABLE, SHEET, LIST, REGISTER]),
     row=st.integers(1, 9),
@@ -127,6 +129,7 @@ shapes = st.recursive(
 )
 
 
+@pytest.mark.soak
 @given(
     file=st.sampled_from([*DOCUMENTS, f"{VILLAGE}/village.yaml", "content/dong/township.yaml"]),
     line=st.integers(0, 30),

@@ -83,6 +83,7 @@ def test_only_fix_rewrites_a_file_and_only_one_without_findings(root: Path):
     ]
 
 
+@pytest.mark.soak
 def test_the_page_names_no_account_and_its_download_passes_stock_frictionless(root: Path):
     shutil.copy(ROOT / "mkdocs.yml", root)
     shutil.copytree(ROOT / "site_config/theme", root / "site_config/theme")

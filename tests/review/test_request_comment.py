@@ -61,6 +61,7 @@ def propose(county: Repo, message: str = "记录") -> str:
     return comment_on(county.root)
 
 
+@pytest.mark.soak
 def test_changes_come_before_readings_and_findings(county: Repo):
     changed(county.root, JANUARY, ("18470", "13470"))
     county.write(f"{VILLAGE}/finance/2026-02.csv", HEADER + "2026-02-03,订报纸,,720\n")

@@ -58,6 +58,7 @@ def checked(
     return done, (county.root / "build/check/comment.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.soak
 def test_a_sound_proposal_passes_with_a_preview_of_its_village_whatever_main_has(county: Repo):
     lay(EXAMPLES / "good/empty-register", county.root)
     changed(county.root, "content/dong/xi/finance/2026-02.csv", (",11800.00,", ",一万多,"))

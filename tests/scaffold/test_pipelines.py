@@ -33,6 +33,7 @@ SCHEMAS = {
 TEXTS = [*SCHEMAS, FILES / "check.sh", ROOT / ".pre-commit-hooks.yaml"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("path", SCHEMAS, ids=lambda path: path.name)
 @pytest.mark.usefixtures("system_tools")
 def test_the_hosts_own_schema_takes_it(path: Path):

@@ -78,6 +78,7 @@ def test_a_county_without_disclosures_of_its_own_has_no_door_to_them(config):
     assert [entry.url for entry in portal.nav] == ["", "baiyun/", "qingxi/", "dictionary/", "search/"]
 
 
+@pytest.mark.soak
 def test_every_item_has_its_page_of_the_dictionary_with_every_column(config, portal):
     for item in (*config.catalogue.latest(), config.catalogue.register):
         found = Parsed(page_at(portal, f"dictionary/{item.name}/").content)

@@ -79,6 +79,7 @@ def bare(text: str) -> str:
     return "".join(text.split()).replace(",", "")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", VILLAGES)
 def test_every_line_stands_in_the_row_article_or_step_that_it_leads_to(sites: dict[str, Site], name: str):
     site, checked = sites[name], 0

@@ -99,6 +99,7 @@ def as_user(name: str, *words: str | Path) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd="/", env=left_alone(), capture_output=True, text=True, check=False)
 
 
+@pytest.mark.soak
 @pytest.mark.skipif(
     os.geteuid() != 0 or Path("/run/systemd/system").is_dir(),
     reason="only root makes users, and no service of a test may outlive it",

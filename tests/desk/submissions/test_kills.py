@@ -96,6 +96,7 @@ def test_a_hand_in_that_reached_only_the_lists_leaves_nothing_there(tmp_path_fac
     assert (county.office.submissions(), county.lists.git("branch", "--list", "desk/*")) == ([], "")
 
 
+@pytest.mark.soak
 def test_a_return_that_reached_only_the_lists_leaves_the_submission_to_be_approved(tmp_path_factory):
     county = new_publishing(tmp_path_factory)
     handed, reviewer = county.desk.hand_in(county.shorter_list()), county.office.reviewers()[0]
@@ -107,6 +108,7 @@ def test_a_return_that_reached_only_the_lists_leaves_the_submission_to_be_approv
     assert county.desk.sign_off(handed.name, reviewer).state is SubmissionStatus.LANDED
 
 
+@pytest.mark.soak
 def test_a_revert_that_reached_only_the_lists_leaves_the_list_public(tmp_path_factory):
     county = new_publishing(tmp_path_factory)
     table, reviewer = county.shorter_list(), county.office.reviewers()[0]
@@ -120,6 +122,7 @@ def test_a_revert_that_reached_only_the_lists_leaves_the_list_public(tmp_path_fa
     assert (county.lists.root / LIST_NAME).read_bytes() == table.content
 
 
+@pytest.mark.soak
 def test_a_publication_that_was_killed_with_the_desk_is_asked_for_again(tmp_path_factory):
     county = new_publishing(tmp_path_factory)
     county.desk.sign_off(county.desk.hand_in().name, county.office.reviewers()[0])

@@ -52,6 +52,7 @@ def on_server(repository: Repo, file: str) -> bytes:
     return repository.output("show", f"main:{file}")
 
 
+@pytest.mark.soak
 def test_an_approval_and_a_push_at_the_same_time_both_land(county: Publishing):
     table, theirs = county.desk.table(), county.desk.read(NEIGHBOUR) + b"\n"
     landed = approved(county, table)
@@ -113,6 +114,7 @@ def test_a_list_that_both_sides_changed_is_reviewed_again(county: Publishing):
     assert on_server(county.server, REGISTER) == register and county.is_in_step()
 
 
+@pytest.mark.soak
 def test_a_refused_approval_blocks_nothing_and_takes_its_list_back(county: Publishing):
     before, table = on_server(county.server_lists, LIST_NAME), county.shorter_list()
     earlier, refused = approved(county), approved(county, table)

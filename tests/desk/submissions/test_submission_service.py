@@ -311,6 +311,7 @@ def test_a_concurrent_change_is_shown_to_the_reviewer_and_stays(county: DeskCoun
     assert county.repo.git("rev-parse", "main") == theirs
 
 
+@pytest.mark.soak
 def test_main_may_move_on_in_other_files_before_the_sign_off(county: DeskCounty):
     reviewer, handed = county.enrol(), county.hand_in()
     county.repo.write(MICRO, county.read(MICRO) + b"\n")
@@ -377,6 +378,7 @@ def test_undo_is_refused_when_the_table_was_changed_again(county: DeskCounty):
         county.office.undo(first.name, CLERK, "核对", after(11), reviewer.name, PASSPHRASE)
 
 
+@pytest.mark.soak
 def test_undo_takes_out_its_own_line_of_the_register_alone(county: DeskCounty):
     reviewer = county.enrol()
     before = county.read(REGISTER)

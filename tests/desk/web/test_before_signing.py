@@ -58,6 +58,7 @@ def corrected_list(desk: Desk, county: Path):
     return clerk, supervisor, passed(clerk, supervisor, draft, reason="多列了一户"), lines[-1].split(",")[2]
 
 
+@pytest.mark.soak
 def test_the_import_s_reminders_reach_the_supervisor_and_the_history_holds_no_cell(desk, county):
     clerk = desk.person("clerk")
     sheet = (
@@ -175,6 +176,7 @@ def test_a_passed_month_whose_balances_were_carried_later_is_not_called_wrong(de
     assert not re.search("有错误|没有上一期的账", text)
 
 
+@pytest.mark.soak
 def test_an_opening_is_compared_across_a_month_without_entries(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     clerk.post("/nil", {"village": "qingshi", "period": "finance/2026-10"})

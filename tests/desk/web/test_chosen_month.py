@@ -44,6 +44,7 @@ def test_the_button_of_an_owed_table_carries_its_line(clerk, county):
     assert {name: board.field(name) for name in OCTOBER} == OCTOBER | {"line.period": "2026-09"}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("title", ["", "10月份账", "青石村财务收支"])
 def test_the_line_fills_what_a_sheet_leaves_unsaid(clerk, title):
     page = clerk.put_in("账.csv", dated("10月", title), **OCTOBER)

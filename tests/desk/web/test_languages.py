@@ -205,6 +205,7 @@ def test_a_template_chooses_the_plural_by_the_number():
         assert [template.render(rows=rows) for rows in (1, 3)] == ["1 row", "3 rows"]
 
 
+@pytest.mark.soak
 def test_a_flagged_row_has_its_standard_values_translated_but_not_its_free_text(county, tmp_path):
     path = county / "content" / QINGSHI / "finance/2026-10.csv"
     path.write_bytes(ledger(OPENING, ROWS[1].replace("Canal", "工程建设")))

@@ -94,6 +94,7 @@ def test_a_draft_is_shown_from_what_its_last_import_found(desk: Desk, county: Pa
     assert (f'href="{draft}"' in page.html, f'href="{unknown}"' in page.html) == (True, True)
 
 
+@pytest.mark.soak
 @in_county(lean_git_county)
 def test_each_role_has_the_banner_of_its_own_turn(desk: Desk):
     clerk = desk.person("clerk")
@@ -164,6 +165,7 @@ def test_a_large_county_is_shown_by_township_and_opens_where_something_waits(
     assert ("石桥村" in text, "青石村" in text) == (True, False)
 
 
+@pytest.mark.soak
 def test_without_a_site_folder_nothing_is_called_public(desk: Desk):
     clerk = desk.person("clerk")
     page = clerk.get(approved(clerk, desk.person("supervisor")))
@@ -290,6 +292,7 @@ def test_a_revert_that_nobody_could_sign_is_refused_when_the_clerk_asks(desk: De
     assert "撤回等签字" not in banner(supervisor)
 
 
+@pytest.mark.soak
 def test_a_list_of_persons_gets_a_message_for_the_group_without_names(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     lines = (

@@ -78,6 +78,7 @@ def test_a_nil_list_is_returned_approved_posted_reverted_and_replaced(
     assert "<h1>后来又改过" in clerk.get(page).html.replace("</svg>", "<h1>")
 
 
+@pytest.mark.soak
 def test_a_nil_list_reaches_the_server_and_adds_nothing_to_the_lists(tmp_path_factory):
     publishing = new_publishing(tmp_path_factory)
     desk, tip = publishing.desk, publishing.lists.git("rev-parse", "main")

@@ -90,6 +90,7 @@ def test_the_original_of_a_list_goes_with_its_approval(desk):
     assert stored(desk) == [0, 0]
 
 
+@pytest.mark.soak
 def test_a_sheet_that_names_its_own_county_is_shown_whole(tmp_path):
     desk = Desk(git_county(tmp_path / "county"), tmp_path / "home")
     clerk = desk.person("clerk")

@@ -117,6 +117,7 @@ def test_days_that_are_signed_again_bring_the_names_back_and_the_page_says_that_
     assert re.search("已经公开.*正在网上公示，到 2026-11-05 为止", village.clerk.get(address).text)
 
 
+@pytest.mark.soak
 def test_online_only_is_not_proposed_as_the_place_of_a_posting(county: Path, tmp_path: Path):
     register = county / "content" / QINGSHI / "publications.csv"
     register.write_text(re.sub("[^,]*公开栏[^,]*", "仅网上公示", register.read_text("utf-8")), "utf-8")

@@ -133,6 +133,7 @@ def test_a_ledger_that_returns_after_a_revert_keeps_its_numbers_and_links(desk: 
     assert (row["序号"], row["摘要"]) == ("003", cited.split(",")[3])
 
 
+@pytest.mark.soak
 def test_a_list_beside_the_county_is_reviewed_as_the_correction_that_it_is(tmp_path: Path):
     county, lists = lean_git_county(tmp_path / "county"), Repo(tmp_path / "lists")
     (county / "content_private").rename(lists.root / "private")

@@ -101,6 +101,7 @@ def test_a_returned_revert_stays_on_the_board_with_its_reason_until_it_is_dismis
     assert asked not in clerk.get("/").html
 
 
+@pytest.mark.soak
 def test_a_posting_that_is_sent_twice_waits_once_and_can_be_withdrawn(village: Village):
     for _click in range(2):
         asked = village.clerk.post(f"{village.october}/ask-posting", DAYS).onward

@@ -90,6 +90,7 @@ def test_the_supervisor_signs_the_very_totals_of_the_built_page_also_after_a_cor
     assert "序号 012，买打印纸 支出： 60.00 → 90.00" in page.text
 
 
+@pytest.mark.soak
 def test_the_page_says_what_was_checked_what_was_not_and_what_the_clerk_changed(desk):
     clerk = desk.person("clerk")
     hand_in(clerk, clerk.mend(clerk.put_in("账.csv", ledger(*BUSY)), {"D10": "修三组水渠"}))
@@ -101,6 +102,7 @@ def test_the_page_says_what_was_checked_what_was_not_and_what_the_clerk_changed(
     assert "没有挑出来的，不等于没有问题" in text
 
 
+@pytest.mark.soak
 def test_the_reviewer_gets_the_reading_of_each_account_to_compare_with_its_passbook(desk):
     clerk = desk.person("clerk")
     hand_in(clerk, clerk.put_in("账.csv", ledger(*BUSY)))
@@ -200,6 +202,7 @@ def test_a_receipt_of_another_village_is_not_found_in_a_draft_waiting_or_publish
     assert statuses() == [200, 200, 404, 404]
 
 
+@pytest.mark.soak
 @in_county(lean_git_county)
 def test_an_election_is_reviewed_on_its_public_page(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")

@@ -88,6 +88,7 @@ def test_a_statement_is_not_held_against_a_book_that_mixes_cash_and_bank(county:
     assert "请在账里加一列「账户」" in done.stderr
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("book", [(), ("--set", "主体=村集体", "--set", "账户=银行")])
 def test_replacing_a_month_changes_its_own_file_alone(county: Path, folder: Path, book: tuple[str, ...]):
     imported(county, JANUARY.replace("800", "900"), "--replace", *book)

@@ -55,6 +55,7 @@ def add_column(county: Path, heading: str, cell: str) -> None:
     (county / LEDGER).write_text("".join(lines), "utf-8")
 
 
+@pytest.mark.soak
 def test_every_page_commits_what_the_loader_reads_and_the_server_accepts(administrator, county):
     start, before = git(county, "rev-parse", "main").strip(), (county / FILE).read_text("utf-8")
     office = {"contactstitle": "县纪委", "contactsphone": "１２３８８", "contactshours": ""}

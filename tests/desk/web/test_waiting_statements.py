@@ -48,6 +48,7 @@ def test_only_the_cleaned_statement_waits_and_approval_files_it(desk, accountant
     assert PERSON not in git(county, "log", "--all", "-p")
 
 
+@pytest.mark.soak
 def test_a_month_that_differs_from_the_bank_is_submitted_and_gets_no_mark(desk, accountant, county):
     page = drop(accountant, BOOKS.ledger(), BOOKS.statement(("2026-10-21", "61.27", "利息")))
     assert questions(page) == ["银行 10月21日 收进 61.27 元，账上没有对上的。是漏记了吗？"]

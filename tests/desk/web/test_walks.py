@@ -18,7 +18,6 @@ from tests.support.counties import changed
 from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.clerks import TITLE, Page, git, ledger, work_of
 from tests.support.desk.rows import VILLAGE, register_county, rows_of, send
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -250,7 +249,8 @@ class Walk:
                 assert (row.get("诉求") or row.get("支出", "")).removesuffix(".00") in page.read_text("utf-8")
 
 
-@pytest.mark.parametrize("seed", with_soak(range(40), *range(1, 40)))
+@pytest.mark.soak
+@pytest.mark.parametrize("seed", range(40))
 def test_the_desk_stays_truthful_on_any_walk(tmp_path: Path, seed: int):
     is_long, is_served = seed >= 3, seed % 4 == 3
     walk = Walk(tmp_path, seed, is_served=is_served)

@@ -38,6 +38,7 @@ def submit(clerk: Clerk, county: Path, content: bytes) -> object:
     return clerk.context.office.hand_in(NewSubmission((table,), "报账员"), NOW)
 
 
+@pytest.mark.soak
 def test_a_number_is_public_once_the_villages_supervisor_has_signed(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     send(clerk, clerk.get(FORM), **OFFICE)

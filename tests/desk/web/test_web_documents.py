@@ -238,6 +238,7 @@ def word(*paragraphs: str) -> bytes:
     return buffer.getvalue()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "content"), [("规约.docx", word(*RULES.splitlines())), ("规约.TXT", RULES.encode("gbk"))]
 )

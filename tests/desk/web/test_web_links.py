@@ -48,6 +48,7 @@ def test_one_click_links_a_published_entry_without_a_correction_and_can_be_taken
     assert is_asked(clerk)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("entry", "link"), [(ENTRY, "项目 1999-01"), ("1 2026-10-11 88.00", "项目 2026-02")])
 def test_what_was_not_offered_is_refused(clerk: Clerk, entry: str, link: str):
     assert clerk.post("/links/qingshi", {"entry": entry, "link": link}).status == 422
@@ -100,6 +101,7 @@ def test_a_published_entry_takes_both_at_once_and_an_empty_form_takes_nothing_ba
     assert "项目 2026-02,2026-07-28" in lines[-1]
 
 
+@pytest.mark.soak
 def test_only_an_income_is_told_how_to_book_a_refund(clerk: Clerk):
     book = "青石村村集体2026年10月银行存款日记账\n日期,摘要,收入,支出\n"
     book += "2026-10-02,文汇店,260,\n2026-10-03,杂项,,90"
@@ -112,6 +114,7 @@ def test_only_an_income_is_told_how_to_book_a_refund(clerk: Clerk):
     assert "退回来" not in expense
 
 
+@pytest.mark.soak
 def test_a_correction_asks_only_about_the_row_that_is_new(clerk: Clerk):
     head = f"{TITLE}\n日期,摘要,主体,账户,收入,支出\n2026-10-11,付路肩款,村集体,银行,,8800.00\n"
 

@@ -44,6 +44,7 @@ def review_of(clerk: Clerk, page: Page) -> Page:
     return clerk.follow(hand_in(clerk, page))
 
 
+@pytest.mark.soak
 def test_a_ledger_that_proves_itself_is_read_back_as_proved(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger())
     assert "都对上了" in page.text

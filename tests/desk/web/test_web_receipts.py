@@ -116,6 +116,7 @@ def test_a_reviewer_is_not_asked_to_look_at_a_picture_that_is_not_there(clerk: C
     assert "在这台电脑上看不到" in review.text and "请点开每一张" not in review.text
 
 
+@pytest.mark.soak
 def test_from_the_photograph_to_the_public_page(clerk: Clerk, county: Path):
     page = clerk.put_in("账.csv", ledger())
     work = work_of(page)

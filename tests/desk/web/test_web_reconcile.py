@@ -114,6 +114,7 @@ def test_a_row_that_adds_up_those_above_it_and_is_the_difference_is_asked_about(
     assert (verdict in page.text, "是不是上面" in page.text) == (True, False)
 
 
+@pytest.mark.soak
 def test_unsure_categories_come_first_once_it_balances_and_are_asked_one_by_one(clerk: Clerk):
     page = with_rent_confirmed(clerk, *ROWS, *UNSURE)
     assert (filled_buttons(page), "算哪一类" in page.text) == (["对一下"], False)
@@ -221,6 +222,7 @@ def test_a_contract_is_offered_unless_the_summary_cites_it_already(with_projects
     assert answer(clerk, cited, "links", link="4.0 合同 2025-02", act="yes").status == 422
 
 
+@pytest.mark.soak
 def test_the_clerk_of_one_village_hands_in_a_sheet_without_its_name_unasked(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     sheet = ledger(title="2026年10月财务收支公开表")

@@ -248,6 +248,7 @@ def test_a_notice_is_offered_the_project_that_it_names_and_can_be_linked_and_unl
     assert ShownForm(unlinked).values["field.正文"] == "同意追加三组道路硬化的路肩。"
 
 
+@pytest.mark.soak
 def test_minutes_are_reminded_of_the_project_that_they_name_until_a_decision_links_it(clerk):
     page = clerk.follow(clerk.post("/documents", {"village": "qingshi", "item": "meeting"}))
     page = send(clerk, page, {"决议": "同意追加三组道路硬化的路肩。"}, act="save")

@@ -98,6 +98,7 @@ def settled(html: str) -> str:
     return re.sub(r"（?2026年11月22日）?", "", html)
 
 
+@pytest.mark.soak
 @in_county(lean_git_county)
 def test_every_file_of_a_preview_is_there_and_other_villages_are_distinguished(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger())

@@ -50,6 +50,7 @@ def owed(township) -> str:
     return words_in(township.get("/"), 'id="owed-text"', "<button")
 
 
+@pytest.mark.soak
 def test_a_village_has_one_row_of_five_states(desk: Desk):
     clerk = desk.person("clerk", PLACE)
     hand_in(clerk, clerk.put_in("收益表.csv", RESULT))
@@ -86,6 +87,7 @@ def test_one_message_says_who_reviews_and_who_submits_what(desk: Desk):
     )
 
 
+@pytest.mark.soak
 def test_the_message_asks_nobody_for_a_table_that_the_accountant_holds(desk: Desk):
     township = desk.person("township", "qingxi")
     township.put_in("收益表.csv", RESULT)

@@ -106,6 +106,7 @@ def test_a_leak_fails_mkdocs_build_and_is_on_no_page(county: Path, village: str)
     assert not (county / "build/mkdocs" / PAGE).exists()
 
 
+@pytest.mark.soak
 def test_a_broken_setting_fails_mkdocs_build_with_one_message(county: Path):
     edit(county / "site_config/county.yaml", "title:", "titel:")
 
