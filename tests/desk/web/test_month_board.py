@@ -195,7 +195,8 @@ def test_a_table_is_called_public_only_while_the_served_site_has_this_very_conte
     page = clerk.get(address)
     assert (heading(page), 'http-equiv="refresh"' in page.html) == ("已经公开", False)
     public = (site / "current/qingshi/finance/2026-10/index.html").read_text("utf-8")
-    for text in ("614,703.18", "修水渠", "1,200 元"):
+    # October's 614,703.18, and the 56,125.89 of the books that were last listed in September.
+    for text in ("670,829.07", "修水渠", "1,200 元"):
         assert (text in page.text, text in public) == (True, True)
     assert "全部内容在这里看：https://cunwu.example/qingshi/finance/2026-10/" in page.text
     assert "正在公开" not in clerk.get("/").text
