@@ -15,7 +15,7 @@ from tests.bench.ledgers import readme_ledgers
 from tests.bench.postings import correction
 from tests.bench.tables import village_files
 
-pytestmark = pytest.mark.soak
+pytestmark = pytest.mark.slow
 
 
 MONTH = "2026-05"
@@ -64,6 +64,7 @@ def calls(tmp_path_factory: pytest.TempPathFactory) -> dict[tuple[str, int], int
     return dict(zip(sizes, calls_by_village(county)[1:], strict=True))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", LARGE)
 def test_twice_as_many_take_about_twice_the_calls_at_most(
     calls: dict[tuple[str, int], int], name: str
