@@ -277,6 +277,7 @@ def without_rows(package: Package) -> Package:
     return replace(package, resources=tuple(map(bare, package.resources)))
 
 
+@pytest.mark.soak
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "valid_to"),

@@ -233,6 +233,7 @@ def test_rewritten_history_is_refused_before_anybody_is_listed(server: Place):
     assert server.run("git", "-C", store, "rev-parse", "main", user=NAME).stdout == before
 
 
+@pytest.mark.soak
 @needs_root
 def test_the_doctor_finds_a_server_well_and_says_what_to_do_where_it_is_not(server: Place):
     store = server.folder / "git/county.git"

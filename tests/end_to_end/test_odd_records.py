@@ -12,6 +12,8 @@ from tests.support.browser.fitting import broken_figures, misfits
 from tests.support.browser.odd_county import NAME, ROWS, odd_county
 from tests.support.browser.searching import DONE
 
+pytestmark = pytest.mark.soak
+
 PAGES = (
     "odd/",
     "odd/finance/",
@@ -70,7 +72,6 @@ def faults(page: Page, widths: tuple[int, ...]) -> list[tuple[bool, int, str]]:
     return found
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("widths", WIDTHS, ids=str)
 @pytest.mark.parametrize("url", PAGES)
 def test_nothing_is_cut_and_no_figure_is_broken(phone: Page, address: str, url: str, widths: tuple[int, ...]):
@@ -79,7 +80,6 @@ def test_nothing_is_cut_and_no_figure_is_broken(phone: Page, address: str, url: 
     assert faults(phone, widths) == []
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("widths", WIDTHS, ids=str)
 def test_a_long_ledger_is_not_cut_either(long_ledger: Page, widths: tuple[int, ...]):
     assert faults(long_ledger, widths) == []
@@ -98,7 +98,6 @@ def test_the_width_check_notices_a_table_that_is_too_wide(phone: Page, address: 
     assert broken_figures(phone) == ["-1,234.56"]
 
 
-@pytest.mark.soak
 def test_a_first_period_is_compared_with_nothing(phone: Page, long_ledger: Page, address: str):
     pages = [long_ledger.locator(SAID).all_inner_texts()]
     for url in ("finance/2026-06/", "finance_summary/2026Q3/"):
@@ -129,7 +128,6 @@ def test_months_that_are_missing_are_named_in_one_sentence(phone: Page, address:
     ]
 
 
-@pytest.mark.soak
 def test_two_thousand_rows_come_a_hundred_at_a_time(long_ledger: Page, address: str):
     rows = long_ledger.locator("table.rows tbody tr:visible")
     more = long_ledger.get_by_role("button", name="再看 100 条")
@@ -159,7 +157,6 @@ def test_a_village_with_rare_characters_is_found_by_any_part_of_its_name(
     assert phone.locator("[data-filter-list] tbody th:visible b").all_inner_texts() == [NAME]
 
 
-@pytest.mark.soak
 def test_rare_characters_are_searched_for(phone: Page, address: str):
     phone.goto(address + "odd/search/")
     phone.locator("[data-search] input").fill("䶮山第 1999 笔")
@@ -168,7 +165,6 @@ def test_rare_characters_are_searched_for(phone: Page, address: str):
     assert "2026年9月 财务收支" in phone.locator("[data-search-hits] li").first.inner_text()
 
 
-@pytest.mark.soak
 def test_one_record_none_and_a_heading_alone_each_say_what_they_are(phone: Page, address: str):
     phone.goto(address + "odd/contracts/2026/")
     assert phone.locator("caption").inner_text() == "共1条"

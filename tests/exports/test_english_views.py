@@ -17,7 +17,8 @@ from tests.support.git.repositories import Repo
 from tests.support.manual.blocks import blocks_of
 from tests.support.new_counties import QINGXI, init_county
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.soak
+
 
 VILLAGE = "content/qingxi/qingshi"
 LEDGER = "finance/2026-09.csv"
@@ -83,7 +84,6 @@ def queries_of(page: str) -> list[str]:
     return [block.text for block in blocks_of(page) if block.language == "sql"]
 
 
-@pytest.mark.soak
 def test_the_guide_s_queries_give_the_right_rows_in_datasette(exports: Path):
     addresses = [f"/county.json?{urlencode({'sql': query})}" for query in queries_of("auditors.en")]
 
@@ -98,7 +98,6 @@ def test_both_guides_have_the_same_queries():
     assert queries_of("auditors") == queries_of("auditors.en")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("name", ["late_corrections", "round_sums", "shared_payees", "split_spending"])
 def test_datasette_runs_each_ready_query(exports: Path, name: str):
     folder = exports / "third"

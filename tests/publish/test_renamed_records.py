@@ -105,6 +105,7 @@ def test_of_two_files_for_a_period_the_published_one_stays_until_it_is_deleted(c
     assert sorted(money for _title, _kind, money in county.told()) == ["100.00", "200.00"]
 
 
+@pytest.mark.soak
 def test_a_purge_reaches_a_freely_named_file(county: ShownCounty):
     county.git("mv", AUGUST, FREE)
     county.edit(FREE, "维修水渠", "维修水渠欧阳某戊")

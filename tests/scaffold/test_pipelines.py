@@ -67,6 +67,7 @@ def test_the_preview_has_a_name_that_gitlab_takes():
     assert re.fullmatch(r"\w[-\w ]*", job["artifacts"]["expose_as"], re.ASCII)
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(tmp_path: Path):
     class GitLab(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
