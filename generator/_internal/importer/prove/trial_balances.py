@@ -12,9 +12,8 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.recognise.opening_rows import with_opening_rows
+from generator._internal.importer.recognise.opening_rows import with_balance, with_opening_rows
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.trial_sheets import TrialSheet
 from generator._internal.messages import _
@@ -142,7 +141,8 @@ class _CoveredLedger:
         for pool in filter(self._needs_opening, self._pools()):
             index = self._first_draft_of(pool)
             draft = self._found[index][1]
-            source = _with_stated_balance(next(filter(self._is_covered, draft.records)), pool.opening, draft)
+            first_row = next(filter(self._is_covered, draft.records))
+            source = with_balance(first_row, pool.opening, draft.item.schema)
             source.cells[source.ledger_columns.book[-1]] = next(iter(pool.books), pool.balances[0].account)
             openings.setdefault(index, []).append(source)
         for index, sources in openings.items():
@@ -237,7 +237,7 @@ class _CoveredLedger:
         """Make the balance after a book's last row a stated one, from which the others follow."""
         index = self._index_of(last)
         draft = self._found[index][1]
-        closed = replace(_with_stated_balance(last, closing, draft), has_stated_closing=True)
+        closed = replace(with_balance(last, closing, draft.item.schema), has_stated_closing=True)
         records = tuple(closed if record is last else record for record in draft.records)
         fill_balances([record for record in records if record.book == last.book], draft.item.schema, None)
         self._replace(index, replace(draft, records=records))
@@ -344,12 +344,6 @@ def _closing_of(rows: Sequence[Record]) -> Decimal:
 
 def _is_cash(account: str) -> bool:
     return account_kind(account) is AccountKind.CASH
-
-
-def _with_stated_balance(record: Record, amount: Decimal, draft: ParsedTable) -> Record:
-    column = draft.item.schema.field_named(record.ledger_columns.balance)
-    cells = record.cells | {column.name: written(amount, column) or ""}
-    return replace(record, cells=cells, has_balance=True)
 
 
 def _as_warning(finding: CellFinding) -> CellFinding:
