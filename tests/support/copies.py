@@ -34,7 +34,7 @@ def copy_whole(source: Path, target: Path) -> Path:
 
 
 def _copy_file(source: str, target: str) -> None:
-    """Copy a small file in a third of the system calls of ``shutil.copy2``."""
+    """Copy a small file with its permissions and times, in fewer system calls than ``shutil.copy2``."""
     with FileIO(source) as original, FileIO(target, "w") as copy:
         status = os.fstat(original.fileno())
         copy.write(original.readall())
