@@ -91,3 +91,39 @@ def test_a_method_of_its_own_is_kept():
             return "hidden"
 
     assert repr(Name("甲")) == "hidden"
+
+
+@frozen
+class Wide:
+    """Has enough fields to be filled by plain assignments."""
+
+    a: int = 1
+    b: int = 2
+    c: int = 3
+    d: int = 4
+    e: int = 5
+    f: int = 6
+    g: int = 7
+    cells: list[str] = field(default_factory=list)
+    class_when_made: type = field(init=False)
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "class_when_made", type(self))
+
+
+def test_a_value_with_many_fields_is_frozen_before_anybody_sees_it():
+    value = Wide(10, g=70)
+
+    assert (value.a, value.b, value.g, value.cells) == (10, 2, 70, [])
+    assert type(value) is value.class_when_made is Wide
+    with pytest.raises(FrozenInstanceError):
+        value.a = 2
+
+
+def test_a_subclass_of_a_value_with_many_fields_keeps_its_class():
+    class Wider(Wide):
+        pass
+
+    value = Wider(10)
+
+    assert (type(value), value.a, value.g) == (Wider, 10, 7)
