@@ -9,7 +9,6 @@ from functools import partial
 from pathlib import Path
 from typing import Generic, TypeVar
 
-from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.check_village import CheckedVillage, check_village
 from generator._internal.checks.kept_versions import check_as_shown
 from generator._internal.checks.receipt_checks import read_with_receipts
@@ -25,6 +24,7 @@ from generator._internal.formats.cells.text_file import ROW_LIMIT
 from generator._internal.messages.languages import Language
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
+from generator._internal.model.per_village import forget_village
 from generator._internal.model.reading import Reading
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.village import Township, Village
@@ -175,7 +175,7 @@ def _succession_findings(
         closed = [_package(village, worker) for village in dissolved]
         heirs = [_package(village, worker) for village in successors]
         yield from findings_of(SUCCESSION_CHECKS, closed, heirs)
-        clear_balance_cache()
+        forget_village()
 
 
 def _package(village: Village, worker: CheckWorker) -> Package:
@@ -196,7 +196,7 @@ def checked_records(county: County, village: Village, job: CheckJob, worker: Che
     listing = list_files(village, job.config)
     package, _stored = read_with_receipts(worker.package_reader, village, job.config, listing)
     checked = check_village(package, job.config, job.as_of).package
-    clear_balance_cache()
+    forget_village()
     leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
     by_path: dict[str, list[Finding]] = {}
     for finding in (*_succession_findings(county, [village], job), *checked.findings, *leaks):
@@ -222,7 +222,7 @@ def scan_and_check(worker: CheckWorker, village: Village) -> CheckResult[Finding
     readings = []
     if worker.read and not any(leak.is_error for leak in leaks):
         readings = worker.read(checked_village)
-    clear_balance_cache()
+    forget_village()
     report_only = findings_of(REPORT_CHECKS, checked_village.package)
     report_only += sub_account_findings(checked_village.package)
     findings = _store((*checked_village.findings, *report_only, *leaks), worker.below)

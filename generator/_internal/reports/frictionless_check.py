@@ -7,11 +7,11 @@ from dataclasses import replace
 from functools import cache
 from pathlib import Path, PurePosixPath
 
-from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.derived_cells import complete_package
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.per_village import forget_village
 from generator._internal.model.resource import Package
 from generator._internal.model.table import ERASED, Table
 from generator._internal.records.csv_file import read_csv
@@ -59,7 +59,7 @@ def _packages(config: CountyConfig, is_touched: Callable[[str], bool]) -> Iterat
     for village in walk_county(config).villages:
         if any(is_touched(config.display_path(root / village.folder)) for root in roots):
             yield complete_package(reader.read_package(village))
-            clear_balance_cache()
+            forget_village()
 
 
 def _readable_tables(package: Package, config: CountyConfig) -> Iterator[tuple[str, DisclosureItem, Table]]:

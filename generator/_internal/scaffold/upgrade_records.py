@@ -11,7 +11,6 @@ from decimal import Decimal
 from functools import partial
 from pathlib import Path
 
-from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.kept_versions import tables_as_shown
 from generator._internal.checks.new_commitment import new_commitment
 from generator._internal.checks.registry import require_valid_checks
@@ -23,6 +22,7 @@ from generator._internal.history.logged_lines import is_held_back, logged_lines
 from generator._internal.history.public_versions import log_by_folder, public_versions, record_name, record_of
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
+from generator._internal.model.per_village import forget_village
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource, only_held_back
@@ -201,5 +201,5 @@ def _checked(
     )
     package = worker.package_reader.read_package(village, replace(listing, files=files))
     resources = tables_as_shown(package, worker.config, worker.as_of).resources
-    clear_balance_cache()
+    forget_village()
     return resources

@@ -29,7 +29,7 @@ from generator._internal.model.resource import Package, Resource, WordLine
 from generator._internal.model.table import ZERO, known_sum
 from generator._internal.subjects.finance.balances import amounts_of, unit_of
 from generator._internal.subjects.finance.ledger import Ledger
-from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.ledger_file import LedgerFile, ledger_file
 from generator._internal.subjects.finance.rows import EntryKind, LedgerEntry
 from generator._internal.subjects.finance.totals import (
     SIDES,
@@ -101,7 +101,7 @@ class LedgerSummary:
     @property
     def file(self) -> LedgerFile:
         """Return ``resource`` as a file of a ledger."""
-        return self.summed_file or LedgerFile(self.resource)
+        return self.summed_file or ledger_file(self.resource)
 
 
 def covered_until(resource: Resource, as_of: date) -> date | None:
@@ -158,7 +158,7 @@ def summarise(
 
     ``words`` are the lines of the village's words.csv, which classify the lines of a statement.
     """
-    file = LedgerFile(resource)
+    file = ledger_file(resource)
     table_totals = totals_of(file, words)
     totals = table_totals.categories
     misplaced = _misplaced_labels(file)

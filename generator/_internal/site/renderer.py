@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Callable
-from functools import cached_property
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +18,7 @@ from markupsafe import Markup
 
 from generator._internal.messages import translate_counted, translate_message, translate_term
 from generator._internal.messages.translate import current_language, in_current_language
+from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.spoken_references import spoken_row
 from generator._internal.site.answers.named_persons import has_private_lines, names_somebody

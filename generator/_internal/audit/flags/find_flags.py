@@ -14,7 +14,7 @@ from generator._internal.audit.flags.corrections.corrected_books import Correcte
 from generator._internal.audit.flags.corrections.former_flags import former_flags
 from generator._internal.audit.flags.corrections.passed_corrections import passed_corrections
 from generator._internal.audit.flags.flag_ids import with_ids
-from generator._internal.audit.flags.flagged_rows import forget_tables, without_leaks, without_officers
+from generator._internal.audit.flags.flagged_rows import without_leaks, without_officers
 from generator._internal.audit.flags.items_read import items_read
 from generator._internal.audit.flags.joined_flags import joined_flags
 from generator._internal.audit.flags.missing_inputs import missing_inputs
@@ -41,6 +41,7 @@ from generator._internal.history.log_cache import has_log
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, NotCompared, id_of_subject
 from generator._internal.model.frozen import frozen
+from generator._internal.model.per_village import forget_village
 from generator._internal.subjects.finance.balances import unit_of
 
 _Found = TypeVar("_Found")
@@ -146,7 +147,7 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
     unfit = tuple(unfit_parties(books))
     is_checked = with_spot_check and not only_facts
     rest = _attempt("spot-check", lambda: [spot_check(books, flags)], failures) if is_checked else ()
-    forget_tables()
+    forget_village()
     books.forget()
     return replace(
         _finished([*flags, *notes], failures),

@@ -21,6 +21,7 @@ from generator._internal.messages import translate_message
 from generator._internal.messages.masked_messages import masked_message
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.model.item import Field
+from generator._internal.model.per_village import per_village
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
@@ -28,47 +29,32 @@ from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.masking import maskable_hits, masked_cells, without_any_name
 from generator._internal.subjects.finance.rows import LedgerEntry, Row
 
-_MOST_TABLES = 1_000
 # Most villages give the same reasons for what was not compared.
 _detected = lru_cache(maxsize=256)(detect)
 
 
 class _TableKeys(NamedTuple):
-    """What tells the rows of ``table`` apart.
+    """What tells the rows of a table apart.
 
     ``serial`` is the column that only counts them. ``names`` are the columns that say what a row is about.
     """
 
-    table: Table
     keys: Sequence[str]
     serial: str
     names: tuple[str, ...]
 
 
-# By id(table); an entry holds its table, so that the id is not given out again.
-_known: dict[int, _TableKeys] = {}
-
-
-def forget_tables() -> None:
-    """Let go of the tables of the village that was looked at."""
-    _known.clear()
-
-
+@per_village
 def _keys_of(table: Table) -> _TableKeys:
-    found = _known.get(id(table))
-    if found is None:
-        schema = table.schema
-        names = table.schema.primary_key
-        serial = ""
-        if len(names) == 1 and all(map(str.isdecimal, table.texts[names[0]])):
-            serial = names[0]
-        if (serial or not names) and (lead := schema.name_of("person") or schema.name_of("lead")):
-            when = schema.name_of("date") or schema.name_of("entity")
-            names = tuple(filter(None, (when, schema.name_of("group"), lead, "对方")))
-        if len(_known) >= _MOST_TABLES:
-            forget_tables()
-        found = _known[id(table)] = _TableKeys(table, row_keys(table, schema), serial, names)
-    return found
+    schema = table.schema
+    names = schema.primary_key
+    serial = ""
+    if len(names) == 1 and all(map(str.isdecimal, table.texts[names[0]])):
+        serial = names[0]
+    if (serial or not names) and (lead := schema.name_of("person") or schema.name_of("lead")):
+        when = schema.name_of("date") or schema.name_of("entity")
+        names = tuple(filter(None, (when, schema.name_of("group"), lead, "对方")))
+    return _TableKeys(row_keys(table, schema), serial, names)
 
 
 def is_figure(field: Field) -> bool:

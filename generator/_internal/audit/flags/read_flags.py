@@ -21,7 +21,6 @@ from generator._internal.audit.flags.find_flags import (
     village_flags,
 )
 from generator._internal.audit.flags.flag_log import FlagStatus, GoneFlag, read_flag_log
-from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.checks.kept_versions import tables_as_shown
 from generator._internal.checks.receipt_checks import read_with_receipts
@@ -34,6 +33,7 @@ from generator._internal.history.history_cache import PackedHistory
 from generator._internal.history.kept_histories import packed_histories
 from generator._internal.history.timeline import NO_TIMELINE, Timeline
 from generator._internal.model.flag import Flag
+from generator._internal.model.per_village import forget_village
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
@@ -49,7 +49,7 @@ def read_books(
     package, _stored = read_with_receipts(reader, village, config)
     # No red flag reads the reminders, the calendar or its findings.
     checked = CheckedVillage(tables_as_shown(package, config, as_of), (), as_of, None)
-    clear_balance_cache()
+    forget_village()
     return corrected_books(checked, read_corrections(checked, timeline, config), timeline, config)
 
 

@@ -26,6 +26,7 @@ from generator._internal.checks.options import (
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.per_village import per_village
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
 from generator._internal.subjects.finance.balances import (
@@ -34,7 +35,6 @@ from generator._internal.subjects.finance.balances import (
     Series,
     Turnover,
     amounts_of,
-    clear_series_cache,
 )
 
 
@@ -187,25 +187,15 @@ def balance_check(item: DisclosureItem) -> RunningBalance | PeriodBalance | None
     return item.check(RunningBalance) or item.check(PeriodBalance)
 
 
-# The cache is large enough for all of one village's tables that have balances.
-_CACHE_SIZE = 256
-# The cache is keyed by ``id(table)``. Each entry keeps its table alive, so that the id is not reused.
-_FLOWS: dict[int, tuple[Table, Check, Sequence[Flow | Turnover]]] = {}
-
-
 def flows_of(resource: Resource) -> Sequence[Flow | Turnover]:
     """Return each account's opening, income, expense and closing; nothing if the item has no balances."""
-    table = resource.table
     check = balance_check(resource.item)
-    if check is None:
-        return ()
-    # The result is cached, because three checks and the pages all use it.
-    cached = _FLOWS.get(id(table))
-    if cached is None or cached[0] is not table or cached[1] is not check:
-        if len(_FLOWS) >= _CACHE_SIZE:
-            _FLOWS.clear()
-        cached = _FLOWS[id(table)] = (table, check, check.flows(table))
-    return cached[2]
+    return () if check is None else _flows_in(resource.table, check)
+
+
+@per_village
+def _flows_in(table: Table, check: RunningBalance | PeriodBalance) -> Sequence[Flow | Turnover]:
+    return check.flows(table)
 
 
 def known_flows(resource: Resource) -> list[Flow]:
@@ -227,9 +217,3 @@ def no_balance_text(*resources: Resource) -> str:
             period=resource.gap.title
         )
     return ""
-
-
-def clear_balance_cache() -> None:
-    """Clear the cached balances after a village is done, so that its tables can be freed."""
-    _FLOWS.clear()
-    clear_series_cache()

@@ -41,7 +41,7 @@ from generator._internal.subjects.finance.continued_books import (
 )
 from generator._internal.subjects.finance.coverage import Coverage
 from generator._internal.subjects.finance.ledger import Ledger
-from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.ledger_file import ledger_file
 from generator._internal.subjects.finance.village_balance import VillageBalance
 
 # The periods declared to have nothing to report, each with the file slug it applies to; "" means all.
@@ -352,7 +352,7 @@ def _record_closings(
 def _ledger_balances(resources: Sequence[Resource], nil: Nil) -> _Balances:
     published = list(publishable(resources))
     coverage = Coverage(published, [one for one in resources if one.is_held_back], nil)
-    return Ledger(map(LedgerFile, published)).balances(coverage)
+    return Ledger(map(ledger_file, published)).balances(coverage)
 
 
 def _is_idle_deposit(closing: _Closing, period: Period, balances: Callable[[], _Balances]) -> bool:
@@ -360,7 +360,7 @@ def _is_idle_deposit(closing: _Closing, period: Period, balances: Callable[[], _
     last = closing.table
     if not last.item.has_check(RunningBalance):
         return False
-    if not LedgerFile(last).book_of(closing.flow.series).is_deposit:
+    if not ledger_file(last).book_of(closing.flow.series).is_deposit:
         return False
     carried = balances().get(period, VillageBalance()).carried
     return any(account.key == (last.book_set, closing.flow.series) for account in carried)

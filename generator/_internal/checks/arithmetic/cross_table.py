@@ -37,7 +37,7 @@ from generator._internal.records.stored_files import canonical_path
 from generator._internal.subjects.finance.balances import Series
 from generator._internal.subjects.finance.coverage import Coverage
 from generator._internal.subjects.finance.ledger import Ledger
-from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.ledger_file import ledger_file
 from generator._internal.subjects.finance.village_balance import AccountBalance
 
 _ONE_DAY = timedelta(days=1)
@@ -158,7 +158,7 @@ class CrossTotal(CrossRule):
         published = rows.context.others[self.item]
         periods = (files for (item, _period), files in rows.context.ledgers.items() if item == self.item)
         held = only_held_back(file for period in periods for file in period.files)
-        balances = Ledger(map(LedgerFile, published)).balances(Coverage(published, held))
+        balances = Ledger(map(ledger_file, published)).balances(Coverage(published, held))
         for period, balance in balances.items():
             if period.end == rows.resource.period.end:
                 for key, closing in self._selected_closings(balance.carried):

@@ -12,7 +12,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.stored_files import format_of
 from generator._internal.subjects.finance.books import Book
-from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.ledger_file import ledger_file
 from generator._internal.subjects.finance.repeated_books import BookFigures, repeats
 
 _Filed = tuple[Resource, BookFigures]
@@ -74,7 +74,7 @@ def _is_repeated(first: _Filed, second: _Filed) -> bool:
 
 
 def _books(ledger: Resource) -> Iterator[BookFigures]:
-    file = LedgerFile(ledger)
+    file = ledger_file(ledger)
     entries: dict[Book, Counter[tuple[Hashable, Decimal]]] = {totals.book: Counter() for totals in file.books}
     for entry in (*file.entries, *file.transfers):
         entries[entry.book][entry.day, entry.amount if entry.is_income else -entry.amount] += 1

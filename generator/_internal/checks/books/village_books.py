@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
-from functools import cached_property
 from typing import TypeVar, cast
 
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.cached_property import cached_property
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
 from generator._internal.subjects.finance.balances import Bookkeeping
 from generator._internal.subjects.finance.citations import citations_in
 from generator._internal.subjects.finance.coverage import Coverage
 from generator._internal.subjects.finance.ledger import Ledger
-from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.ledger_file import ledger_file
 from generator._internal.subjects.finance.rows import Row
 
 LEDGER = "finance"
@@ -82,7 +82,7 @@ class Books:
     @cached_property
     def ledger(self) -> Ledger:
         """Return the village's ledger, over all of its usable files."""
-        return Ledger(LedgerFile(one) for one in self.resources(LEDGER) if one.item.has_check(Bookkeeping))
+        return Ledger(ledger_file(one) for one in self.resources(LEDGER) if one.item.has_check(Bookkeeping))
 
     @cached_property
     def cited_as(self) -> dict[str, str]:

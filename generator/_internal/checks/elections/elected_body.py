@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.config.catalogue.statutes import Statutes
+from generator._internal.model.per_village import per_village
 from generator._internal.model.resource import Resource
 from generator._internal.records.elections.election_titles import names_committee, names_no_body
 from generator._internal.subjects.elections.role_rows import by_role, head_of
@@ -25,9 +26,14 @@ def may_elect_other_body(resource: Resource) -> bool:
         return False
     if resource.is_held_back:
         return True
+    return _may_name_other_body(resource, ballots.results)
+
+
+@per_village
+def _may_name_other_body(resource: Resource, results: str) -> bool:
     subjects = (head_of(resource).get("lead"), *resource.table.values.get("选举事项", ()))
     title = " ".join(filter(None, subjects))
-    rows = [row for row, _line in by_role(resource.table_of(ballots.results))]
+    rows = [row for row, _line in by_role(resource.table_of(results))]
     posts = {row.get("post") or "" for row in rows} - {""}
     if rows and not posts and all(str(row.get("candidate")).endswith("）") for row in rows):
         # Every name is followed by a group. Groups that vote separately elect their own leaders or deputies.

@@ -9,7 +9,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from functools import cache, cached_property, partial
+from functools import cache, partial
 from itertools import islice
 from typing import Any
 
@@ -23,6 +23,7 @@ from generator._internal.formats.cells.party_headings import ANY_NAME, POLITICAL
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Limits, Piece, Row
 from generator._internal.formats.yaml_table import yaml_table
+from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import Severity
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.resource import MAPPING_FILE

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from generator._internal.model.per_village import per_village
 from generator._internal.model.resource import Resource
 from generator._internal.subjects.elections.election import (
     CHAIR,
@@ -37,6 +38,7 @@ class ElectionForm(NamedTuple):
     passed: str = ""
 
 
+@per_village
 def read_election(resource: Resource, form: ElectionForm) -> Election:
     """Return the election in a record whose cells were read without errors."""
     head = head_of(resource)

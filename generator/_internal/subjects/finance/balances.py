@@ -11,6 +11,7 @@ from typing import Any, ClassVar, Self
 
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.per_village import per_village
 from generator._internal.model.resource import Resource
 from generator._internal.model.running_balance import filled_balances
 from generator._internal.model.table import ZERO, Table
@@ -105,13 +106,7 @@ class Bookkeeping:
 
     def series(self, table: Table) -> LedgerSeries:
         """Return the table's amounts, with its rows grouped by account."""
-        # The grouping is cached, because several checks and the pages need it.
-        cached = _SERIES.get(id(table))
-        if cached is None or cached[0] is not table or cached[1] != self.by:
-            if len(_SERIES) >= _CACHE_SIZE:
-                _SERIES.clear()
-            cached = _SERIES[id(table)] = (table, self.by, _grouped(table, self.by))
-        return cached[2]
+        return _grouped(table, self.by)
 
     def transfer_rows(self, table: Table) -> list[bool]:
         """Return for each row whether it only moves money between accounts."""
@@ -152,17 +147,7 @@ class Bookkeeping:
         return flows
 
 
-# The cache is large enough for all of one village's ledgers.
-_CACHE_SIZE = 256
-# The cache is keyed by ``id(table)``. Each entry keeps its table alive, so that the id is not reused.
-_SERIES: dict[int, tuple[Table, tuple[str, ...], LedgerSeries]] = {}
-
-
-def clear_series_cache() -> None:
-    """Forget the grouped rows of all ledgers, so that their tables can be freed."""
-    _SERIES.clear()
-
-
+@per_village
 def _grouped(table: Table, by: tuple[str, ...]) -> LedgerSeries:
     income = amounts_of(table, "income")
     expense = amounts_of(table, "expense")

@@ -11,7 +11,7 @@ from datetime import date, timedelta
 
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.subjects.finance.ledger_file import LedgerFile
+from generator._internal.subjects.finance.ledger_file import LedgerFile, ledger_file
 from generator._internal.subjects.finance.rows import LedgerEntry
 
 _DAY = timedelta(days=1)
@@ -146,4 +146,4 @@ def entries_outside(file: LedgerFile, months: Container[int], *, with_passing: b
 
 def is_dated(resource: Resource) -> bool:
     """Return whether a table is a ledger with a date in every row, so that it can be divided into months."""
-    return resource.item.is_ledger and all(LedgerFile(resource).days)
+    return resource.item.is_ledger and all(ledger_file(resource).days)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from functools import cached_property
 from typing import Any
 
 from generator._internal.config.catalogue.chart import (
@@ -15,8 +14,10 @@ from generator._internal.config.catalogue.chart import (
     meaning_of,
 )
 from generator._internal.formats.cells.units import money_factor
+from generator._internal.model.cached_property import cached_property
 from generator._internal.model.english_names import choice_in_english
 from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.per_village import per_village
 from generator._internal.model.resource import Resource
 from generator._internal.subjects.finance.balances import (
     Bookkeeping,
@@ -273,3 +274,9 @@ class LedgerFile:
         if column.name in self._table.unstated:
             unknown.add(column.default)
         return ["" if word in unknown else word for word in words] if unknown else words
+
+
+@per_village
+def ledger_file(resource: Resource) -> LedgerFile:
+    """Return a record as a file of a ledger. Checks, pages and red flags share it, and so its entries."""
+    return LedgerFile(resource)
