@@ -7,13 +7,14 @@ import json
 import shutil
 import sys
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 
 from tests.bench import hugo, ours, report
 from tests.bench.bank import bank_figures
 from tests.bench.counts import all_counts
-from tests.bench.county import PAGES_PER_VILLAGE, ROWS_PER_VILLAGE, VILLAGES, write_county
+from tests.bench.county import VARIED, VILLAGES, add_county_option, write_county
 from tests.bench.diffing import diff_figures
 from tests.bench.first_steps import commit_figures, make_figures
 from tests.bench.frictionless_peer import run_frictionless
@@ -26,7 +27,7 @@ from tests.bench.publishing import pipeline_figures, server_figures, upkeep_figu
 from tests.bench.resaved import resaved_figures
 from tests.bench.roads import Pipeline, Server
 from tests.bench.starting import start_figures
-from tests.bench.tables import village_files
+from tests.bench.tables import page_count, row_count
 from tests.bench.validating import validating_figures
 
 # The counts and the five times. "ours" is the fresh build and the changed row, and Hugo is their reference.
@@ -58,9 +59,14 @@ def main() -> int:
     folder = ROOT / "build" / "bench"
     output = folder / "output"
     villages = FAST_VILLAGES if arguments.fast else arguments.villages
+    is_varied = arguments.county == VARIED
     try:
-        county = write_county(folder / "county", villages, is_mixed=True)
-        measured = _measured(county, output, arguments.only, runs=arguments.runs, fast=arguments.fast)
+        county = write_county(folder / "county", villages, is_mixed=True, is_varied=is_varied)
+        # A county of the same kind that has only canonical ledgers, and no history.
+        canonical = partial(write_county, folder / "canonical", villages, is_varied=is_varied)
+        measured = _measured(
+            county, canonical, output, arguments.only, runs=arguments.runs, fast=arguments.fast
+        )
         if "counts" in arguments.only:
             measured |= all_counts()
         # These counties must not be inside the checkout's repository.
@@ -74,8 +80,8 @@ def main() -> int:
         return 1
     finally:
         _clear(folder)
-    totals = {"villages": villages, "pages": villages * PAGES_PER_VILLAGE}
-    figures = report.with_ratios(totals | measured, villages * ROWS_PER_VILLAGE)
+    totals = {"villages": villages, "pages": page_count(county)}
+    figures = report.with_ratios(totals | measured, row_count(county))
     _publish(figures, arguments.runs)
     return 0
 
@@ -83,6 +89,7 @@ def main() -> int:
 def _arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.bench", description=__doc__)
     parser.add_argument("--villages", type=int, default=VILLAGES, help="how many (default %(default)s)")
+    add_county_option(parser, VARIED)
     parser.add_argument("--fast", action="store_true", help=f"{FAST_VILLAGES} villages")
     parser.add_argument("--only", type=_sides, default=USUAL_SIDES, help=f"which sides: {','.join(SIDES)}")
     parser.add_argument(
@@ -102,7 +109,9 @@ def _sides(text: str) -> tuple[str, ...]:
     return sides
 
 
-def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fast: bool) -> dict[str, float]:
+def _measured(
+    county: Path, canonical: Callable[[], Path], output: Path, only: Sequence[str], *, runs: int, fast: bool
+) -> dict[str, float]:
     """Return the figures of the chosen sides, ours and Hugo by turns, the best run of each."""
     figures: dict[str, float] = {}
     shutil.rmtree(output, ignore_errors=True)
@@ -115,7 +124,7 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fas
         same = hugo.write_site(output / "hugo-same", county, is_same=True)
     for turn in range(1, runs + 1):
         if "frictionless" in only:
-            validated = run_frictionless(_canonical(county), output / "frictionless.log")
+            validated = run_frictionless(canonical(), output / "frictionless.log")
             tell("frictionless", validated)
             _keep_best(figures, {"frictionless_s": validated.seconds})
         if "hugo" in only:
@@ -126,7 +135,7 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fas
         if "flags" in only:
             _keep_best(figures, _flags(county, output))
     if "resaved" in only:
-        figures |= resaved_figures(_canonical(county), output / "resaved")
+        figures |= resaved_figures(canonical(), output / "resaved")
     if "diff" in only:
         figures |= diff_figures(output / "diff")
     if "validate" in only:
@@ -134,7 +143,7 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fas
     if "history" in only:
         figures |= history_figures(output / "history")
     if "log" in only:
-        figures |= log_figures(_canonical(county), output / "log")
+        figures |= log_figures(canonical(), output / "log")
     if "pipeline" in only:
         figures |= pipeline_figures(Pipeline(county, output / "pipeline"))
     if "server" in only or "upkeep" in only:
@@ -152,11 +161,6 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fas
     if "ours" in only and "row_s" not in figures:
         raise RunFailed("generator/ was edited in every turn: run the benchmark again")
     return figures
-
-
-def _canonical(county: Path) -> Path:
-    """Return a county of the same size that has only canonical ledgers, and no history."""
-    return write_county(county.with_name("canonical"), len(village_files(county)))
 
 
 def _keep_best(figures: dict[str, float], run: dict[str, float]) -> None:

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from generator._internal.system.file_stats import RACY_NS
-from tests.bench.county import refresh_index, write_county, write_set_up
+from tests.bench.county import UNIFORM, VARIED, add_county_option, refresh_index, write_county, write_set_up
 from tests.bench.installing import prepare_install
 from tests.bench.measure import RunFailed
 from tests.bench.names import ROOT
@@ -123,13 +123,16 @@ def _python_for(source: Path, folder: Path) -> str:
     return str(folder / "bin/python")
 
 
-def _compare(commit: str, villages: int, parts: Sequence[str], folder: Path) -> Iterator[Row]:
+def _compare(
+    commit: str, villages: int, parts: Sequence[str], folder: Path, *, is_varied: bool
+) -> Iterator[Row]:
     run("git", "-C", ROOT, "archive", "--prefix=source/", "--output", folder / "source.tar", commit)
     run("tar", "-xf", folder / "source.tar", "-C", folder)
     sources = {folder / "old": folder / "source", folder / "new": ROOT}
     pythons = {side: _python_for(source, side / "venv") for side, source in sources.items()}
-    county = write_county(folder / "county", villages, is_mixed=True)
-    write_set_up(county, folder / "source")  # an older program refuses newer schemas
+    county = write_county(folder / "county", villages, is_mixed=True, is_varied=is_varied)
+    # An older program refuses newer schemas.
+    write_set_up(county, folder / "source", is_varied=is_varied)
     for part in parts:
         yield from PARTS[part](county, pythons)
 
@@ -140,14 +143,18 @@ def main() -> int:
     parser.add_argument("commit")
     parser.add_argument("--villages", type=int, default=12, help="at least 3 (default %(default)s)")
     parser.add_argument("--only", default=",".join(PARTS), help="which parts (default %(default)s)")
+    add_county_option(parser, UNIFORM)
     arguments = parser.parse_args()
+    is_varied = arguments.county == VARIED
     parts = arguments.only.split(",")
     if arguments.villages < 3 or not set(parts) <= PARTS.keys():
         parser.error(f"take at least 3 villages, and parts from {','.join(PARTS)}")
     print(f"{'processor seconds':<40}{arguments.commit:>8.8}{'here':>8}{'ratio':>8}  git processes")
     with tempfile.TemporaryDirectory(prefix="cunwu-compare-") as folder:
         try:
-            for row in _compare(arguments.commit, arguments.villages, parts, Path(folder)):
+            for row in _compare(
+                arguments.commit, arguments.villages, parts, Path(folder), is_varied=is_varied
+            ):
                 print(row.line(), flush=True)
         except RunFailed as failure:
             print(failure, file=sys.stderr)

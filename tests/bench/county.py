@@ -1,4 +1,7 @@
-"""The bench county: 40 pages a village, written as a county that cunwu can check and build."""
+"""The bench county, written so that cunwu can check and build it.
+
+In the uniform county, every village has the same 40 pages. The varied county adds further items to those.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +29,7 @@ from generator._internal.records.find_files import County, walk_county
 from generator._internal.system.parallel_map import parallel_map
 from tests.bench import documents, ledgers, lists, postings
 from tests.bench.documents import quoted
+from tests.bench.further_items import chosen_items
 from tests.bench.names import ROOT, BenchVillage, names_file, plan_villages
 
 VILLAGES = 296
@@ -35,21 +39,43 @@ ROWS_PER_VILLAGE = len(ledgers.MONTHS) * ledgers.ROWS + len(lists.QUARTERS) * le
 ITEMS = ("finance", "subsidy", "election", "village_rules", "notice", "publications")
 SEED = 20261020
 STAMP = ".bench-county.json"
-SOURCES = ("county.py", "documents.py", "ledgers.py", "lists.py", "names.py", "postings.py")
+SOURCES = (
+    "county.py",
+    "documents.py",
+    "further_items.py",
+    "ledgers.py",
+    "lists.py",
+    "names.py",
+    "postings.py",
+)
+# The choices of the option --county.
+UNIFORM = "uniform"
+VARIED = "varied"
+# In the varied county, one village in so many writes its further items in English.
+ENGLISH_EVERY = 4
 SETTINGS = {"demo": "true", "as_of": "2026-10-20", "content": "content", "private_content": "content_private"}
 COMMITTER = {"NAME": "bench", "EMAIL": "bench@example.invalid", "DATE": "2026-10-19T12:00:00+08:00"}
 
 
 def write_county(
-    folder: Path, villages: int = VILLAGES, *, is_mixed: bool = False, has_listed_names: bool = True
+    folder: Path,
+    villages: int = VILLAGES,
+    *,
+    is_mixed: bool = False,
+    is_varied: bool = False,
+    has_listed_names: bool = True,
 ) -> Path:
     """Write the county into ``folder``, or leave it as it is when it was made from the same parameters.
 
     In a mixed county, every other village has the README's ledgers, a correction and a history. The last
     village is never one of those. Without ``has_listed_names``, the names are the same on every machine.
+
+    A varied county has every schema and a site in two languages, and its villages differ in their items.
     """
     listed = names_file() if has_listed_names else None
-    stamp = json.dumps(_parameters(villages, listed) | {"is_mixed": is_mixed}, indent=1)
+    stamp = json.dumps(
+        _parameters(villages, listed) | {"is_mixed": is_mixed, "is_varied": is_varied}, indent=1
+    )
     marker = folder / STAMP
     if marker.is_file() and marker.read_text(encoding="utf-8") == stamp:
         _git(folder / "content", "checkout", "-q", "--", ".")  # undo the row of a run that was broken off
@@ -61,13 +87,17 @@ def write_county(
         if is_mixed:
             for village in planned[-2::-2]:
                 _write_as_in_readme(folder / "content" / village.folder)
-        write_set_up(folder)
+        if is_varied:
+            for number, village in enumerate(planned, 1):
+                is_english = number % ENGLISH_EVERY == 0
+                _write_further_items(folder / "content" / village.folder, is_english=is_english)
+        write_set_up(folder, is_varied=is_varied)
         _seal(folder)
         # `cunwu init` makes a repository of the private root too.
         commit_history(folder / "content")
         _commit(folder / "content_private")
         marker.write_text(stamp, encoding="utf-8")
-    write_set_up(folder)
+    write_set_up(folder, is_varied=is_varied)
     return folder
 
 
@@ -86,7 +116,7 @@ def _empty(folder: Path) -> None:
     folder.mkdir(parents=True)
 
 
-def write_set_up(folder: Path, source: Path = ROOT) -> None:
+def write_set_up(folder: Path, source: Path = ROOT, *, is_varied: bool = False) -> None:
     """Give the county the schemas and settings of the checkout at ``source``."""
     for name in ("schemas", "site_config"):
         shutil.rmtree(folder / name, ignore_errors=True)
@@ -95,18 +125,25 @@ def write_set_up(folder: Path, source: Path = ROOT) -> None:
         shutil.copy(source / "mkdocs.yml", folder / "mkdocs.yml")
     path = folder / "site_config" / "county.yaml"
     settings = yaml.load(path.read_text(encoding="utf-8"), Loader=yaml.BaseLoader) | SETTINGS
-    # The source may be an older checkout, so its own settings are used, without the English site.
+    # The source may be an older checkout, so its own settings are used, apart from its languages.
     settings.pop("languages", None)
     # Compared with, but not exceeded by, the sums that are made up.
     settings["thresholds"] = dict.fromkeys(("cash_limit", "large_expense"), "1000000")
-    for schema in (folder / "schemas").glob("*.yaml"):
-        if schema.stem not in ITEMS:
-            schema.unlink()
-            (schema.parent / "vocabulary" / schema.name).unlink(missing_ok=True)
-    for codes in ("institutions", "disclosure_items_2011"):
-        (folder / "schemas" / "codes" / f"{codes}.yaml").unlink()
+    if is_varied:
+        settings["languages"] = ["zh-Hans", "en"]
+    else:
+        _remove_unused_schemas(folder / "schemas")
     text = yaml.safe_dump(settings, allow_unicode=True, default_style='"', sort_keys=False)
     path.write_text(text, encoding="utf-8")
+
+
+def _remove_unused_schemas(folder: Path) -> None:
+    for schema in folder.glob("*.yaml"):
+        if schema.stem not in ITEMS:
+            schema.unlink()
+            (folder / "vocabulary" / schema.name).unlink(missing_ok=True)
+    for codes in ("institutions", "disclosure_items_2011"):
+        (folder / "codes" / f"{codes}.yaml").unlink()
 
 
 def _write_content(folder: Path, villages: Sequence[BenchVillage]) -> None:
@@ -141,6 +178,16 @@ def _write_as_in_readme(folder: Path) -> None:
     for month, text in ledgers.readme_ledgers(ledgers.MONTHS, Random(f"{SEED}-{folder.name}")):
         _write(folder / "finance" / f"{month}.csv", text)
     _write(folder / "publications.csv", _publications() + postings.correction("2026-03"))
+
+
+def _write_further_items(folder: Path, *, is_english: bool) -> None:
+    chance = Random(f"{SEED}-{folder.name}-further")
+    register = (folder / "publications.csv").read_text(encoding="utf-8").splitlines()
+    for item in chosen_items(chance):
+        for period, text in item.tables(chance, is_english=is_english):
+            _write(folder / item.name / f"{period}.csv", text)
+            register.append(_publication(item.title, period, item.periods[period]))
+    _write(folder / "publications.csv", "\n".join((*register, "")))
 
 
 def _write_private(folder: Path, chance: Random) -> None:
@@ -265,13 +312,24 @@ def _git(folder: Path, *arguments: str, stream: bytes = b"") -> None:
     subprocess.run(("git", *own, *arguments), input=stream, env=environment, check=True)
 
 
+def add_county_option(parser: argparse.ArgumentParser, default: str) -> None:
+    """Add the option --county, which chooses between the uniform and the varied county."""
+    parser.add_argument(
+        "--county",
+        choices=(UNIFORM, VARIED),
+        default=default,
+        help="villages that are alike, or with different items and two languages (default %(default)s)",
+    )
+
+
 def main() -> None:
     """Write a county from the command line."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=Path)
     parser.add_argument("--villages", type=int, default=VILLAGES)
+    add_county_option(parser, UNIFORM)
     arguments = parser.parse_args()
-    print(write_county(arguments.folder, arguments.villages))
+    print(write_county(arguments.folder, arguments.villages, is_varied=arguments.county == VARIED))
 
 
 if __name__ == "__main__":

@@ -12,26 +12,21 @@ from functools import partial
 from pathlib import Path
 
 from tests.bench.measure import Run, RunFailed, run_measured
-from tests.bench.tables import rows_of, sources_of, village_files
+from tests.bench.tables import row_count, tables_of
 from tests.bench.validate_side import validate
 
 
 def run_frictionless(county: Path, log: Path) -> Run:
     """Validate the county; raise RunFailed unless every row was read and is valid."""
     run = run_measured((sys.executable, "-m", __name__, county), log)
-    rows = sum(len(rows_of(table)) - 1 for table in _tables(county))
+    rows = row_count(county)
     if str(rows) not in log.read_text(encoding="utf-8").splitlines():
         raise RunFailed(f"Frictionless did not read all {rows} rows")
     return run
 
 
-def _tables(county: Path) -> list[Path]:
-    sources = (source for village in village_files(county) for source in sources_of(county, village))
-    return [source.path for source in sources if source.path.suffix == ".csv"]
-
-
 def _main(county: Path) -> None:
-    tables = _tables(county)
+    tables = tables_of(county)
     workers = os.cpu_count() or 1
     shares = [tables[first::workers] for first in range(workers)]
     with ProcessPoolExecutor(workers) as pool:

@@ -5,10 +5,11 @@ from __future__ import annotations
 import importlib.util
 import os
 import shutil
+from itertools import product
 from pathlib import Path
 
 from tests.bench.measure import Run, RunFailed, run_measured
-from tests.bench.tables import require_rows, sources_of, village_files
+from tests.bench.tables import TITLES, language_folders, require_rows, sources_of, village_files
 
 SITE = Path(__file__).with_name("hugo_site")
 # What it has besides in its full build.
@@ -30,7 +31,8 @@ def hugo_program() -> Path:
 def write_site(folder: Path, county: Path, *, is_same: bool = False) -> Path:
     """Write the Hugo site, with the county's two content roots mounted as assets.
 
-    With ``is_same`` it also makes menus, feeds, copies of the data, search, a calendar.
+    With ``is_same`` it also makes menus, feeds, copies of the data, search, a calendar. Either site has
+    its pages in each of the county's languages.
     """
     shutil.rmtree(folder, ignore_errors=True)
     shutil.copytree(SITE, folder)
@@ -42,8 +44,16 @@ def write_site(folder: Path, county: Path, *, is_same: bool = False) -> Path:
         f'\n[[module.mounts]]\nsource = "{source}"\ntarget = "{place}"\n' for source, place in targets.items()
     )
     settings = folder / "hugo.toml"
-    settings.write_text(settings.read_text(encoding="utf-8") + mounts, encoding="utf-8")
+    titles = "".join(f'{item} = "{title}"\n' for item, title in TITLES.items())
+    additions = f"\n[params.titles]\n{titles}{_languages(county)}{mounts}"
+    settings.write_text(settings.read_text(encoding="utf-8") + additions, encoding="utf-8")
     return folder
+
+
+def _languages(county: Path) -> str:
+    """Return Hugo's settings for the languages of a county that has several."""
+    further = language_folders(county)[1:]
+    return "".join(f"\n[languages.{code}]\n" for code in ("zh", *further)) if further else ""
 
 
 def run_hugo(site: Path, output: Path) -> Run:
@@ -59,6 +69,8 @@ def check_output(output: Path, county: Path) -> int:
     Hugo's addresses are in lower case.
     """
     village = village_files(county)[-1]
-    for source in sources_of(county, village):
-        require_rows(source, output / source.slug / source.item / source.path.stem.lower() / "index.html")
+    for language, source in product(language_folders(county), sources_of(county, village)):
+        require_rows(
+            source, output / language / source.slug / source.item / source.path.stem.lower() / "index.html"
+        )
     return sum(1 for _ in output.rglob("*.html"))

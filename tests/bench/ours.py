@@ -8,7 +8,7 @@ from pathlib import Path
 from tests.bench.ledgers import with_marked_row
 from tests.bench.measure import Run, RunFailed, run_measured
 from tests.bench.names import ROOT
-from tests.bench.tables import Source, require_columns, sources_of, village_files
+from tests.bench.tables import Source, language_folders, require_columns, sources_of, village_files
 
 PROGRAM = Path(sys.executable).with_name("cunwu")
 WORKERS = "2"
@@ -66,8 +66,7 @@ def run_flags(county: Path, old: Path) -> Run:
 def check_output(county: Path) -> int:
     """Return the number of pages; raise RunFailed unless the last village's tables show what they must."""
     for source in sources_of(county, village_files(county)[-1]):
-        if source.item in COLUMNS:
-            _require_shown(county, source)
+        _require_shown(county, source)
     return sum(1 for _ in (county / "site").rglob("*.html"))
 
 
@@ -76,8 +75,10 @@ def _build(county: Path, log: Path) -> Run:
 
 
 def _require_shown(county: Path, source: Source) -> None:
-    """Raise RunFailed unless the page of ``source`` is in the site with every row."""
-    for page in (county / "site").rglob(f"{source.slug}/{source.item}/{source.path.stem}/index.html"):
-        require_columns(source, page, COLUMNS[source.item])
-        return
-    raise RunFailed(f"cunwu wrote no page for {source.slug}/{source.item}/{source.path.stem}")
+    """Raise RunFailed unless ``source`` has a page in each language, and the main one shows its rows."""
+    address = f"{source.slug}/{source.item}/{source.path.stem}/index.html"
+    for language in language_folders(county):
+        if not (county / "site" / language / address).is_file():
+            raise RunFailed(f"cunwu wrote no page {language}/{address}")
+    if source.item in COLUMNS:
+        require_columns(source, county / "site" / address, COLUMNS[source.item])

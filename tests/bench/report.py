@@ -86,7 +86,7 @@ RATIOS = {
 }
 NOTES = {
     "villages": "villages in the bench county",
-    "pages": "pages of records and village home pages, the same for every side",
+    "pages": "pages of records and village home pages in all languages, the same for every side",
     "canonical_village_calls": "function calls to build a village with canonical ledgers",
     "readme_village_calls": "the same with the README's ledgers and a history",
     "commit_modules": "modules that an English commit loads, apart from the standard library",

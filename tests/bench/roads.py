@@ -20,7 +20,7 @@ from tests.bench.county import commit_history, refresh_index
 from tests.bench.ledgers import MONTHS, with_marked_row
 from tests.bench.measure import RunFailed
 from tests.bench.ours import CHANGED, WRITTEN
-from tests.bench.tables import village_files
+from tests.bench.tables import language_folders, village_files
 
 CACHED = ("site", "build/state")
 _NEWEST = f"finance/{MONTHS[-1]}.csv"
@@ -157,7 +157,15 @@ class Pipeline(Road):
             shutil.rmtree(folder, ignore_errors=True)
         # A real job installs the program meanwhile, and a build caches nothing about brand-new files.
         time.sleep(RACY_NS / 1e9)
-        job = ("CI=true", "CUNWU_STAGED=1", "CUNWU_FORMAT=github", f"CUNWU_PRIVATE={self.folder / 'private'}")
+        # A county in two languages is too large for GitHub Pages, whose limit cannot be raised.
+        host = "github" if len(language_folders(self.county)) == 1 else "gitlab"
+        job = (
+            "CI=true",
+            "CUNWU_STAGED=1",
+            f"CUNWU_PAGES={host}",
+            "CUNWU_FORMAT=github",
+            f"CUNWU_PRIVATE={self.folder / 'private'}",
+        )
         return self._traced(*job, *self.program, "deploy", "--root", self.work, self.target)
 
     def prepare_packing(self) -> list[str]:

@@ -12,6 +12,7 @@ from typing import Any
 
 import yaml
 
+from tests.bench.further_items import FURTHER_ITEMS
 from tests.bench.measure import RunFailed
 
 TITLES = {
@@ -20,6 +21,7 @@ TITLES = {
     "election": "换届选举",
     "village_rules": "村规民约",
     "notice": "通知公告",
+    **{item.name: item.title for item in FURTHER_ITEMS},
 }
 _TAG = re.compile(r"<[^>]*>")
 
@@ -50,6 +52,29 @@ def sources_of(county: Path, village: Path) -> Iterator[Source]:
         for path in sorted((county / root / township / slug).glob("*/*")):
             if not path.name.endswith((".sealed.yaml", ".salt")):
                 yield Source(slug, path.parent.name, path)
+
+
+def tables_of(county: Path) -> list[Path]:
+    """Return the CSV files of every village's items."""
+    sources = (source for village in village_files(county) for source in sources_of(county, village))
+    return [source.path for source in sources if source.path.suffix == ".csv"]
+
+
+def row_count(county: Path) -> int:
+    """Return the number of rows in all tables, without their headers."""
+    return sum(len(rows_of(table)) - 1 for table in tables_of(county))
+
+
+def page_count(county: Path) -> int:
+    """Return the number of pages of records and village home pages, in all languages."""
+    pages = sum(1 + len(list(sources_of(county, village))) for village in village_files(county))
+    return pages * len(language_folders(county))
+
+
+def language_folders(county: Path) -> list[str]:
+    """Return the folder of each language below the site, beginning with "" for the main language."""
+    languages = mapping_of(county / "site_config" / "county.yaml").get("languages", [])
+    return ["", *languages[1:]]
 
 
 def rows_of(path: Path) -> list[list[str]]:

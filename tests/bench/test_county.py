@@ -12,9 +12,11 @@ from random import Random
 import pytest
 
 from tests.bench.county import ROWS_PER_VILLAGE, write_county
+from tests.bench.further_items import FURTHER_ITEMS
 from tests.bench.ledgers import ACCOUNTS, MONTHS, Books
-from tests.bench.names import plan_villages
-from tests.bench.tables import village_files
+from tests.bench.names import ROOT, plan_villages
+from tests.bench.tables import language_folders, village_files
+from tests.bench.validate_side import validate
 
 pytestmark = pytest.mark.slow
 
@@ -89,6 +91,31 @@ def test_every_other_village_of_a_mixed_county_has_a_commit_for_each_posting(tmp
     commits = [int(subprocess.check_output(count, cwd=file.parent)) for file in village_files(county)]
 
     assert commits == [1 + 40, 1]
+
+
+@pytest.mark.soak
+def test_the_villages_of_the_varied_county_differ_in_their_items(tmp_path: Path) -> None:
+    county = write_county(tmp_path, villages=4, is_varied=True, has_listed_names=False)
+
+    items = {frozenset(path.name for path in file.parent.iterdir()) for file in village_files(county)}
+
+    assert len(items) == 4
+    assert language_folders(county) == ["", "en"]
+
+
+@pytest.mark.parametrize("is_english", (False, True))
+def test_frictionless_accepts_the_table_of_every_further_item(tmp_path: Path, is_english: bool) -> None:
+    tables = []
+    for item in FURTHER_ITEMS:
+        period, text = next(item.tables(Random(7), is_english=is_english))
+        path = tmp_path / item.name / f"{period}.csv"
+        path.parent.mkdir()
+        path.write_text(text, encoding="utf-8")
+        tables.append(path)
+
+    _seconds, rows, wrong = validate("frictionless", ROOT, tables)
+
+    assert (rows, wrong) == (4 * len(FURTHER_ITEMS), [])
 
 
 def test_a_folder_that_is_no_bench_county_is_not_emptied(tmp_path: Path) -> None:
