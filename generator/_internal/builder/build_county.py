@@ -25,7 +25,7 @@ from generator._internal.builder.find_changes import find_changed_villages, open
 from generator._internal.builder.flag_cache import FlagCache
 from generator._internal.builder.forget_purged import PurgedListsError, forget_purged, predates_erasure
 from generator._internal.builder.jobs import BuildContext, BuildResult, VillageJob
-from generator._internal.builder.loaded_program import require_unchanged_program
+from generator._internal.builder.loaded_program import program_state, require_unchanged_program
 from generator._internal.builder.portal.build_portal import PortalVillage, write_portal
 from generator._internal.builder.portal.portal_context import PortalContext
 from generator._internal.builder.scan_other_files import has_stray_folders, other_file_leaks
@@ -321,9 +321,10 @@ def _checked_config(
     root: Path, cache: CacheDatabase, before: int, notify: Callable[[str], None]
 ) -> LoadedConfig:
     """Return the configuration of a county that is safe to build; raises SetupError."""
-    require_unchanged_program(PACKAGE_FOLDER)
+    program = program_state(PACKAGE_FOLDER, before)
+    require_unchanged_program(program)
     try:
-        loaded = cached_config(root, cache, before)
+        loaded = cached_config(root, cache, before, program)
     except SetupError:
         _warn_of_old_engine(root, engine_version(), notify)
         raise

@@ -17,7 +17,8 @@ from pathlib import Path
 from typing import Any, ClassVar, TypeVar
 
 from generator._internal.builder.build_paths import BuildPaths
-from generator._internal.builder.digests import DEEPEST, ENGINE, config_digest, site_chapters
+from generator._internal.builder.digests import ENGINE, config_digest, site_chapters
+from generator._internal.builder.loaded_program import ProgramState, program_state
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits, printable
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.rule_files import built_in_folders
@@ -43,6 +44,7 @@ from generator._internal.system.file_stats import (
 
 _CONFIG = "config"
 _VILLAGES = "villages"
+_DEEPEST = 12
 # The kinds of cache entries that HistoryCache and LogCache write.
 _HISTORIES = ("history", "history of folder", "log", "log of folder")
 _VALUE_TYPES = (date, Decimal, frozenset, type(Path()))
@@ -60,7 +62,7 @@ class LoadedConfig:
     warnings: tuple[str, ...] = ()
 
 
-def read_config(root: Path) -> LoadedConfig:
+def read_config(root: Path, program: ProgramState | None = None) -> LoadedConfig:
     """Return the configuration below ``root``, read from its files; raises SetupError."""
     from generator._internal.checks.registry import require_valid_checks
     from generator._internal.config.own_site.mkdocs_file import MkDocsFile
@@ -76,23 +78,26 @@ def read_config(root: Path) -> LoadedConfig:
             "These files were not published, because neither mkdocs.yml nor its pages use them: {files}"
         )
         warnings += (notice.format(files=mask_digits(printable(_(", ").join(own.left_out)))),)
-    return LoadedConfig(config, config_digest(root), engine_version(), warnings)
+    return LoadedConfig(config, config_digest(root, program), engine_version(), warnings)
 
 
-def cached_config(root: Path, cache: CacheDatabase, before: int) -> LoadedConfig:
+def cached_config(
+    root: Path, cache: CacheDatabase, before: int, program: ProgramState | None = None
+) -> LoadedConfig:
     """Return ``read_config(root)``, from the cache if no file has changed; raises SetupError.
 
     The cache is bypassed if a file was modified after ``before`` (in nanoseconds), because such a recent
-    timestamp could hide a further change.
+    timestamp could hide a further change. ``program`` is the program's state, if the caller has read it.
     """
-    key = _config_key(root, before)
+    program = program or program_state(ENGINE, before)
+    key = _config_key(root, before, program)
     loaded = _config_in(cache, key)
     if loaded is None:
         with lazy_messages():  # cached warnings may later be printed in another language
-            loaded = read_config(root)
+            loaded = read_config(root, program)
         # Do not cache the result if the private content folder is missing (it may be back next time), or if a
         # file changed while it was being read.
-        if key and not loaded.config.settings.lacks_lists and key == _config_key(root, before):
+        if key and not loaded.config.settings.lacks_lists and key == _config_key(root, before, program):
             _store(cache, _CONFIG, key, loaded)
     return loaded
 
@@ -117,7 +122,7 @@ def load_county(root: Path, *, needs_private: bool = False) -> tuple[CountyConfi
     loaded = county = None
     if path.is_file():
         with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:
-            loaded = _config_in(cache, _config_key(root, before))
+            loaded = _config_in(cache, _config_key(root, before, program_state(ENGINE, before)))
             county = _load(cache, _VILLAGES, layout_digest(loaded, before), County) if loaded else None
     config = loaded.config if loaded else load_config(root, needs_private=needs_private)
     return config, county or walk_county(config)
@@ -180,14 +185,16 @@ def _config_in(cache: CacheDatabase, key: str) -> LoadedConfig | None:
     return loaded if all(root is None or root.is_dir() for root in roots) else None
 
 
-def _config_key(root: Path, before: int) -> str:
+def _config_key(root: Path, before: int, program: ProgramState) -> str:
     """Return a digest of the stats of the configuration and of the program; "" if they are unreliable."""
-    stats: list[object] = [str(root), sys.version]
+    if not program.stats:
+        return ""
+    stats: list[object] = [str(root), sys.version, program.stats]
     of_county = [root / name for name in SET_UP_PATHS]
     try:
-        for path in (*of_county, *built_in_folders(root), *site_chapters(), ENGINE):
+        for path in (*of_county, *built_in_folders(root), *site_chapters()):
             if path.is_dir():
-                stats.append(tree_stats(str(path), before, depth=DEEPEST, leave_out="__pycache__".__eq__))
+                stats.append(tree_stats(str(path), before, depth=_DEEPEST, leave_out="__pycache__".__eq__))
             else:
                 stats.append(file_stat_digest(str(path), before) if path.exists() else None)
     except StatUnreliableError:

@@ -12,6 +12,7 @@ from itertools import islice
 from pathlib import Path
 
 from generator._internal import MANUAL_FOLDER, PACKAGE_FOLDER, SHIPPED_FOLDER
+from generator._internal.builder.loaded_program import ProgramState, program_state
 from generator._internal.config.rule_files import RULE_FOLDERS, uses_built_in
 from generator._internal.git.queries import LastCommits
 from generator._internal.model.frozen import frozen
@@ -20,7 +21,7 @@ from generator._internal.model.receipt import digests_in
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import VillageFiles
 from generator._internal.records.receipt_store import ReceiptStore, receipt_stat
-from generator._internal.system.file_stats import StatUnreliableError, racy_threshold, tree_stats
+from generator._internal.system.file_stats import racy_threshold
 from generator._internal.system.program_files import file_names
 
 # mkdocs-ng is a drop-in replacement for mkdocs, so either may be installed.
@@ -38,7 +39,6 @@ _LIBRARIES = (
 # changes their password.
 _REVIEWER_LISTS = ("site_config/people.yaml", "site_config/allowed_signers")
 ENGINE = PACKAGE_FOLDER
-DEEPEST = 12
 
 
 @frozen
@@ -54,16 +54,19 @@ class VillageDigest:
     records: str = ""
 
 
-def config_digest(root: Path) -> str:
+def engine_state() -> ProgramState:
+    """Return the present state of the program's files."""
+    return program_state(ENGINE, racy_threshold())
+
+
+def config_digest(root: Path, program: ProgramState | None = None) -> str:
     """Return the hash of schemas, settings, theme, mkdocs.yml, the engine itself and its libraries.
 
-    The lists of reviewers and of allowed signers are left out, because no page uses them.
+    The lists of reviewers and of allowed signers are left out, because no page uses them. A caller that has
+    the ``engine_state`` already passes it as ``program``.
     """
-    try:
-        stats = tree_stats(str(ENGINE), racy_threshold(), depth=DEEPEST, leave_out="__pycache__".__eq__)
-        engine = _engine_digest(hash(repr(stats)))
-    except StatUnreliableError:
-        engine = _engine_digest.__wrapped__(0)
+    stats = (program or engine_state()).stats
+    engine = _engine_digest(stats) if stats else _engine_digest.__wrapped__(stats)
     chapters = [path.relative_to(MANUAL_FOLDER).as_posix() for path in site_chapters()]
     parts = engine + _files_digest(MANUAL_FOLDER, chapters) + _files_digest(root, SET_UP_PATHS)
     parts += built_in_digest(root)
@@ -76,7 +79,7 @@ def built_in_digest(root: Path) -> bytes:
 
 
 @lru_cache(maxsize=1)
-def _engine_digest(_stats: int) -> bytes:
+def _engine_digest(_stats: str) -> bytes:
     # Imported here because reading package metadata takes longer than a whole build with no changes.
     from importlib.metadata import distributions
 

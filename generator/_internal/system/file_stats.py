@@ -33,7 +33,7 @@ def file_stat_digest(path: str, before: int) -> tuple[int, int, int, int]:
         raise StatUnreliableError from None
     if not stat.S_ISREG(status.st_mode):
         raise StatUnreliableError
-    return _stat(status, before)
+    return trusted_stat(status, before)
 
 
 def is_hidden(name: str) -> bool:
@@ -57,7 +57,7 @@ def tree_stats(
             if leave_out(name):
                 continue
             if entry.is_file(follow_symlinks=False):
-                stats.append((name, *_stat(entry.stat(follow_symlinks=False), before)))
+                stats.append((name, *trusted_stat(entry.stat(follow_symlinks=False), before)))
             elif not entry.is_dir(follow_symlinks=False):
                 raise StatUnreliableError
             elif depth:
@@ -78,7 +78,8 @@ def _name(entry: os.DirEntry[str]) -> str:
     return entry.name
 
 
-def _stat(status: os.stat_result, before: int) -> tuple[int, int, int, int]:
+def trusted_stat(status: os.stat_result, before: int) -> tuple[int, int, int, int]:
+    """Return the size, times and inode in ``status``; raises StatUnreliableError as ``file_stat_digest``."""
     changed, written = status.st_ctime_ns, status.st_mtime_ns
     # Only FAT and the like count in whole seconds; other clocks tick many times in a tenth of the margin.
     if changed % 10**9 and written % 10**9:

@@ -6,7 +6,7 @@ import sys
 from importlib import import_module
 from pathlib import Path
 
-from generator._internal import PACKAGE_FOLDER
+from generator._internal.builder.digests import engine_state
 from generator._internal.builder.loaded_program import require_unchanged_program
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.standby import stand_by
@@ -24,12 +24,12 @@ _MODULES = (
 
 def stand_by_for_hooks(name: str) -> None:
     """Return in a new fork for each command that a hook hands over."""
-    require_unchanged_program(PACKAGE_FOLDER)
+    require_unchanged_program(engine_state())
     libraries = _library_stamps()
 
     def is_current() -> bool:
         try:
-            require_unchanged_program(PACKAGE_FOLDER)
+            require_unchanged_program(engine_state())
         except SetupError:
             return False
         return _library_stamps() == libraries
