@@ -32,12 +32,20 @@ def test_the_number_of_an_office_may_stand_on_a_page(leaks):
 
 
 @pytest.mark.parametrize(
-    "form", ["<p>{link}{phone}</p>", "<p>{phone}{link}</p>", "{link}<b>{phone}</b>{link}"]
+    "form",
+    [
+        "<p>{link}{phone}</p>",
+        "<p>{phone}{link}</p>",
+        "{link}<b>{phone}</b>{link}",
+        "<span>{office}</span><p>{phone}</p>",
+        "<span>{office}</span><p>{phone}</p><span>{office}</span>",
+        "<span title={phone}>{office}<a></a></span>",
+    ],
 )
 def test_a_number_of_somebody_beside_it_is_found(leaks, form: str):
     phone = "139" + "12345678"
 
-    assert len(leaks(form.format(link=LINK, phone=phone))) == 1
+    assert len(leaks(form.format(link=LINK, office=OFFICE, phone=phone))) == 1
 
 
 def test_an_identity_number_within_such_a_link_is_found(leaks):

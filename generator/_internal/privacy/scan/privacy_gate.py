@@ -246,10 +246,10 @@ def finding_of(leak: Leak) -> Finding:
     return Finding(f"private-{leak.kind}", place, message, advice_for(leak), leak.severity)
 
 
-def _links_to(contact: Contact) -> tuple[bytes, bytes]:
-    """Return an office's number in the two forms that pages print, each with its delimiters."""
+def _links_to(contact: Contact) -> tuple[bytes, ...]:
+    """Return an office's number in the forms that pages print, each with its delimiters."""
     digits = "".join(char for char in contact.phone if char.isdigit() or char == "+")
-    return f'"tel:{digits}"'.encode(), f"> {contact.phone}<".encode()
+    return f'"tel:{digits}"'.encode(), f">{contact.phone}<".encode(), f"> {contact.phone}<".encode()
 
 
 def _may_leak(path: str, content: bytes, links: Mapping[bytes, int]) -> bool:
@@ -278,5 +278,6 @@ def _has_long_run(content: bytes) -> bool:
 
 def _without_links(content: bytes, links: Iterable[bytes]) -> bytes:
     for link in links:
-        content = content.replace(link, b"")
+        # A delimiter stays, so that a number before the link does not run into the letters after it.
+        content = content.replace(link, b">")
     return content
