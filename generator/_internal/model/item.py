@@ -264,11 +264,13 @@ class TableSchema:
     # Whether the rows are numbered articles.
     is_rule_book: bool = field(init=False, repr=False, compare=False)
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
+    _by_name: Mapping[str, Field] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         # Roles are looked up 900 times per village. If two columns share a role, the first wins.
         by_role = {field.role: field.name for field in reversed(self.fields)}
         object.__setattr__(self, "_by_role", by_role)
+        object.__setattr__(self, "_by_name", {field.name: field for field in reversed(self.fields)})
         object.__setattr__(self, "is_rule_book", "number" in by_role and "text" in by_role)
         object.__setattr__(self, "open_fields", {field.name: field for field in self.fields if field.words})
         named = {field.name: field for field in self.fields if field.names_books}
@@ -307,10 +309,7 @@ class TableSchema:
 
     def field_named(self, name: str) -> Field:
         """Return the field called ``name``; KeyError when there is none."""
-        for candidate in self.fields:
-            if candidate.name == name:
-                return candidate
-        raise KeyError(name)
+        return self._by_name[name]
 
     def name_of(self, role: str) -> str | None:
         """Return the name of the column that plays ``role``, or None."""

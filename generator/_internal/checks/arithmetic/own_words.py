@@ -22,6 +22,7 @@ from generator._internal.config.catalogue.chart import (
 )
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.per_village import per_village
 from generator._internal.model.resource import Package, Resource, WordLine
 from generator._internal.model.table import Table
 from generator._internal.records.standard_words import (
@@ -140,13 +141,24 @@ def proposed_category(text: str, keywords: Mapping[str, Sequence[str]], first: C
     behalf) is money passed on, and not welfare. 利息 (interest) has the same priority, so that a loan's
     interest is not taken for the loan.
     """
-    found = (
+    by_first_char = _by_first_char(keywords)
+    found = [
         (category in first or category == "利息", text.rfind(word) + len(word), len(word), category)
-        for category, words in keywords.items()
-        for word in words
+        for char in by_first_char.keys() & {"", *text}
+        for word, category in by_first_char[char]
         if word in text
-    )
+    ]
     return max(found, default=(False, 0, 0, ""))[-1]
+
+
+@per_village
+def _by_first_char(keywords: Mapping[str, Sequence[str]]) -> Mapping[str, Sequence[tuple[str, str]]]:
+    """Return each keyword with its category. A text has few characters, and a schema has many keywords."""
+    by_first_char: dict[str, list[tuple[str, str]]] = {}
+    for category, words in keywords.items():
+        for word in words:
+            by_first_char.setdefault(word[:1], []).append((word, category))
+    return by_first_char
 
 
 def proposal_for(item: DisclosureItem, word: str, side: str) -> str:
@@ -154,7 +166,8 @@ def proposal_for(item: DisclosureItem, word: str, side: str) -> str:
     return proposed_category(word.casefold(), _keywords(item, side), item.natures)
 
 
-def _keywords(item: DisclosureItem, side: str) -> dict[str, Sequence[str]]:
+@per_village
+def _keywords(item: DisclosureItem, side: str) -> Mapping[str, Sequence[str]]:
     keywords: dict[str, Sequence[str]] = dict(item.suggested.get(side, {}))
     openings = item.schema.rows.openings
     for category, words in item.proposed.items():

@@ -80,11 +80,14 @@ class Link:
     @cached_property
     def stated_things(self) -> tuple[Thing, ...]:
         """Return the contracts, projects, funds or debts that the entry explicitly refers to."""
-        return things_of(self._books).meant(self.refs, self._entry.day) if self.refs else ()
+        things = things_of(self._books)
+        return things.meant(self.refs, self._entry.day) if things.all and self.refs else ()
 
     @cached_property
     def things(self) -> tuple[Thing, ...]:
         """Return what the entry explicitly refers to, or else the best guess, provided there is no tie."""
+        if not things_of(self._books).all:
+            return ()
         if self.stated_things:
             return self.stated_things
         best = max(self.evidence.values(), default=0)

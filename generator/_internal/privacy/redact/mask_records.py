@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date, timedelta
+from operator import is_
 from pathlib import Path
 
 from generator._internal.checks.calendar.obligations import Obligation
@@ -49,12 +50,7 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
         line.line: masker.line(line, package.publications_path, is_of_list=line.item in lists)
         for line in package.publications
     }
-    by_path = {
-        r.path: replace(r, findings=masker.findings(r.findings), waiting=masker.findings(r.waiting))
-        if r.findings or r.waiting
-        else r
-        for r in resources
-    }
+    by_path = {resource.path: masker.with_masked_findings(resource) for resource in resources}
 
     def shown(obligation: Obligation) -> Obligation:
         resource, line = obligation.resource, obligation.publication
@@ -182,6 +178,17 @@ class _VillageMasker:
         return replace(
             line, prepared_by=prepared, reviewed_by=reviewed, location=place, note=note, receipts=receipts
         )
+
+    def with_masked_findings(self, resource: Resource) -> Resource:
+        """Return ``resource`` with its findings masked. If none changes, return the same object.
+
+        Pages then share what the checks computed from the resource.
+        """
+        findings = self.findings(resource.findings)
+        waiting = self.findings(resource.waiting)
+        if all(map(is_, (*findings, *waiting), (*resource.findings, *resource.waiting))):
+            return resource
+        return replace(resource, findings=findings, waiting=waiting)
 
     def findings(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """Return findings without what they quote of masked cells: pages show some, the audit site all."""

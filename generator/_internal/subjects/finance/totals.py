@@ -63,9 +63,7 @@ def added_up(entity: str, parts: Sequence[EntityTotals], factor: Decimal | int =
 
 def without_passing(totals: EntityTotals, passing: Mapping[tuple[str, str, str], Decimal]) -> EntityTotals:
     """Return ``totals`` with exactly the money in ``passing`` left out of income and expense."""
-    # A ledger that keeps no balance by entity has one total, without a name.
-    own = [(side, value) for (side, entity, _kind), value in passing.items() if totals.entity in ("", entity)]
-    came, went = (sum((value for side, value in own if side == wanted), ZERO) for wanted in SIDES)
+    came, went = _passing_sums(totals, passing)
     return replace(
         totals,
         income=totals.money_in - came,
@@ -73,6 +71,18 @@ def without_passing(totals: EntityTotals, passing: Mapping[tuple[str, str, str],
         passed_in=came,
         passed_out=went,
     )
+
+
+def _passing_sums(
+    totals: EntityTotals, passing: Mapping[tuple[str, str, str], Decimal]
+) -> tuple[Decimal, Decimal]:
+    """Return the money in ``passing`` that came in and that went out for the entity of ``totals``."""
+    sums = dict.fromkeys(SIDES, ZERO)
+    for (side, entity, _category), amount in passing.items():
+        # A ledger that keeps no balance by entity has one total, without a name.
+        if totals.entity in ("", entity):
+            sums[side] += amount
+    return sums["income"], sums["expense"]
 
 
 def total_of(owners: Iterable[EntityTotals], figure: str) -> Decimal:
@@ -93,9 +103,11 @@ def with_all_money(
     transfers = {key: amount for key, amount in passing.items() if key not in joined}
     neutral = []
     for owner in owners:
-        totals = without_passing(owner, transfers)
-        moved = totals.moved + totals.passed_in - totals.passed_out
-        neutral.append(replace(totals, moved=moved, passed_in=ZERO, passed_out=ZERO))
+        came, went = _passing_sums(owner, transfers)
+        income = owner.money_in - came
+        expense = owner.money_out - went
+        moved = owner.moved + came - went
+        neutral.append(EntityTotals(owner.entity, owner.opening, income, expense, moved, owner.closing))
     return tuple(neutral), joined
 
 
