@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from decimal import Decimal
 
@@ -15,11 +14,12 @@ from generator._internal.changes.rows.text_table import CompareProblem
 from generator._internal.messages import _, glossed, ngettext, pgettext, translate_again, translate_term
 from generator._internal.model.book_names import book_name
 from generator._internal.model.item import TableSchema
+from generator._internal.system.lazy_regex import lazy_regex
 
 _MONEY = "元"
 _MOST_RUNS = 8
 # A space beside a Chinese name separates an owner from an account. Other names may contain spaces.
-_BETWEEN_NAMES = re.compile(r"(?<=[\u4e00-\u9fff]) | (?=[\u4e00-\u9fff])")
+_BETWEEN_NAMES = lazy_regex(r"(?<=[\u4e00-\u9fff]) | (?=[\u4e00-\u9fff])")
 # Joins a figure and its unit. Pages pass their own format, which differs from that of the command line.
 UnitFormat = Callable[[str, str], str]
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import csv
-import re
 
 from generator._internal.config.county_config import mask_digits
 from generator._internal.model.frozen import frozen
+from generator._internal.system.lazy_regex import lazy_regex
 
 REASON = "更正原因"
 REVIEWED = "审核"
@@ -23,8 +23,8 @@ _FIELDS = {
     ALSO_PREPARED: "also_prepared",
 }
 # A code host lists the subjects of squashed commits with bullets.
-_LINE = re.compile(rf"\s*(?:[*-] +(?={REASON}|{_ENGLISH_REASON}))?({'|'.join(_FIELDS)})\s*[:：]\s*(.*\S)\s*")
-_ADDRESS = re.compile(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
+_LINE = lazy_regex(rf"\s*(?:[*-] +(?={REASON}|{_ENGLISH_REASON}))?({'|'.join(_FIELDS)})\s*[:：]\s*(.*\S)\s*")
+_ADDRESS = lazy_regex(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
 
 
 @frozen

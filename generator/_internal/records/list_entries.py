@@ -30,12 +30,13 @@ from generator._internal.records.document_keys import (
 )
 from generator._internal.records.posts import is_post
 from generator._internal.records.typed_articles import is_rule, passage
+from generator._internal.system.lazy_regex import lazy_regex
 
-COUNT = re.compile("[0-9]{1,9}")
+COUNT = lazy_regex("[0-9]{1,9}")
 # Matches labels that are not a candidate's name. A label that starts with a numeral names a group or a ballot
 # box, and one with a word such as 票 (votes) or 合计 (total) names a count.
 _NO_NAME = r"[第一二三四五六七八九十]|[^\d（(]*(?:[票选]|[合总小]计|人数|(?i:total|ballot|valid|vote))"
-_VOTES = re.compile(
+_VOTES = lazy_regex(
     rf"(?!{_NO_NAME})([^\d:：]{{2,30}}?)(?:[得获以]|[:：（( ]*)(\d[\d,]*) ?(?:票|votes|$)(\D*)"
 )
 _Path = tuple[str | int, ...]

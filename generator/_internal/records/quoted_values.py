@@ -11,14 +11,15 @@ from collections.abc import Iterator, Mapping
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.records.document_keys import REMARKS, Row, field_for, leaves
 from generator._internal.records.prose.days import DAY
+from generator._internal.system.lazy_regex import lazy_regex
 
 _Parts = Mapping[str, TableSchema]
 _Lists = Mapping[str, list[Row]]
 _Path = tuple[str | int, ...]
 # A Chinese character that is not part of a number or a date, or two English words. A value without either,
 # such as 8OO or 2026年13月1日, is a typo.
-_WORDS = re.compile(r"(?![〇零一二两三四五六七八九十百千万年月日号])[一-鿿]|[A-Za-z]{2} [A-Za-z]{2}")
-_PARTIAL_DATE = re.compile(r"\d{4}年\d{1,2}月|\d{1,2}月\d{1,2}[日号]")
+_WORDS = lazy_regex(r"(?![〇零一二两三四五六七八九十百千万年月日号])[一-鿿]|[A-Za-z]{2} [A-Za-z]{2}")
+_PARTIAL_DATE = lazy_regex(r"\d{4}年\d{1,2}月|\d{1,2}月\d{1,2}[日号]")
 
 
 def quote_values_in_words(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> set[_Path]:

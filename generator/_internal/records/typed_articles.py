@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import Any
@@ -23,16 +22,17 @@ from generator._internal.model.item import TableSchema
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.records.document_keys import Row, leaves
 from generator._internal.records.prose.frame import organisations
+from generator._internal.system.lazy_regex import lazy_regex
 
 Cells = dict[str, Any]
 # Matches signs that a text is a sentence: a full stop, a quantity other than a date or a headcount, or more
 # words than a name or label would have.
-_SENTENCE = re.compile(
+_SENTENCE = lazy_regex(
     r"[。！]|[a-z]\.$|\d ?(?![年月日号组届人户名条])(?:[一-鿿]|yuan)|(?: [a-z]+){2}"
     r"|[一-鿿]{7}|[一-鿿]{4}\W+[一-鿿]{4}"
 )
 # Matches what may be a phone or account number, or a value that ends in a person's name.
-_PERSONAL = re.compile(rf"(?:\d[ -]?){{6}}|[{SURNAMES}][一-鿿]{{1,2}}\b")
+_PERSONAL = lazy_regex(rf"(?:\d[ -]?){{6}}|[{SURNAMES}][一-鿿]{{1,2}}\b")
 
 
 def is_rule(key: str, value: object, head: TableSchema) -> bool:

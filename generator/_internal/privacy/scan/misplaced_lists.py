@@ -7,7 +7,6 @@ bytes: a server has no work tree, and a county that cannot be built is scanned a
 from __future__ import annotations
 
 import posixpath
-import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache, partial
 from itertools import islice
@@ -39,17 +38,18 @@ from generator._internal.privacy.scan.party_columns import (
     is_party_heading,
 )
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+from generator._internal.system.lazy_regex import lazy_regex
 
 SCHEMAS = "schemas/"
-_SETUP = re.compile(rf"(.*/)?(?:{SETTINGS}|{LOCK}|{SCHEMAS}[^/]+\.(?:ya?ml|json))")
-_VOCABULARY = re.compile(rf"(.*/)?{SCHEMAS}{VOCABULARY_PATH.pattern}")
+_SETUP = lazy_regex(rf"(.*/)?(?:{SETTINGS}|{LOCK}|{SCHEMAS}[^/]+\.(?:ya?ml|json))")
+_VOCABULARY = lazy_regex(rf"(.*/)?{SCHEMAS}{VOCABULARY_PATH.pattern}")
 _SHEETS = (".csv", ".tsv", ".xlsx", ".xlsm", ".xls", ".et", ".ods")
 _TABLES = (*_SHEETS, ".txt", ".docx")
 _YAML = (".yaml", ".yml")
 # These describe a village or a township. Their keys, such as "name", are not the headings of a table.
 _SETTINGS_OF_A_PLACE = ("village.yaml", "township.yaml", MAPPING_FILE)
-_SEPARATOR = re.compile(r'[,，;|"\t\r\n]')
-_MAY_BE_REGISTER = re.compile("科\\s*目|借\\s*方")
+_SEPARATOR = lazy_regex(r'[,，;|"\t\r\n]')
+_MAY_BE_REGISTER = lazy_regex("科\\s*目|借\\s*方")
 _HEAD_LINES = 20
 _HEAD_CELLS = 500
 _REGISTER = "publications.csv"

@@ -10,6 +10,7 @@ from generator._internal.formats.cells.simplified import simplified
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_keys import Row, field_for, leaves, main_list, role_for
 from generator._internal.records.posts import ELECTED, has_one_seat, is_post, leading_post, standard_post
+from generator._internal.system.lazy_regex import lazy_regex
 
 _Parts = Mapping[str, TableSchema]
 _BODY = r"(?:本村|新一届|第\w{1,3}届|\w{0,6}?[村居]民委员会|[村居]委会|村|社区)*"
@@ -17,31 +18,31 @@ _POST = (
     r"副?主任|妇女委员|委员(?!会)|副?[理监]事长|[理监]事(?!会)"
     r"|(?i:\b(?:(?:deputy|vice)[ -])?chair(?:man|woman|person)?s?\b|\bmembers?\b)"
 )
-_AFTER_POST = re.compile(rf"(?:当选)?{_BODY}(?P<post>{_POST})(?:\s*[:：为是]\s*|\s+)(?P<names>.+)")
-_BEFORE_POST = re.compile(rf"(?P<names>.+?)(?:当选为?{_BODY}|\s*[(（])(?P<post>{_POST})[)）]?")
+_AFTER_POST = lazy_regex(rf"(?:当选)?{_BODY}(?P<post>{_POST})(?:\s*[:：为是]\s*|\s+)(?P<names>.+)")
+_BEFORE_POST = lazy_regex(rf"(?P<names>.+?)(?:当选为?{_BODY}|\s*[(（])(?P<post>{_POST})[)）]?")
 # Official notices space out short words, as in 主　任：王　明, so that their lines align.
-_SPACED_OUT = re.compile(r"(?<![一-鿿])([一-鿿])\s+([一-鿿])(?![一-鿿])")
-_CHINESE_NAME = re.compile(r"[一-鿿]{2,4}|[一-鿿]+(?:·[一-鿿]+)+")
-_ENGLISH_NAME = re.compile(r"(?:[A-Z][\w'.-]* ){0,3}[A-Z][\w'-]+")
+_SPACED_OUT = lazy_regex(r"(?<![一-鿿])([一-鿿])\s+([一-鿿])(?![一-鿿])")
+_CHINESE_NAME = lazy_regex(r"[一-鿿]{2,4}|[一-鿿]+(?:·[一-鿿]+)+")
+_ENGLISH_NAME = lazy_regex(r"(?:[A-Z][\w'.-]* ){0,3}[A-Z][\w'-]+")
 # What a list may have in place of a name, or beside one.
-_NOT_A_NAME = re.compile(
+_NOT_A_NAME = lazy_regex(
     r"(?i)[缺选票等]|待定|暂无|[兼连担]任|主任|委员|以上|名单"
     r"|\b(?:vacan|tb[acd]|(?:no|not|none|nobody)\b)"
 )
-_SEX = re.compile(r"[(（][男女][)）]|同志")
-_ANNOUNCES = re.compile(r"(?<![未不])当选|选举产生|选出")
+_SEX = lazy_regex(r"[(（][男女][)）]|同志")
+_ANNOUNCES = lazy_regex(r"(?<![未不])当选|选举产生|选出")
 # Any further word may reverse an English sentence, so an announcement has only these.
-_ENGLISH_ANNOUNCEMENT = re.compile(
+_ENGLISH_ANNOUNCEMENT = lazy_regex(
     r"(?i)(?=.*\b(?:elected|winners)\b)(?!.*election committee)"
     r"(?:(?:\w+ village|the|these|following|people|persons|members|were|are|have|been|duly|newly|new|declared"
     r"|elected|winners|list|of|to|as|follows|village|committee|election|results?|\d{4} election)\b\W*)+"
 )
 # A list below these words is of other people, such as the candidates or those who run the election.
-_OF_OTHERS = re.compile(r"候选|提名|选举委员会|监票|计票|未当选|落选|无人|没有")
+_OF_OTHERS = lazy_regex(r"候选|提名|选举委员会|监票|计票|未当选|落选|无人|没有")
 # With these words, a sentence states a rule or a plan, as in 当选须得票过半数 (a winner needs a majority).
-_NOT_YET = re.compile(r"[须拟]|方[可能]|始得|才能|[应将]选|将于")
+_NOT_YET = lazy_regex(r"[须拟]|方[可能]|始得|才能|[应将]选|将于")
 _LONGEST_ANNOUNCEMENT = 100
-_OF_CANDIDATES = re.compile(r"(?i)候选|candidate|nominat")
+_OF_CANDIDATES = lazy_regex(r"(?i)候选|candidate|nominat")
 
 
 class Winner(NamedTuple):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -10,6 +9,7 @@ from generator._internal.formats.cells.normalise_label import folded
 from generator._internal.formats.cells.simplified import simplified
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.records.document_keys import main_list
+from generator._internal.system.lazy_regex import lazy_regex
 
 _Parts = Mapping[str, TableSchema]
 _Cells = dict[str, Any]
@@ -17,9 +17,9 @@ _SENT_TO_RUNOFF = "进入另行选举"
 # The top-level fields that say what a vote was. A type or a method outside its list is stored in these.
 _DESCRIPTIONS = ("名称", "选举事项", "投票方式")
 # In a title, a spelling that is only a number may count anything, such as meetings.
-_ONLY_A_NUMBER = re.compile(r"[第次\d一二三]+|first|second|third")
+_ONLY_A_NUMBER = lazy_regex(r"[第次\d一二三]+|first|second|third")
 # After these words, a title announces a run-off, or adds one to another vote: "results and run-off".
-_NOT_THIS_VOTE = re.compile(r"(?:[及和与暨需须将待不未无]|进入|\+|&|and|before|no)$")
+_NOT_THIS_VOTE = lazy_regex(r"(?:[及和与暨需须将待不未无]|进入|\+|&|and|before|no)$")
 
 
 def later_round(top: _Cells, candidates: Sequence[_Cells], parts: _Parts, file: str) -> str:

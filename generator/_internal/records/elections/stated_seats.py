@@ -10,17 +10,18 @@ from generator._internal.formats.cells.simplified import simplified
 from generator._internal.model.item import STATUTORY_POSTS, TableSchema
 from generator._internal.records.document_keys import Row, main_list
 from generator._internal.records.posts import standard_post
+from generator._internal.system.lazy_regex import lazy_regex
 
 _Parts = Mapping[str, TableSchema]
 # Without one of these words, a number beside a post may count its candidates.
-_OF_SEATS = re.compile(r"(?i)应选|名额|职数|\d\s*选\s*\d|\bseats?\b|\bvote for\b|\bto (?:be )?elect")
-_NUMBERING = re.compile(r"^\W*[\d一二三四五六七八九][、.）)]")
+_OF_SEATS = lazy_regex(r"(?i)应选|名额|职数|\d\s*选\s*\d|\bseats?\b|\bvote for\b|\bto (?:be )?elect")
+_NUMBERING = lazy_regex(r"^\W*[\d一二三四五六七八九][、.）)]")
 # In 5选3 (three out of five), the first number counts the candidates.
-_OUT_OF = re.compile(r"\d+\s*选(?=\s*\d)")
+_OUT_OF = lazy_regex(r"\d+\s*选(?=\s*\d)")
 _NUMERALS = {"两": "2"} | {word: str(number) for number, word in enumerate("一二三四五六七八九", 1)}
 _NUMBER = r"\d{1,2}|[一二两三四五六七八九](?=[名人位席])"
 _ENGLISH_POSTS = ("deputy chair", "vice chair", "chair", "member")
-_FILLERS = re.compile(
+_FILLERS = lazy_regex(
     r"村民委员会|村委会|应选|名额|职数|人数|候选人|成员|本次|本届|选举|其中|得票|情况|合计|[村共计名人位席为和及]"
     r"|\b(?:seats?|votes?|for|to|be|elect(?:ed)?|and|total|candidates)\b|[\W_]"
 )

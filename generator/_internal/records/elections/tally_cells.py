@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from typing import Any
 
@@ -23,11 +22,12 @@ from generator._internal.records.posts import (
     leading_post,
 )
 from generator._internal.records.prose.days import DAY
+from generator._internal.system.lazy_regex import lazy_regex
 
-_WITH_REMARK = re.compile(r"([^（(]+)[（(]([^（()）]+)[)）]")
-_WITH_RESULT = re.compile(r"(\d[\d,]*票?)[\s,，–-]*([^\W\d][^\d(（]+)")
+_WITH_REMARK = lazy_regex(r"([^（(]+)[（(]([^（()）]+)[)）]")
+_WITH_RESULT = lazy_regex(r"(\d[\d,]*票?)[\s,，–-]*([^\W\d][^\d(（]+)")
 # The words that may follow a date without changing it: a day of the week, and times of day.
-_TIME_OF_DAY = re.compile(
+_TIME_OF_DAY = lazy_regex(
     r"(?:(?:星期|周)[日天]|[\W\d星期周一二三四五六七八九十早晚上中下午时点分半整至到])+"
 )
 

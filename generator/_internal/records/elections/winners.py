@@ -24,9 +24,10 @@ from generator._internal.records.posts import (
     is_village_wide,
     post_of_winner,
 )
+from generator._internal.system.lazy_regex import lazy_regex
 
 _DEFEATED = "未当选"
-_RESULT = re.compile(
+_RESULT = lazy_regex(
     r"(?i)(?P<lost>[未没不]\w?(?:当选|选上|过半)|落选|\b(?:not elected|lost)\b)"
     r"|(?P<won>当选|选[上为出]|[连新]任|胜[出选者]|获胜|\b(?:elected|won|wins|winner))"
 )
@@ -34,7 +35,7 @@ _RESULT = re.compile(
 
 # The number of seats as written, by round and post.
 # The name of a body between the word "elected" and a post, as in 当选村务监督委员会主任.
-_BODY = re.compile("(?<=当选)为?[^，、]{0,6}?[委员事监]会")
+_BODY = lazy_regex("(?<=当选)为?[^，、]{0,6}?[委员事监]会")
 Seats = Mapping[tuple[str, str], str]
 
 

@@ -15,12 +15,12 @@ from generator._internal.system.lazy_regex import lazy_regex
 ISSUED = "日期"
 MONTH_OR_DAY = r"\s{0,9}[0-9０-９一二三四五六七八九十廿]{1,3}\s*"
 YEAR = r"[12１２一二][0-9０-９〇零○OΟО一二三四五六七八九]{3}\s*"
-DAY = re.compile(
+DAY = lazy_regex(
     rf"{YEAR}[年./-]{MONTH_OR_DAY}[月./-]{MONTH_OR_DAY}[日号]?|{MONTH_OR_DAY}月{MONTH_OR_DAY}[日号]"
 )
 _ENDING = lazy_regex("(?:日期|时间|名称|单位|地点|日|人|数)$")
-SENTENCE = re.compile(r"[。；;\n]")
-CLAUSE = re.compile(r"[，,()（）]")
+SENTENCE = lazy_regex(r"[。；;\n]")
+CLAUSE = lazy_regex(r"[，,()（）]")
 # The phrases which show that a clause dates an election, a meeting, an adoption, a deadline or an entry into
 # force. Searching for the field's name alone would match too many clauses.
 _EVENTS = {

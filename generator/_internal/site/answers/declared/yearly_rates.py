@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -10,10 +9,11 @@ from generator._internal.model.answer_rule import RowChoice, pieces_of
 from generator._internal.site.answers.declared.rule_figures import RuleFigures
 from generator._internal.site.answers.figures import Rows
 from generator._internal.site.answers.time_spans import files_of, series_of
+from generator._internal.system.lazy_regex import lazy_regex
 
 _A_YEAR = timedelta(days=365)
 _MOST_OF_A_YEAR = 9  # months
-_YEARLY_CLAUSE = re.compile(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,；;。.]*")
+_YEARLY_CLAUSE = lazy_regex(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,；;。.]*")
 
 
 def as_far_as_paid(figures: RuleFigures, wording: str, rows: Rows, choice: RowChoice) -> str:
