@@ -8,7 +8,6 @@ from collections.abc import Callable, Container, Iterator, Sequence
 
 from generator._internal.config.yaml_result import YamlProblem
 from generator._internal.messages import N_
-from generator._internal.system.lazy_regex import lazy_regex
 
 Spot = tuple[int, int]
 """A zero-based line and column."""
@@ -17,17 +16,17 @@ CHINESE_COLON = N_("is followed by a Chinese colon “：”")
 _SIZE_LIMIT = 100_000
 _TRIES = 400
 _LINES_BACK = 4
-_INDENT = lazy_regex(r"[^\S\n]*")
-_DASH = lazy_regex(r"(\s*)(?:-(?![-0-9\s])|[－—–−•·●▪]+\s*)(?=\S)")
-_KEY = lazy_regex(
+_INDENT = re.compile(r"[^\S\n]*")
+_DASH = re.compile(r"(\s*)(?:-(?![-0-9\s])|[－—–−•·●▪]+\s*)(?=\S)")
+_KEY = re.compile(
     r"(\s*(?:- +)*)([^\s:：#\"'\[\]{}-][^:：\[\]{}]{0,60}?)\s*(：\s*|:[^\S ]\s*|:(?=[^\s:]))(.*)"
 )
-_VALUE = lazy_regex(r"(\s*(?:- +)*(?:([^\s:#\"'\[{-][^:]{0,60}?): +)?)(\S(?:.*\S)?)\s*")
+_VALUE = re.compile(r"(\s*(?:- +)*(?:([^\s:#\"'\[{-][^:]{0,60}?): +)?)(\S(?:.*\S)?)\s*")
 # The lookbehind avoids retrying inside a run of blanks, which may be thousands long.
-_COMMA = lazy_regex(r"(?<!\s)\s*，\s*")
-_COLON = lazy_regex(r"(?<!\s)\s*：\s*")
-_BLOCK = lazy_regex(r"[|>][-+0-9]{0,2}\s*(?:#.*)?$")
-_COMPLETE_SCALAR = lazy_regex(r"\"(?:[^\"\\]|\\.)*\"|'(?:[^']|'')*'|[|>][-+0-9]{0,2}")
+_COMMA = re.compile(r"(?<!\s)\s*，\s*")
+_COLON = re.compile(r"(?<!\s)\s*：\s*")
+_BLOCK = re.compile(r"[|>][-+0-9]{0,2}\s*(?:#.*)?$")
+_COMPLETE_SCALAR = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'(?:[^']|'')*'|[|>][-+0-9]{0,2}")
 _CLOSING_BRACKETS = {"[": "]", "{": "}"}
 _SPECIAL = "[]{}&*!|>%@`,?\"'#-"
 

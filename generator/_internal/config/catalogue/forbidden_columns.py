@@ -8,24 +8,23 @@ from functools import lru_cache
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.item import DisclosureItem, Field
-from generator._internal.system.lazy_regex import lazy_regex
 
 NAMES_DURING = ("full", "mask")
 NAMES_AFTER = ("totals", "mask")
-_PERSON_HEADING = lazy_regex(
+_PERSON_HEADING = re.compile(
     "姓名|户主|申请人|享受人|受益人|领取人|领款人|当事人|监护人|患者|病人|家长|学生|儿童|老人|残疾人|"
     "被救助|被帮扶|"
     "(?:补助|救助|保障|帮扶|慰问|补贴|发放|资助)(?:对象|人)$|^村民$|^居民$|^名字$"
 )
 # Further headings that make a schema's author choose ``private``. They are too broad for the privacy scan.
-_POSSIBLE_PERSON = lazy_regex(
+_POSSIBLE_PERSON = re.compile(
     r"(?:人|人员|成员|名字|户名|农户)$|\b(?:(?:full|first|last|sur|user)?name|person|people|household(?:er)?|"
     r"recipient|beneficiar(?:y|ie)|applicant|resident|villager|farmer|owner|tenant|member|payee|payer|"
     r"patient|student|child|guardian)s?\b",
     re.IGNORECASE,
 )
-_WORD_BREAK = lazy_regex("[_0-9]|(?<=[a-z])(?=[A-Z])")
-_NUMBER_HEADING = lazy_regex("人数|数量|金额|电话|号|证|数$")
+_WORD_BREAK = re.compile("[_0-9]|(?<=[a-z])(?=[A-Z])")
+_NUMBER_HEADING = re.compile("人数|数量|金额|电话|号|证|数$")
 # Headings of identifiers: no table may have them; the importer drops them and checks refuse them.
 _IDENTIFIERS: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("citizen-id", re.compile(r"身份证|证件号|公民身份|残疾证号|户口号|户口簿号|居住证号|护照号")),
@@ -45,13 +44,13 @@ _SENSITIVE: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("reason", re.compile(r"致贫|致困|原因|困难情况|家庭情况|收入情况|财产情况")),
 )
 # A heading's last word says what the column holds: 银行余额 (bank balance) holds money, not bank accounts.
-_MONEY_HEADING = lazy_regex(
+_MONEY_HEADING = re.compile(
     "(?:额|收入|支出|结余|结存|存款|存入|支取|[借贷收付]方|[进出]账|利息|合计|小计|[(（]万?元"
     "|^转入|^收款|(?:银行|现金)[收付]款?|balance|amount)[)）]?$",
     re.IGNORECASE,
 )
 # A heading such as 账号及金额 (account number and amount) announces more than money.
-_MORE_THAN_MONEY = lazy_regex("[号及和与、/]")
+_MORE_THAN_MONEY = re.compile("[号及和与、/]")
 
 
 def is_money_heading(heading: str) -> bool:
