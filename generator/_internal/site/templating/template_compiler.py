@@ -5,53 +5,46 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from types import CodeType
 from typing import Any
 
 from jinja2 import BytecodeCache, Environment, nodes
 from jinja2.bccache import Bucket
-from jinja2.compiler import CodeGenerator, Frame
-from jinja2.runtime import Macro
-from jinja2.utils import missing
-from markupsafe import Markup
+from jinja2.compiler import Frame
 
 from generator._internal.messages import translate_message
 from generator._internal.messages.embedded_messages import with_chinese_messages
 from generator._internal.messages.translate import current_language
+from generator._internal.site.templating.direct_calls import DirectCallGenerator
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.system.cache_file import read_cache, write_cache
 
 # Increase when the generated code changes, to invalidate cached templates.
-_CODE_VERSION = "7"
+_CODE_VERSION = "8"
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
-_PACKAGE_TEMPLATES = str(Path(__file__).parents[2])
 # Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
 _VIEW_TEMPLATES = re.compile(
-    r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|payments|search|worklist|worklist_village|year)\.html\.j2"
+    r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|kind|latest_lists|payments|scheme|search"
+    r"|worklist|worklist_village|year)\.html\.j2"
 )
-# Functions that need the template's context.
-_CONTEXT_FUNCTIONS = ("_", "gettext", "ngettext", "caller", "super")
 # The code that this process compiled or loaded, by environment class, template key and checksum.
 _compiled: dict[tuple[type[Environment], str, str], CodeType] = {}
 
 
-class TranslatingCodeGenerator(CodeGenerator):
+class TranslatingCodeGenerator(DirectCallGenerator):
     """Replaces ``{{ _("…") }}`` by its translation.
 
     Output is escaped by the faster ``escape_html``. The package's village templates use plain Python
-    attribute access, calls and macros. A county's templates keep Jinja's lookup, which reports undefined
-    names.
+    attribute access. A county's templates keep Jinja's lookup, which reports undefined names.
     """
 
     def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:
         """Write the code of a template."""
         self.writeline(f"from {escape_html.__module__} import {escape_html.__name__}")
         super().visit_Template(node, frame)
-        if self._is_view_template:
-            self.writeline(f"from {__name__} import {plain_macro.__name__} as Macro")
 
     def visit_Output(self, node: nodes.Output, frame: Frame) -> None:
         """Write the code of an output, with its translations inlined."""
@@ -69,32 +62,25 @@ class TranslatingCodeGenerator(CodeGenerator):
         self.write(f".{node.attr}")
 
     def visit_Call(self, node: nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
-        """Write the code of a call."""
-        message = _message_of(node) if self._is_view_template else None
-        if message is not None and not message[1] and "%" not in message[0]:
-            self.write(f"Markup({message[0]!r})")
-            return
-        needs_context = isinstance(node.node, nodes.Name) and node.node.name in _CONTEXT_FUNCTIONS
-        is_unpacking = node.dyn_args is not None or node.dyn_kwargs is not None
-        if not self._is_view_template or needs_context or is_unpacking or forward_caller:
+        """Write the code of a call. A message within an expression is inlined as in an output."""
+        message = _message_of(node) if self.is_trusted else None
+        fragments = None if message is None else _split_message(*message)
+        if fragments is None:
             super().visit_Call(node, frame, forward_caller=forward_caller)
             return
-        self.visit(node.node, frame)
-        self.write("(")
-        for number, argument in enumerate((*node.args, *node.kwargs)):
-            self.write(", " if number else "")
-            self.visit(argument, frame)
-        self.write(")")
+        self.write("Markup(''.join((")
+        for fragment in fragments:
+            if isinstance(fragment, nodes.TemplateData):
+                self.write(f"{fragment.data!r}, ")
+            else:
+                self.write("escape_html(")
+                self.visit(fragment, frame)
+                self.write("), ")
+        self.write(")))")
 
     @property
     def _is_view_template(self) -> bool:
-        is_ours = self.filename is not None and self.filename.startswith(_PACKAGE_TEMPLATES)
-        # If the county has templates, every call and attribute access must go through the sandbox.
-        return (
-            is_ours
-            and not self.environment.sandboxed
-            and _VIEW_TEMPLATES.fullmatch(self.name or "") is not None
-        )
+        return self.is_trusted and _VIEW_TEMPLATES.fullmatch(self.name or "") is not None
 
     def _output_child_pre(self, node: nodes.Expr, frame: Frame, finalize: Any) -> None:
         if frame.eval_ctx.autoescape and not frame.eval_ctx.volatile and finalize.src is None:
@@ -118,20 +104,6 @@ class ParseOnceEnvironment(Environment):
                 self._parsed[key] = self.parse(source, name)
             source = self._parsed[key]
         return super().compile(source, name, *others, **options)
-
-
-def plain_macro(environment: Environment, body: Any, *traits: Any) -> Callable[..., str]:
-    """Return a macro that leaves positional arguments to Python; the parameters are those of ``Macro``."""
-    macro = Macro(environment, body, *traits)
-    _name, arguments, *specials, is_escaped = traits
-    if any(specials) or not is_escaped:
-        return macro
-    body.__defaults__ = (missing,) * len(arguments)
-
-    def call(*values: object, **named: object) -> str:
-        return macro(*values, **named) if named else str.__new__(Markup, body(*values))
-
-    return call
 
 
 class HashedBytecodeCache(BytecodeCache):
