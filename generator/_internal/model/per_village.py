@@ -6,6 +6,8 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Any, TypeVar, cast
 
+from generator._internal.messages.translate import current_wording
+
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 # The further arguments of each call on one subject, with the call's result.
 _Calls = list[tuple[tuple[object, ...], object]]
@@ -41,6 +43,23 @@ def per_village(function: _Function) -> _Function:
         result = function(subject, *further)
         calls.append((further, result))
         return result
+
+    return cast("_Function", remembering)
+
+
+def per_village_and_language(function: _Function) -> _Function:
+    """Do what ``per_village`` does, for a function whose result has messages in the current language.
+
+    The result must have no translated terms, because a community has its own words for some of them.
+    """
+
+    @per_village
+    def in_wording(subject: object, _wording: object, /, *further: object) -> object:
+        return function(subject, *further)
+
+    @wraps(function)
+    def remembering(subject: object, /, *further: object) -> object:
+        return in_wording(subject, current_wording(), *further)
 
     return cast("_Function", remembering)
 

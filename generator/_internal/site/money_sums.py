@@ -10,9 +10,11 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 from decimal import Decimal
+from operator import attrgetter
 
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
+from generator._internal.model.per_village import per_village_and_language
 from generator._internal.model.table import ZERO
 from generator._internal.site.ledger_summary import LedgerSummary
 from generator._internal.site.parts.number_text import money_text
@@ -20,6 +22,7 @@ from generator._internal.subjects.finance.totals import total_of, with_all_money
 
 # English sentences speak of spending, while files and table headings keep the column's name.
 _SUM_NAMES = {"Expense": "Spending"}
+_UNCLASSIFIED = attrgetter("unclassified")
 
 
 def sum_name(column: str) -> str:
@@ -37,7 +40,7 @@ class MoneySums:
 
     def __init__(self, summaries: Iterable[LedgerSummary], *, beside: Iterable[LedgerSummary] = ()) -> None:
         self._originals = tuple(summaries)
-        self.is_neutral = any(summary.unclassified for summary in (*self._originals, *beside))
+        self.is_neutral = any(map(_UNCLASSIFIED, self._originals)) or any(map(_UNCLASSIFIED, beside))
         self.summaries = tuple(map(_with_all_money, self._originals)) if self.is_neutral else self._originals
 
     def label(self, side: str) -> str:
@@ -103,9 +106,13 @@ def _factor(summary: LedgerSummary) -> Decimal | int:
 
 
 def _total(summaries: Iterable[LedgerSummary], side: str) -> Decimal:
-    return sum((_factor(one) * total_of(one.accounts, side) for one in summaries), ZERO)
+    total = ZERO
+    for summary in summaries:
+        total += _factor(summary) * total_of(summary.accounts, side)
+    return total
 
 
+@per_village_and_language
 def _with_all_money(summary: LedgerSummary) -> LedgerSummary:
     """Return a summary whose two sides include loans, deposits and other passing money, and say so."""
     item = summary.resource.item.ledger or summary.resource.item

@@ -84,6 +84,8 @@ def changed_by(village_data: VillageData, document: Resource) -> list[Resource]:
 def changes_of(village_data: VillageData, resource: Resource) -> list[Resource]:
     """Return the notices and passed meetings that change a record or one of its changes, the newest first."""
     changes = village_data.once(_changes)
+    if resource.path not in changes:
+        return []
     found = []
     paths = [resource.path]
     for path in paths:

@@ -6,6 +6,7 @@ import hashlib
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from functools import lru_cache
 
 from generator._internal.checks.arithmetic.own_words import category_column
 from generator._internal.formats.cells.damaged_text import harmless
@@ -143,8 +144,7 @@ def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFil
         file = file_with_digest(f"{folder}{part_name}.csv", csv_bytes(table))
         title = f"{resource.title} {table.schema.title or part}".strip()
         files.append(file)
-        entry = _entry(resource.item, part_name, file, title, table, number)
-        entries.append(replace(entry, part=part))
+        entries.append(_entry(resource.item, part_name, file, title, table, number, part))
     original = file_with_digest(f"{folder}{name}.yaml", _document_bytes(resource))
     if original.content:
         files.append(original)
@@ -202,23 +202,28 @@ def _schema_name(item: DisclosureItem, table: Table, number: int) -> str:
         if field.is_optional and field.name in table.texts
     ]
     suffix = f"-with-{'-'.join(chosen)}" if chosen else ""
-    suffix += "-partial" if table.unknown_columns else ""
     return f"schema-{item.name}{since}{f'-{number}' if number else ''}{suffix}".replace("_", "-")
 
 
 def _entry(
-    item: DisclosureItem, name: str, file: File, title: str, table: Table, number: int = 0
+    item: DisclosureItem, name: str, file: File, title: str, table: Table, number: int = 0, part: str = ""
 ) -> PackageEntry:
     schema_json = _schema_of(table.schema, tuple(table.texts))
-    if table.unknown_columns:
-        descriptor = json.loads(schema_json)
-        for field in descriptor["fields"]:
-            if field["name"] in (*table.unknown_columns, *table.schema.short.may_lack):
-                field.get("constraints", {}).pop("required", None)
-        schema_json = schema_text(descriptor)
-    return PackageEntry(
-        _resource_properties(name, file, title), schema_json, _schema_name(item, table, number)
-    )
+    schema_name = _schema_name(item, table, number)
+    if unknown := table.unknown_columns:
+        schema_json = _with_optional(schema_json, (*unknown, *table.schema.short.may_lack))
+        schema_name += "-partial"
+    return PackageEntry(_resource_properties(name, file, title), schema_json, schema_name, part)
+
+
+@lru_cache(maxsize=256)
+def _with_optional(schema_json: str, names: tuple[str, ...]) -> str:
+    """Return a Table Schema in which the columns ``names`` are not required."""
+    descriptor = json.loads(schema_json)
+    for field in descriptor["fields"]:
+        if field["name"] in names:
+            field.get("constraints", {}).pop("required", None)
+    return schema_text(descriptor)
 
 
 def _resource_properties(name: str, file: File, title: str) -> dict[str, object]:

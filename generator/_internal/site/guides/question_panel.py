@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import NamedTuple
 from urllib.parse import quote
 
@@ -75,9 +75,11 @@ def period_asking(
     if table is None or not keys:
         return panel
     panel.is_ledger = resource.item.layout == "ledger" and table.schema.row is None
-    if column := key_column(table, table.schema):
-        return replace(panel, row=keys[-1], column=translate_term(column))
-    return replace(panel, row=keys[-1], column=_("counted from the top"), is_counted=True)
+    column = key_column(table, table.schema)
+    panel.row = keys[-1]
+    panel.column = translate_term(column) if column else _("counted from the top")
+    panel.is_counted = not column
+    return panel
 
 
 def row_asking(

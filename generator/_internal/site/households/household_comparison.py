@@ -26,7 +26,7 @@ from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_year import main_ledger_item
 from generator._internal.subjects.finance.coverage import Coverage
 from generator._internal.subjects.finance.totals import EntityTotals, added_up
-from generator._internal.subjects.subsidies.batch import list_batch
+from generator._internal.subjects.subsidies.batch import list_amount
 from generator._internal.subjects.subsidies.scheme import Scheme, schemes_of
 from generator._internal.system.file_stats import digest
 
@@ -164,7 +164,7 @@ def _list_totals(village_data: VillageData) -> Iterator[HouseholdFigure]:
             unnamed.setdefault((resource.item.name, resource.slug), []).append(resource)
     for resources in unnamed.values():
         for resource in resources[-MAX_PERIODS:]:
-            if (paid := list_batch(resource).amount) is not None and not list_warnings(resource):
+            if (paid := list_amount(resource)) is not None and not list_warnings(resource):
                 yield _household_figure(resource.as_part(resource.subject), "", resource.period, paid)
 
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from generator._internal.formats.office.text_blocks import row_text
+from generator._internal.model.per_village import per_village_and_language
 from generator._internal.model.table import Table
 from generator._internal.site.parts.formatted_text import Block, cell_texts, flat_blocks, is_row, text_blocks
 from generator._internal.subjects.rules.article import Article, Line, articles_in_table, citations
@@ -60,19 +61,22 @@ def is_rule_book(table: Table) -> bool:
     return table.schema.is_rule_book
 
 
+@per_village_and_language
 def read_articles(table: Table) -> tuple[ShownArticle, ...]:
     """Return the articles of a rule book, labelled in the current language."""
-    return shown_articles(articles_in_table(table, {}))
+    return shown_articles(list(articles_in_table(table, {})))
 
 
-def shown_articles(articles: Iterable[Article]) -> tuple[ShownArticle, ...]:
+@per_village_and_language
+def shown_articles(articles: Sequence[Article]) -> tuple[ShownArticle, ...]:
     """Return ``articles``, labelled in the current language."""
-    listed = list(articles)
-    return tuple(_with_whole_tables(list(map(_shown, listed, citations(listed)))))
+    return tuple(_with_whole_tables(list(map(_shown, articles, citations(articles)))))
 
 
 def _with_whole_tables(articles: list[ShownArticle]) -> list[ShownArticle]:
     """Join the rows of a table that are passages of their own. The emptied passages keep their anchors."""
+    if not any(one.runs_on for one in articles):
+        return articles
     lines: list[list[Line]] = []
     above: list[Line] = []
     for one in articles:

@@ -118,7 +118,6 @@ class _SiteState:
     menu: Menu
     feeds: frozenset[str]
     frames: dict[FrameKey, PageFrame] = field(default_factory=dict)
-    has_new_frames: bool = False
 
 
 class PageRenderer:
@@ -143,6 +142,7 @@ class PageRenderer:
         self._loaded_template = self._load_template() if self._frame_cache is None else None
         self._translation_files: dict[str, str] = {}
         self._site_state: _SiteState | None = None
+        self._unsaved: dict[Menu, dict[FrameKey, PageFrame]] = {}
 
     @cached_property
     def own_site(self) -> MkDocsFile:
@@ -179,7 +179,7 @@ class PageRenderer:
         page_frame = state.frames.get(key)
         if page_frame is None:
             page_frame = state.frames[key] = self._render_frame(state.menu, key)
-            state.has_new_frames = True
+            self._unsaved[state.menu] = state.frames
         return page_frame.fill(
             {
                 "base": base_of(page.url, self._site_url),
@@ -224,15 +224,14 @@ class PageRenderer:
         }
 
     def keep(self) -> None:
-        """Write the new page frames of the current site to the cache."""
-        state = self._site_state
-        if state is not None and state.has_new_frames and self._frame_cache is not None:
-            self._frame_cache.keep(state.menu, state.frames)
-            state.has_new_frames = False
+        """Write the new page frames to the cache."""
+        while self._unsaved:
+            menu, frames = self._unsaved.popitem()
+            if self._frame_cache is not None:
+                self._frame_cache.keep(menu, frames)
 
     def _state_of(self, site: Site) -> _SiteState:
         if self._site_state is None or self._site_state.site is not site:
-            self.keep()
             menu = Menu.of(site)
             frames = self._frames.get(menu)
             if frames is None:
@@ -241,6 +240,7 @@ class PageRenderer:
                 )
             self._frames.move_to_end(menu)
             if len(self._frames) > _MAX_MENUS:
+                self.keep()
                 self._frames.popitem(last=False)
             self._site_state = _SiteState(
                 site, short_name(site), menu.addresses(), menu, feed_addresses(site), frames

@@ -25,7 +25,7 @@ from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.table import Table
 from generator._internal.site.parts.number_text import YUAN, day, has_bare_columns, money_text
-from generator._internal.site.templating.escaping import escape_html, needs_escaping
+from generator._internal.site.templating.escaping import escape_html, escaped_cells
 
 _PART_CLASSES = {"outcome": "says", "amount": "much", "notes": "by", "facts": "fact", "state": "state"}
 # The columns that a folded row shows beside its name: the date, and an amount or a status.
@@ -129,7 +129,7 @@ def unfilled_columns(table: Table) -> tuple[str, ...]:
         field.name
         for field in table.schema.fields
         if field.role == ROLE
-        or (not field.is_required and all(cell is None for cell in table.column(field.name)))
+        or (not field.is_required and all(map(is_, table.column(field.name), repeat(None))))
     )
 
 
@@ -371,9 +371,7 @@ def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()
         format_spec = ",f" if decimals is None else f",.{decimals}f"
         return ["" if value is None else format(value, format_spec) for value in values]
     if field.type == "string" and not _has_choices(field):
-        cells = ["" if value is None else value for value in values]
-        # Few cells need escaping: one search of the whole column saves a call per cell.
-        return list(map(escape_html, cells)) if needs_escaping("\n".join(cells)) else cells
+        return escaped_cells(["" if value is None else value for value in values])
     # Choices and dates repeat, so each distinct value is formatted once.
     formatted = {value: _escaped_cell(field, value) for value in set(values)}
     return [formatted[value] for value in values]

@@ -7,6 +7,7 @@ the browser.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
@@ -18,13 +19,16 @@ from generator._internal.messages.translate import cached_per_language, current_
 from generator._internal.model.period import month_name
 
 _WAN = Decimal(10_000)
+_YUAN_IN_WAN = NP_("ten thousands", "¥{full}")
+_TENTH = Decimal("0.1")
 # Each scale with its message for yuan and for other units. Chinese uses {number}, which is in that scale.
 _SCALES = (
-    (_WAN, NP_("ten thousands", "¥{full}"), NP_("ten thousands", "{full} {unit}")),
+    (_WAN, _YUAN_IN_WAN, NP_("ten thousands", "{full} {unit}")),
     (_WAN**2, NP_("hundred millions", "¥{full}"), NP_("hundred millions", "{full} {unit}")),
     (_WAN**3, NP_("trillions", "¥{full}"), NP_("trillions", "{full} {unit}")),
 )
 _MINUS = "−"
+_NOT_DIALLED = re.compile(r"[^\d+]")
 _KILO = 1000
 _MEGA = 1_000_000
 YUAN = "元"
@@ -60,7 +64,8 @@ def money_text(value: Decimal | int | None, unit: str = YUAN) -> str:
     """Return an exact amount with its unit: ¥12,480, 12,480 元 or 304.50 DKK. 万元 are converted to yuan."""
     if value is None:
         return _("unknown")
-    value, unit = _in_base_unit(value, unit)
+    if unit != YUAN:
+        value, unit = _in_base_unit(value, unit)
     return in_unit(unrounded(value), unit)
 
 
@@ -69,11 +74,9 @@ def _in_base_unit(value: Decimal | int, unit: str) -> tuple[Decimal, str]:
     return (value * factor, YUAN) if factor else (Decimal(value), unit)
 
 
-@cached_per_language(64)
 def _counts_in_wan() -> bool:
     """Return whether the current language has a word for ten thousand, which its translation shows."""
-    _scale, message, _other_units = _SCALES[0]
-    return "{number}" in translate_message(message)
+    return "{number}" in translate_message(_YUAN_IN_WAN)
 
 
 def in_unit(figure: str, unit: str) -> str:
@@ -218,10 +221,13 @@ def rounded_amount(value: Decimal | None, unit: str = YUAN) -> str:
     value, unit = _in_base_unit(value, unit)
     if not is_rounded(value, unit):
         return in_unit(plain_amount(value), unit)
-    fitting = (entry for entry in _SCALES if abs(_tenth(value / entry[0])) < _WAN)
-    scale, in_yuan, in_other_unit = next(fitting, _SCALES[-1])
-    return translate_message(in_yuan if unit == YUAN else in_other_unit).format(
-        number=f"{_tenth(value / scale):,}", unit=translate_term(unit), full=plain_amount(value)
+    for scale, in_yuan, in_other_unit in _SCALES:
+        number = _tenth(value / scale)
+        wording = in_yuan if unit == YUAN else in_other_unit
+        if abs(number) < _WAN:
+            break
+    return translate_message(wording).format(
+        number=f"{number:,}", unit=translate_term(unit), full=plain_amount(value)
     )
 
 
@@ -251,7 +257,7 @@ def chart_scale(highest: Decimal) -> tuple[int, str]:
 
 def in_scale(value: Decimal, scale: int) -> str:
     """Return an amount of at least zero as a label in a ``chart_scale``. Only nothing is printed as 0."""
-    step = Decimal(1) if scale == 1 else Decimal("0.1")
+    step = Decimal(1) if scale == 1 else _TENTH
     if not value:
         return "0"
     if value / scale < step:
@@ -260,7 +266,7 @@ def in_scale(value: Decimal, scale: int) -> str:
 
 
 def _tenth(value: Decimal) -> Decimal:
-    return value.quantize(Decimal("0.1"), ROUND_HALF_UP)
+    return value.quantize(_TENTH, ROUND_HALF_UP)
 
 
 def plain_amount(value: Decimal) -> str:
@@ -271,14 +277,14 @@ def plain_amount(value: Decimal) -> str:
 
 def dialled_digits(phone: str) -> str:
     """Return a phone number as it is dialled: digits and "+" only."""
-    return "".join(character for character in phone if character.isdigit() or character == "+")
+    return _NOT_DIALLED.sub("", phone)
 
 
 def size_text(size: int) -> str:
     """Return a file size such as 12 KB or 3.4 MB; kilobytes are rounded up, so a small file is not 0."""
     if size < _MEGA:
         return _("{size} KB").format(size=-(-size // _KILO))
-    return _("{size} MB").format(size=(Decimal(size) / _MEGA).quantize(Decimal("0.1"), ROUND_HALF_UP))
+    return _("{size} MB").format(size=_tenth(Decimal(size) / _MEGA))
 
 
 @cached_per_language(4_096)
@@ -301,6 +307,7 @@ def month_of(value: date) -> str:
     return month_text(value.month)
 
 
+@cached_per_language(64)
 def month_text(month: int) -> str:
     """Return a month from 1 to 12 as it is written in a date: March, or 3月."""
     return pgettext("date", "{month_name}").format(month=month, month_name=month_name(month))
@@ -312,6 +319,7 @@ def day_beside(value: date, year: int) -> str:
     return month_day(value) if value.year == year else day(value)
 
 
+@cached_per_language(4_096)
 def month_day(value: date | None) -> str:
     """Return a date without its year: 3月5日."""
     if value is None:
@@ -321,6 +329,7 @@ def month_day(value: date | None) -> str:
     )
 
 
+@cached_per_language(4_096)
 def short_day(value: date | None) -> str:
     """Return a date for a narrow column: 5 Mar. Only English months are known to have a short form."""
     language = current_language()

@@ -35,6 +35,11 @@ def escape_html(value: object) -> str:
     return str(value) if type(value) in _SAFE_TYPES else escape(value)
 
 
+def escaped_cells(cells: list[str]) -> list[str]:
+    """Return ``escape_html`` of each cell. Few need it, so one search of them all saves a call for each."""
+    return list(map(escape_html, cells)) if needs_escaping("".join(cells)) else cells
+
+
 def needs_escaping(text: str) -> bool:
     """Return whether ``text`` contains a character that is special in HTML."""
     # Five plain searches are faster than one regular expression.

@@ -77,17 +77,23 @@ def missing_badge(village_data: VillageData, obligation: Obligation) -> Badge:
 
 def resource_title(resource: Resource) -> str:
     """Return what a resource is called in a list: a document by its own name, a table by its period."""
-    if resource.item.is_document and not resource.is_held_back and len(resource.table):
-        name = resource.item.schema.name_of("lead")
-        if name is not None and resource.table.column(name)[0]:
-            return str(resource.table.column(name)[0])
-    return resource.title
+    return _own_name(resource) or resource.title
+
+
+def _own_name(resource: Resource) -> str:
+    """Return the title that a published document gives itself; "" for any other record."""
+    if not resource.item.is_document or resource.is_held_back or not len(resource.table):
+        return ""
+    name = resource.item.schema.name_of("lead")
+    return "" if name is None else str(resource.table.column(name)[0] or "")
 
 
 def distinct_title(village_data: VillageData, resource: Resource) -> str:
     """Return a record's title, with its period if another record of its item has the same name."""
-    title = resource_title(resource)
-    if title == resource.title or village_data.once(_title_counts, resource.item.name)[title] < 2:
+    title = _own_name(resource)
+    if not title:
+        return resource.title
+    if village_data.once(_title_counts, resource.item.name)[title] < 2 or title == resource.title:
         return title
     period = edition_period(village_data, resource) if resource.item.name == RULES else resource.period
     return _("{text} ({qualifiers})").format(text=title, qualifiers=period.title)

@@ -112,23 +112,30 @@ def batches_of(resource: Resource, listed: Mapping[str, str]) -> list[Batch]:
     return []
 
 
+def list_amount(resource: Resource) -> Decimal | None:
+    """Return the total of a list of recipients; None unless it is reliable, public and in yuan."""
+    money = _money_column(resource)
+    if resource.is_forgotten and resource.commitment is not None:
+        return resource.commitment.totals.get(money)
+    return sum(resource.table.amounts(money), ZERO) if money else None
+
+
+def list_rows(resource: Resource) -> int:
+    """Return the number of rows that a list of recipients has, or had before it expired."""
+    if resource.is_forgotten and resource.commitment is not None:
+        return resource.commitment.rows
+    return len(resource.table)
+
+
 def list_batch(resource: Resource) -> Batch:
     """Return the batch of a list of recipients."""
     item = resource.item
-    money = _money_column(resource)
+    amount = list_amount(resource)
     rates: Mapping[str, Decimal] = {}
-    amount = None
-    rows = len(resource.table)
-    if resource.is_forgotten and resource.commitment is not None:
-        rows = resource.commitment.rows
-        amount = resource.commitment.totals.get(money)
-        rates = resource.commitment.standard
-    elif money:
-        amount = sum(resource.table.amounts(money), ZERO)
+    if amount is not None and _has_common_rate(resource):
         # The oldest commitments have no rate, and pages must be reproducible without the list.
         rates = resource.commitment.standard if resource.commitment else standard_of(resource.table)
-    if amount is None or not _has_common_rate(resource):
-        rates = {}
+    rows = list_rows(resource)
     name = item.scheme_title(resource.slug)
     stored = item.batch_of(resource.slug)
     key = scheme_key(name, item.schemes)

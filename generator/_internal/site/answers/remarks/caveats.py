@@ -14,6 +14,7 @@ from generator._internal.checks.arithmetic.continuity import Continuity, left_be
 from generator._internal.messages import N_, _, translate_again, translate_message, translate_term
 from generator._internal.model.book_kinds import OwnerKind, owner_kind
 from generator._internal.model.book_names import book_name
+from generator._internal.model.per_village import per_village
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, only_held_back, publishable
 from generator._internal.records.row_doubts import list_warnings
@@ -169,15 +170,18 @@ def entities_of(resources: Sequence[Resource]) -> set[str]:
     """Return the accounting entities that have rows: a ledger's owners, or the words that a schema lists."""
     entities: set[str] = set()
     for resource in resources:
-        schema = resource.table.schema
-        if name := schema.name_of("entity"):
-            column = schema.field_named(name)
-            cells = set(resource.table.values.get(name, ()))
-            if column.names_books and not resource.is_held_back:
-                entities |= cells - {None, column.default}
-            else:
-                entities |= cells.intersection(column.constraints.get("enum", ()))
+        if name := resource.table.schema.name_of("entity"):
+            entities |= _entities_in(resource, name)
     return entities
+
+
+@per_village
+def _entities_in(resource: Resource, name: str) -> frozenset[str]:
+    column = resource.table.schema.field_named(name)
+    cells = frozenset(resource.table.values.get(name, ()))
+    if column.names_books and not resource.is_held_back:
+        return cells - {None, column.default}
+    return cells.intersection(column.constraints.get("enum", ()))
 
 
 def _has_unnamed_owner(resource: Resource) -> bool:

@@ -39,7 +39,7 @@ from generator._internal.site.parts.html_tables import (
 )
 from generator._internal.site.parts.number_text import YUAN, has_bare_columns, ledger_figure, money_column
 from generator._internal.site.renderer import relative_link_function
-from generator._internal.site.templating.escaping import escape_html, needs_escaping
+from generator._internal.site.templating.escaping import escape_html, escaped_cells
 from generator._internal.site.village.payment_lists import names_with_working
 from generator._internal.site.village.period.receipt_list import (
     drawn_receipts,
@@ -178,8 +178,7 @@ def _money_cells(table: Table) -> dict[str, list[str]]:
         is_money = field.role in ("income", "expense", "balance") or (field.is_numeric and field.unit == YUAN)
         # A private column may be masked, and then holds text.
         if is_money and not field.privacy:
-            cells = money_column(table.column(field.name), field.unit)
-            columns[field.name] = list(map(escape_html, cells)) if needs_escaping("".join(cells)) else cells
+            columns[field.name] = escaped_cells(money_column(table.column(field.name), field.unit))
     return columns
 
 

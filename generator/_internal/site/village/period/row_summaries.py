@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cache
 
 from generator._internal.messages import _, translate_term
+from generator._internal.messages.translate import cached_per_language
 from generator._internal.model.item import Field
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
@@ -26,23 +26,30 @@ def figure_cells(table: Table, field: Field) -> list[str]:
     cells = format_column(field, table.column(field.name), table.texts.get(field.name, ()))
     measures = table.texts.get(table.schema.name_of("measure") or "") or [""] * len(table)
     is_entry = table.schema.rows.accounts is not None and field.role in ("income", "expense")
-
-    @cache  # most rows of a long list share their quantity with others
-    def drawn(cell: str, measure: str) -> str:
+    rows = list(zip(cells, measures, strict=False))
+    drawn = {}
+    for cell, measure in set(rows):
         unit = field.unit or (measure if field.type == "number" or field.role == "quantity" else "")
-        whole, _point, decimals = cell.partition(".")
-        decimals = decimals.rstrip("0")
-        cell = f"{whole}.{decimals.ljust(2 if unit == YUAN else 1, '0')}" if decimals else whole
-        sign = ""
-        if is_entry:
-            if not cell.strip("-0."):
-                return ""
-            sign = "+" if (field.role == "income") != cell.startswith("-") else "−"
-            cell = cell.lstrip("-")
-        per = f"/{translate_term(measure)}" if field.role == "standard" and field.unit and measure else ""
-        return cell and escape_html(f"{sign}{close_to_unit(cell, unit)}{per}")
+        per = measure if field.role == "standard" and field.unit else ""
+        drawn[cell, measure] = _figure_cell(cell, unit, per, field.role if is_entry else "")
+    return [drawn[row] for row in rows]
 
-    return list(map(drawn, cells, measures))
+
+# Most rows of a long list share their quantity with others, and keep it from one list to the next.
+@cached_per_language(4_096)
+def _figure_cell(cell: str, unit: str, measure: str, side: str) -> str:
+    """Return a formatted number as HTML. A rate has a ``measure``, and a ledger's entry has a ``side``."""
+    whole, _point, decimals = cell.partition(".")
+    decimals = decimals.rstrip("0")
+    cell = f"{whole}.{decimals.ljust(2 if unit == YUAN else 1, '0')}" if decimals else whole
+    sign = ""
+    if side:
+        if not cell.strip("-0."):
+            return ""
+        sign = "+" if (side == "income") != cell.startswith("-") else "−"
+        cell = cell.lstrip("-")
+    per = f"/{translate_term(measure)}" if measure else ""
+    return cell and escape_html(f"{sign}{close_to_unit(cell, unit)}{per}")
 
 
 def summary_cells(
