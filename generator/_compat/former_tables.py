@@ -21,9 +21,11 @@ from generator._internal.tables.answers import Answers
 from generator._internal.tables.cell_findings import FindingFactory
 from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.columns.map_columns import plan_columns
+from generator._internal.tables.heading.header_rows import TableBlock
 from generator._internal.tables.heading.split_tables import SheetTable
 from generator._internal.tables.layouts import ledger_order
 from generator._internal.tables.row_data import row_records
+from generator._internal.tables.row_data.record_parser import RecordParser
 from generator._internal.tables.rows import sheet_reader
 
 _NO_ANSWERS = Answers(is_record=False)
@@ -110,3 +112,10 @@ def read_list_table(
             group.given |= given
     records = list(list_records(item.parts[list_name], table, start, groups))
     return list_name, dict(sorted(dict(reversed(records)).items())), start
+
+
+def parse_record(
+    context: row_records.ReadContext, block: TableBlock, number: int, row: int, month: str
+) -> tuple[row_records.Record, str]:
+    """Return the record in ``row``, and the month that the next row inherits."""
+    return RecordParser(context, block, number).record(row, month)

@@ -82,7 +82,8 @@ def read_committed(
     time = TableTime(period, None, period.start.year if period else None)
     given = {str(line): Role.ENTRY for line in entries}
     reporter = FindingFactory(file, "", is_long_number, reader.hides_values)
-    unmerged = unmerged_rows(grid)
+    has_markers = any(marker in text for marker in MARKERS)
+    unmerged = unmerged_rows(grid) if has_markers else []
     book_titles = _book_titles(tables) if is_ledger(schema) and reader.reads_titled_books else ()
     readings = [
         read_table(
@@ -123,7 +124,7 @@ def read_committed(
     unit = readings[0].unit.name or unit_in_headings(readings[0].plan)
     swallowed = swallowing_lines(text, grid.separator)
     findings += (Finding.of("row-swallowed", Place(file, line)) for line in swallowed)
-    marked_lines = lines_with_inner_markers(grid) if any(marker in text for marker in MARKERS) else []
+    marked_lines = lines_with_inner_markers(grid) if has_markers else []
     markers = [Finding.of("row-unmerged", Place(file, line)) for line in marked_lines]
     saved = replace(
         saved,
@@ -233,19 +234,23 @@ def _check_claims(readings: Sequence[TableReading], records: Sequence[Record]) -
     reading = readings[0]
     schema = reading.schema
     balance = schema.ledger_columns.balance
-    if len(by_account(records)) == 1 and all(record.balance is None for record in records):
+    books = by_account(records).values()
+    if len(books) == 1 and all(record.balance is None for record in records):
         _enter_balance(records, claims, opening, schema)
-    copies = [replace(record, cells=dict(record.cells)) for record in records]
-    unknown = [rows for rows in by_account(copies).values() if not fill_balances(rows, schema, None)]
+    stated = [record.cells[balance] for record in records]
+    unknown = [rows for rows in books if not fill_balances(rows, schema, None)]
     for rows in unknown:
         fill_balances(rows, schema, Decimal(0))
-    ledger = LedgerClaims(copies, claims, schema, opening, {})
+    ledger = LedgerClaims(records, claims, schema, opening, {})
     for claim in claims:
         for finding in ledger.check(claim):
             if unknown and claim.role not in (None, Role.TOTAL):
                 reading.rows.findings.append(reading.reporter.finding("row-unread", claim.row, under=balance))
             else:
                 reading.rows.findings.append(finding)
+    # The computed balances served only to check the claims. The records keep what the file states.
+    for record, text in zip(records, stated, strict=True):
+        record.cells[balance] = text
     return not unknown and ledger.states_closing
 
 
@@ -281,9 +286,10 @@ def _columns(readings: Sequence[TableReading], records: Sequence[Record]) -> dic
     schema, grid = readings[0].schema, readings[0].grid
     mapped = {c.field.name: c.index for one in readings for block in one.plan.blocks for c in block.columns}
     for reading in readings:
-        by_place = {(r.row, r.block): r for r in reading.records}
-        for finding in reading.rows.findings:
-            if finding.is_unread and (cell := parse_cell_name(finding.cell)):
+        unread = [finding for finding in reading.rows.findings if finding.is_unread]
+        by_place = {(r.row, r.block): r for r in reading.records} if unread else {}
+        for finding in unread:
+            if cell := parse_cell_name(finding.cell):
                 block = next(n for n, b in enumerate(reading.plan.blocks) if cell[1] <= b.last)
                 if record := by_place.get((cell[0], block)):
                     row, column = cell

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import field
-from itertools import count
+from itertools import filterfalse
 
 from generator._internal.formats.cells.amounts import is_money
 from generator._internal.formats.cells.cell_parser import ParseOptions
-from generator._internal.formats.cells.header_names import digits_asked, serial_text
+from generator._internal.formats.cells.header_names import digits_asked, serial_text, serial_texts
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field, TableSchema
@@ -128,5 +128,5 @@ def _numbered(cells: list[str], counter: Field, period: Period | None) -> list[s
     taken = set(cells)
     year = period.start.year if period else 0
     first = 0 if not cells[0] and digits_asked(counter) and serial_text(counter, 1, year) in taken else 1
-    free = (text for number in count(first) if (text := serial_text(counter, number, year)) not in taken)
+    free = filterfalse(taken.__contains__, serial_texts(counter, first, year))
     return [cell or next(free) for cell in cells]

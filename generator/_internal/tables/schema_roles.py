@@ -31,6 +31,14 @@ def opening_words(schema: TableSchema) -> frozenset[str]:
     return frozenset(schema.rows.openings) or _OPENING
 
 
+def opening_categories(schema: TableSchema) -> frozenset[str]:
+    """Return the categories of a balance that is brought forward, as far as the schema lists them."""
+    category = schema.name_of("category")
+    if category is None:
+        return frozenset()
+    return opening_words(schema).intersection(schema.field_named(category).constraints.get("enum", ()))
+
+
 def ledger_sides(schema: TableSchema) -> tuple[str, str] | None:
     """Return the columns of income and expense of an item that keeps a running balance."""
     income = schema.name_of("income")

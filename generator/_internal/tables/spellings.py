@@ -17,7 +17,7 @@ from generator._internal.formats.cells.cell_parser import (
     read_cell,
 )
 from generator._internal.formats.cells.damaged_text import CELL_LIMIT, holds_numbers
-from generator._internal.formats.cells.date_parser import UNORDERED_DAY, read_day, read_month
+from generator._internal.formats.cells.date_parser import UNORDERED_DAY, plain_day, read_day, read_month
 from generator._internal.formats.cells.grid import text_cell
 from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.model.item import Field
@@ -44,19 +44,26 @@ def spell(text: str, field: Field, options: ParseOptions, factor: Decimal | None
     if field.is_numeric:
         return _number(text, field, options, factor)
     if field.type == "date":
-        answer = read_cell(text_cell(text), field, ParseOptions())
-        return (
-            CellProblem("date-ambiguous")
-            if not isinstance(answer, str) and UNORDERED_DAY.fullmatch(text)
-            else answer
-        )
+        return _day(text, field)
     return _word(text, field) if len(text) <= CELL_LIMIT else text
+
+
+def _day(text: str, field: Field) -> Answer:
+    if plain_day(text):
+        return text
+    answer = read_cell(text_cell(text), field, ParseOptions())
+    if not isinstance(answer, str) and UNORDERED_DAY.fullmatch(text):
+        return CellProblem("date-ambiguous")
+    return answer
 
 
 def _number(text: str, field: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
     is_scaled = is_money(field) and (factor or options.factor) != 1
+    is_plain = not is_scaled and number_form(field).fullmatch(text)
+    if is_plain and not options.has_semicolons:
+        return text
     is_doubtful = THOUSAND_OR_FRACTION.fullmatch(text) is not None
-    if not is_scaled and number_form(field).fullmatch(text) and not (is_doubtful and options.has_semicolons):
+    if is_plain and not is_doubtful:
         return text
     if exact := long_decimal(text, field):
         return exact

@@ -17,6 +17,7 @@ STOPS = ".。"
 _FULL = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月([0-9]{1,2})[日号]?|([./-])([0-9]{1,2})\4([0-9]{1,2}))")
 # Two or three small numbers, in whatever order: 03/04/2026, 9.3.
 UNORDERED_DAY = lazy_regex(r"([0-9]{1,2})[./-]([0-9]{1,2})(?:[./-]([0-9]{4}|[0-9]{2}))?")
+_PLAIN = lazy_regex("[12][0-9]{3}-[0-9]{2}-[0-9]{2}")
 _PACKED = lazy_regex(r"([12][0-9]{3})([01][0-9])([0-3][0-9])")
 _WITHOUT_YEAR = lazy_regex(r"([0-9]{1,2})月([0-9]{1,2})[日号]")
 # A weekday and a time may follow a date, in this order. A gap is required, since 2026/10/200:00
@@ -64,6 +65,16 @@ _LAST = date(2099, 12, 31)
 
 class YearMissingError(ValueError):
     """A date has day and month, and the sheet's title states no year."""
+
+
+def plain_day(text: str) -> date | None:
+    """Return the date of a text in the canonical form, 2026-03-05; None for any other text."""
+    if not _PLAIN.fullmatch(text):
+        return None
+    try:
+        return date.fromisoformat(text)
+    except ValueError:
+        return None
 
 
 @lru_cache(maxsize=1024)

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
+from functools import lru_cache
 
 from generator._internal.formats.cells.look_alikes import without_look_alikes
 from generator._internal.formats.cells.number_format import ShownNumber, hides_year, shown_number, shown_text
@@ -274,6 +275,7 @@ def _is_decimal(text: str) -> bool:
     return text.isascii() and text.replace(".", "", 1).isdigit()
 
 
+@lru_cache(maxsize=1024)
 def day_cell(day: date) -> Cell:
     """Return the cell of a date."""
     return Cell(Kind.DAY, day.isoformat(), day=day)

@@ -6,9 +6,10 @@ A "side" is income or expense. The role ``lead`` marks the column that names a r
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
+from itertools import count
 
 from generator._internal.config.catalogue.forbidden_columns import personal_heading
 from generator._internal.formats.cells.compounds import fields_meant, keys_of
@@ -28,6 +29,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 SERIAL = ("序号", "编号", "序", "顺序号", "NO.", "No.", "NO", "No", "行次")
 PARTY_COLUMNS = ("对方", "经办人", "审批人")
 VILLAGE = ("村", "村名", "行政村", "所属村", "村(社区)", "村社区", "村(居)", "村别", "村(社区)名称")
+_FIGURE_CHARACTERS = "0123456789.-"
 _IDENTIFIERS = ("citizen-id", "account", "phone")
 # What a mapping calls a ledger's only amount, if the sheet shows the direction of each entry.
 SINGLE_AMOUNT = "金额"
@@ -58,10 +60,8 @@ _NEUTRAL = lazy_regex(
 )
 # Values of a column 收支类型. A bank's 借贷标志 takes the bank's view, so 贷 is income.
 _SIDE_MARKS = {"收": "income", "贷": "income", "支": "expense", "付": "expense", "借": "expense"}
-_SIDES: Mapping[str, re.Pattern[str]] = {
-    "income": lazy_regex("收入|进账|收款|来源|捐赠"),
-    "expense": lazy_regex("支出|开支|付款|支付|花费|花销|用途|报销"),
-}
+_INCOME_WORD = lazy_regex("收入|进账|收款|来源|捐赠")
+_EXPENSE_WORD = lazy_regex("支出|开支|付款|支付|花费|花销|用途|报销")
 # Ledger headings, composed of a few common words: 进账金额, 滚存余额, 登记日期.
 _MONTHLY = "(?:本[月期日次年季]|当[月期日])?"
 _AMOUNT_SUFFIX = "(?:金额|数额|款额|数目|数|额|款)?"
@@ -167,15 +167,6 @@ class Vocabulary:
 
     def field_of(self, upper: str, lower: str) -> Field | None:
         """Return the column that a heading of two rows (``upper`` may be "") means, or None."""
-        # Cached, because every row of a sheet is tested for being a repeated heading.
-        return self._cached_find(upper, lower)
-
-    @cached_property
-    def _cached_find(self) -> Callable[[str, str], Field | None]:
-        # Bounded, because one vocabulary sees the cells of every village that its process builds.
-        return lru_cache(maxsize=1024)(self._find)
-
-    def _find(self, upper: str, lower: str) -> Field | None:
         found = self.field_called(upper + lower)
         if found is not None or not upper:
             return found
@@ -261,21 +252,32 @@ class Vocabulary:
 
     def field_called(self, label: str) -> Field | None:
         """Return the column that a heading of one row means, or None."""
+        return self._cached_find(label) if self.may_name_field(label) else None
+
+    def may_name_field(self, text: str) -> bool:
+        """Return False for an empty cell, a date or an amount, as most of the cells that are tried are."""
+        if not text:
+            return False
+        return bool(text.strip(_FIGURE_CHARACTERS)) or not text[0].isdigit() or self._has_numeric_names
+
+    @cached_property
+    def _cached_find(self) -> Callable[[str], Field | None]:
+        # Bounded, because one vocabulary sees the cells of every village that its process builds.
+        return lru_cache(maxsize=1024)(self._find)
+
+    def _find(self, label: str) -> Field | None:
         whole = normalise_label(label) if len(label) <= CELL_LIMIT else ""
-        if not whole:
+        if not self.may_name_field(whole):
             return None
         if whole in self._confirmed:
             name = self._confirmed[whole]
             return next((column for column in self.schema.fields if column.name == name), None)
-        # Every cell is tested for being a repeated heading, and most cells are dates and amounts.
-        if whole[0].isdigit() and not whole.strip("0123456789.-") and not self._has_numeric_names:
-            return None
         return self._field_spelt(label) or field_in_english(whole, self.schema)
 
     @cached_property
     def _has_numeric_names(self) -> bool:
         """Return whether a number, such as a year, could be a column's heading."""
-        return any(name[:1].isdigit() for name in self._names)
+        return any(name[:1].isdigit() for name in (*self._names, *self._confirmed))
 
     def _field_spelt(self, label: str) -> Field | None:
         """Return the column that a heading means by the schema's names, aliases and glossary, or None."""
@@ -343,8 +345,9 @@ def is_unshown_heading(label: str) -> bool:
 def side_in(text: str) -> str:
     """Return "income" or "expense" when a text mentions exactly one of them, else ""."""
     words = normalise_label(text)
-    found = [side for side, pattern in _SIDES.items() if pattern.search(words)]
-    return found[0] if len(found) == 1 else ""
+    if _EXPENSE_WORD.search(words):
+        return "" if _INCOME_WORD.search(words) else "expense"
+    return "income" if _INCOME_WORD.search(words) else ""
 
 
 def side_marked(text: str) -> str:
@@ -361,11 +364,18 @@ def is_serial(column: Field) -> bool:
 
 def serial_text(column: Field, number: int, year: int) -> str:
     """Return the running number ``number`` of ``year`` as a column writes it: 001, K01, 2026-01."""
+    return next(serial_texts(column, number, year))
+
+
+def serial_texts(column: Field, first: int, year: int) -> Iterator[str]:
+    """Return the ``serial_text`` of every number from ``first`` on."""
     code = _CODE.fullmatch(column.example)
     digits = digits_asked(column)
-    if digits or code is None:
-        return str(number).zfill(digits)
-    return f"{code[1] or ''}{f'{year}-' if code[2] else ''}{str(number).zfill(len(code[3]))}"
+    prefix = ""
+    if code and not digits:
+        prefix = f"{code[1] or ''}{f'{year}-' if code[2] else ''}"
+        digits = len(code[3])
+    return (prefix + str(number).zfill(digits) for number in count(first))
 
 
 def digits_asked(column: Field) -> int:

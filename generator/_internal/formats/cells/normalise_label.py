@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from collections.abc import Mapping
 from functools import lru_cache
 
 from generator._internal.formats.cells.damaged_text import without_unseen
 from generator._internal.model.english_names import choice_in_english, unit_in_english
+from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -53,15 +55,45 @@ def without_brackets(text: str) -> tuple[str, tuple[str, ...]]:
     return _BRACKET.sub("", text), tuple(_BRACKET.findall(text))
 
 
+@frozen
+class WordList:
+    """The words that a field lists, by their normalised and by their other spellings."""
+
+    words: tuple[str, ...]
+    by_label: Mapping[str, str]
+    by_spelling: Mapping[str, str]
+    # In an open list, an English word stays as it was written, because words.csv may map it.
+    is_open: bool
+    is_of_units: bool
+
+    def find(self, text: str) -> str:
+        """Return the word that ``text`` is, or is another spelling of; else ""."""
+        if text in self.words:
+            return text
+        if word := self.by_label.get(normalise_label(text)) or self.by_spelling.get(folded(text)):
+            return word
+        if self.is_open or not text.isascii():
+            return ""
+        in_english = unit_in_english if self.is_of_units else choice_in_english
+        return in_english(text, self.words)
+
+
+def word_list(field: Field) -> WordList:
+    """Return the words that a field lists."""
+    words = tuple(field.constraints.get("enum", ()))
+    return _word_list(words, field.spellings, is_open=bool(field.words), is_of_units=field.role == "measure")
+
+
+@lru_cache(maxsize=256)
+def _word_list(
+    words: tuple[str, ...], spellings: tuple[tuple[str, str], ...], *, is_open: bool, is_of_units: bool
+) -> WordList:
+    # In reverse, so that the first of two words with one spelling is kept.
+    by_label = {normalise_label(word): word for word in reversed(words)}
+    by_spelling = {folded(spelling): word for spelling, word in reversed(spellings)}
+    return WordList(words, by_label, by_spelling, is_open, is_of_units)
+
+
 def listed_word(text: str, field: Field) -> str:
     """Return the word of a field's list that ``text`` is, or is another spelling of; else ""."""
-    allowed = field.constraints.get("enum", ())
-    if text in allowed:
-        return text
-    label = normalise_label(text)
-    own = (word for word in allowed if normalise_label(word) == label)
-    respelt = (word for spelling, word in field.spellings if folded(spelling) == folded(text))
-    # In an open list, an English word stays as it was written, because words.csv may map it.
-    closed_choices = () if field.words else allowed
-    in_english = unit_in_english if field.role == "measure" else choice_in_english
-    return next(own, "") or next(respelt, "") or in_english(text, closed_choices)
+    return text if text in field.constraints.get("enum", ()) else word_list(field).find(text)

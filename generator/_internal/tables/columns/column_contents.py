@@ -15,7 +15,13 @@ from generator._internal.model.cached_property import cached_property
 from generator._internal.model.rounded_payments import payment_step, rounded
 from generator._internal.tables.heading.footers import is_footer
 from generator._internal.tables.heading.header_rows import HeadingLabel, MappedColumn
-from generator._internal.tables.heading.row_kinds import RowKind, closing_word, role_of, total_word
+from generator._internal.tables.heading.row_kinds import (
+    RowKind,
+    closing_word,
+    is_ordinary_row,
+    role_of,
+    total_word,
+)
 
 # The numbers in a column, by row. A missing row counts as zero.
 Figures = Mapping[int, Decimal]
@@ -43,7 +49,8 @@ class ColumnCells:
         return [
             row
             for row, cells in rows
-            if role_of(cells, len(cells), ()) is RowKind.RECORD and not closing_word(cells)
+            if is_ordinary_row(cells)
+            or (role_of(cells, len(cells), ()) is RowKind.RECORD and not closing_word(cells))
         ]
 
     def texts(self, label: HeadingLabel) -> Mapping[int, str]:

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
-from functools import partial
 
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.grid import Cell, Grid, Kind
@@ -160,10 +159,15 @@ def best_heading(
     # A two-row heading wins only where it matches more fields than a single row.
     for depth in (1, 2):
         for row in range(min(len(grid.rows), within)):
-            if best and row != best.row and best_score >= len(grid.rows[row]):
-                # The best header so far matches every column, so this row cannot beat it.
+            if (
+                best
+                and row != best.row
+                and not _may_beat(best_score, grid.rows[row : row + depth], vocabulary)
+            ):
                 continue
             heading = heading_at(grid, row, depth)
+            if best and best_score >= grid.width and not _is_deeper(grid, heading, best):
+                continue
             score = _score(heading, vocabulary)
             # Accept a merged two-row header even if it scores one less. With "contract term" above "from" and
             # "to", the second row must not be read as data.
@@ -179,6 +183,22 @@ def best_heading(
             if score > best_score or (contains_best and score >= max(best_score - bool(grid.merges), 1)):
                 best, best_score = heading, score
     return (best, best_score) if best_score >= _MIN_MATCHES else (None, 0)
+
+
+def _may_beat(score: int, rows: Sequence[Sequence[Cell]], vocabulary: Vocabulary) -> bool:
+    """Return whether ``rows`` have more than ``score`` columns that could be headings.
+
+    A column that holds only dates or amounts cannot be one, and so most rows of data need not be scored.
+    """
+    columns = len(rows[0])
+    if columns <= score:
+        return False
+    for top, bottom in zip(rows[0], rows[-1], strict=True):
+        # An empty cell in an upper row may take the heading on its left.
+        is_filled = bool(top.text) or len(rows) == 1
+        if is_filled and not (vocabulary.may_name_field(top.text) or vocabulary.may_name_field(bottom.text)):
+            columns -= 1
+    return columns > score
 
 
 def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
@@ -372,10 +392,15 @@ def _repeated_heading(
 
 
 def _may_repeat(cells: Sequence[Cell], first: Heading, vocabulary: Vocabulary) -> bool:
-    """Return whether a row names a field or has the first heading's text. This rules out most data rows."""
-    start = first.labels[0].lower
-    texts = [cell.text for cell in cells if cell.text]
-    return start in texts or any(map(partial(vocabulary.field_of, ""), texts))
+    """Return whether a row has the first heading's text, or several words of which one names a field.
+
+    This rules out most data rows.
+    """
+    texts = [cell.text for cell in cells]
+    if first.labels[0].lower in texts:
+        return True
+    words = list(filter(vocabulary.may_name_field, texts))
+    return len(words) >= _MIN_MATCHES and any(map(vocabulary.field_called, words))
 
 
 def split_blocks(

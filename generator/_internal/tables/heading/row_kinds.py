@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import unicodedata
 from collections.abc import Collection, Iterable, Sequence
 from enum import StrEnum
 from functools import lru_cache
@@ -74,6 +75,22 @@ _NOTHING_TO_REPORT = lazy_regex(
 # 冲 (offset) or 退 (return) alone is not enough: both occur in words such as 冲洗 (rinse) and 退役 (veteran).
 _REVERSAL = lazy_regex("冲[销减回正账帐红转抵多]|红[字冲]|[多错误重]记|记[错重多]")
 _END_MARK = lazy_regex("(?:本页)?以下(?:[为為均]?空白?|[无無](?:[内內]容|正文|记录|数据)?)|nothingfollows")
+# Every total, balance, footer and end mark that the patterns above find in a row's later cells has one of
+# these. They are single characters, because a form may space its words out.
+_SUMMARY_TRACE = lazy_regex("[计页余存下次:]|(?i:ollows)")
+_MOST_CAPTION_CELLS = 2
+
+
+def is_ordinary_row(cells: Sequence[Cell]) -> bool:
+    """Return whether a row is plainly a record: it starts with a date or a number, and has no summary's word.
+
+    This is a cheap test that most records pass. A row that fails it may be a record too.
+    """
+    texts = [cell.text for cell in cells if not cell.is_blank]
+    if len(texts) <= _MOST_CAPTION_CELLS or not "0" <= texts[0][:1] <= "9":
+        return False
+    words = unicodedata.normalize("NFKC", "".join(texts))
+    return not _SUMMARY_TRACE.search(words) and not words.isdigit()
 
 
 def is_end_mark(texts: Iterable[str]) -> bool:
@@ -201,7 +218,7 @@ def caption_side(row: Sequence[Cell]) -> str:
     filled = [cell for cell in row if not cell.is_blank]
     if len(filled) > 1 and _NUMERAL.fullmatch(normalise_label(filled[0].text)):
         del filled[0]
-    if not filled or len(filled) > 2 or filled[0].kind is not Kind.TEXT:
+    if not filled or len(filled) > _MOST_CAPTION_CELLS or filled[0].kind is not Kind.TEXT:
         return ""
     words = normalise_label(filled[0].text)
     is_caption = _INCOME_OR_EXPENSE_CAPTION.fullmatch(words) or (

@@ -32,10 +32,13 @@ def read_account_titles(reading: TableReading) -> None:
     if field is None:
         return
     columns = [_account_columns(reading, block, field) for block in reading.plan.blocks]
+    has_accounts_beside = any(columns) or bool(reading.plan.other_accounts)
     headings = " ".join(plain_heading(label.text) for label in reading.table.heading.labels)
     among_accounts = is_account_column(headings, (record.cells[field.name] for record in reading.records))
     reading.rows.records = [
         _with_account(record, reading, columns[record.block], field, among_accounts=among_accounts)
+        if has_accounts_beside or record.cells[field.name]
+        else record
         for record in reading.records
     ]
 

@@ -25,8 +25,13 @@ def ask_for_months(reading: TableReading) -> Iterator[CellFinding]:
     if not is_ledger(reading.schema):
         return
     columns = [one for block in reading.plan.blocks for one in block.columns if one.field.role == "date"]
-    places = [(row, column.index) for row in reading.table.rows for column in columns]
-    bare = [(row, at) for row, at in places if _BARE_DAY.fullmatch(reading.filled.rows[row][at].text.strip())]
+    rows = reading.filled.rows
+    bare = [
+        (row, column.index)
+        for row in reading.table.rows
+        for column in columns
+        if _BARE_DAY.fullmatch(rows[row][column.index].text.strip())
+    ]
     # A single day without its month is a typo, which is reported at its cell.
     if len(bare) <= 1:
         return

@@ -18,6 +18,8 @@ _DIGITS = lazy_regex(r"_*(?:¥_*)?(-?)([0-9]+)([0-9]{2}|__)")
 
 def with_joined_digits(grid: Grid) -> Grid:
     """Return ``grid`` with each one-digit-per-column amount joined into the first of its columns."""
+    if "分" not in {cell.text.strip() for row in grid.rows for cell in row}:
+        return grid
     changed: dict[tuple[int, int], Cell] = {}
     spans: list[range] = []
     for number, row in enumerate(grid.rows):

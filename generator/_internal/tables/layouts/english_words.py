@@ -54,7 +54,8 @@ def restore_own_words(reading: TableReading, written: Grid, labels: Mapping[tupl
     """Restore the original English text wherever a translated cell ended up as free text in a record."""
     if not labels:
         return
-    for record in reading.records:
+    translated_rows = {row for row, _column in labels}
+    for record in (record for record in reading.records if record.row in translated_rows):
         for column in reading.plan.blocks[record.block].columns:
             label = labels.get((record.row, column.index))
             field = column.field

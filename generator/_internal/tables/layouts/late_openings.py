@@ -17,7 +17,8 @@ def late_openings(rows: TableRows, schema: TableSchema, reporter: FindingFactory
     Any other balance of the book settles that by arithmetic, so the clerk is not asked then.
     """
     day = schema.name_of("date") or ""
-    for opening in (record for record in rows.records if record.is_opening):
+    first_day = min(filter(None, (record.cells[day] for record in rows.records)), default="")
+    for opening in (one for one in rows.records if one.is_opening and one.cells[day] > first_day):
         earlier = [one for one in rows.records if "" < one.cells[day] < opening.cells[day]]
         earlier = [one for one in earlier if _is_of_book(one, opening, schema)]
         if opening.cells[day].endswith("-01"):

@@ -98,6 +98,8 @@ def _clear_unordered_numbers(records: list[Record], serial: str) -> None:
 
 def _parts_months(opening: Record, records: list[Record], day: str) -> bool:
     """Return whether a balance is brought forward between two months of one ledger."""
+    if records[0] is opening:
+        return False
     at = records.index(opening)
     above, below = ({one.cells[day][:7] for one in part} - {""} for part in (records[:at], records[at + 1 :]))
     return bool(above and below) and max(above) < min(below)

@@ -89,6 +89,8 @@ def _interpret_signs(
     grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn, *, may_guess: bool
 ) -> tuple[str, list[int]]:
     """Decide what the minus signs in an expense column mean. Return a finding code and the rows to flip."""
+    if not any(_may_be_negative(grid.rows[row][column.index]) for row in rows):
+        return "", []
     paying = _payment_rows(grid, rows, block)
     amounts = {row: amount for row in paying if (amount := figure_of(grid.rows[row][column.index]))}
     negative = [row for row, amount in amounts.items() if amount < 0]
@@ -114,6 +116,10 @@ def _interpret_signs(
     if not signs and reversals.intersection(negative):
         return "sheet-minus-open", []
     return "sheet-minus-dropped", [*entries, *(row for row in negative if total_word(cells[row]))]
+
+
+def _may_be_negative(cell: Cell) -> bool:
+    return cell.number is not None or bool((cell.exact or cell.text).strip("0123456789."))
 
 
 def _payment_rows(grid: Grid, rows: Sequence[int], block: TableBlock) -> Iterator[int]:
@@ -151,6 +157,8 @@ def deficits(grid: Grid, rows: Sequence[int], block: TableBlock, texts: Sequence
     """
     positions = {column.field.role: column.index for column in block.columns}
     if not {"income", "expense", "balance"} <= positions.keys():
+        return []
+    if not any(_CREDIT in cell.text for row in rows for cell in grid.rows[row]):
         return []
     figures = ((row, figure_of(grid.rows[row][positions["balance"]])) for row in rows)
     balances = {row: figure for row, figure in figures if figure is not None}

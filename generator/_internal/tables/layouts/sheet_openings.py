@@ -16,6 +16,8 @@ def put_sheet_openings_first(records: list[Record], schema: TableSchema, *, is_s
     """Move such openings to the top of ``records``, and date them before the earliest entry, in place."""
     day = schema.name_of("date") or ""
     openings = [record for record in records if record.is_opening]
+    if not openings or _is_in_place(openings, records, day):
+        return
     days = [record.cells[day] for record in records if not record.is_opening and record.cells[day]]
     if not days or schema.rows.period_kind != "month":
         return
@@ -37,6 +39,11 @@ def put_sheet_openings_first(records: list[Record], schema: TableSchema, *, is_s
             opening.inferred.add(day)
     moved = set(map(id, of_sheet))
     records.sort(key=lambda record: id(record) not in moved)
+
+
+def _is_in_place(openings: Sequence[Record], records: Sequence[Record], day: str) -> bool:
+    """Return whether the only opening is already at the top, and dated the first of a month."""
+    return len(openings) == 1 and records[0] is openings[0] and openings[0].cells[day].endswith("-01")
 
 
 def _is_outside_lists(opening: Record, records: Sequence[Record], *, is_split_by_side: bool) -> bool:

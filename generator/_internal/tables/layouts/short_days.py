@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
 
-from generator._internal.formats.cells.date_parser import MONTHS, STOPS, UNORDERED_DAY, read_day
+from generator._internal.formats.cells.date_parser import MONTHS, STOPS, UNORDERED_DAY, plain_day, read_day
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, day_cell
 from generator._internal.formats.cells.header_names import DAY_FIRST, MONTH_FIRST
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -167,13 +167,24 @@ def whole_days(
     for column in (column for block in blocks for column in block.columns if column.field.role == "date"):
         index = column.index
         cells = [grid.rows[row][index] for row in rows]
-        has_zeros = any(cell.kind is Kind.TEXT and _TRAILING_ZERO_DAY.fullmatch(cell.text) for cell in cells)
-        options = [dict(_candidate_days(cell, span, has_zeros=has_zeros)) for cell in cells]
+        options = _candidates_by_row(cells, span)
         for row, day, option in zip(rows, _choose_days([*map(list, options)], span), options, strict=True):
             if day is not None and grid.rows[row][index].day is None:
                 yield row, column, day, option[day]
             elif day is None and span[0] in option and len(blocks) == 1 and _is_opening(grid.rows[row]):
                 yield row, column, span[0], ""
+
+
+def _candidates_by_row(cells: Sequence[Cell], span: tuple[date, date]) -> list[Mapping[date, str]]:
+    """Return the ``_candidate_days`` of each cell of a column."""
+    texts = {cell.text: cell for cell in cells if cell.kind is Kind.TEXT}
+    has_zeros = any(map(_TRAILING_ZERO_DAY.fullmatch, texts))
+
+    def candidates(cell: Cell) -> Mapping[date, str]:
+        return dict(_candidate_days(cell, span, has_zeros=has_zeros))
+
+    by_text = {text: candidates(cell) for text, cell in texts.items()}
+    return [by_text[cell.text] if cell.kind is Kind.TEXT else candidates(cell) for cell in cells]
 
 
 def _is_summary(cells: Sequence[Cell]) -> bool:
@@ -189,8 +200,8 @@ def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> 
 
     ``has_zeros`` means that the column contains a text such as 10.20, so its texts keep trailing zeros.
     """
-    if cell.day is not None:
-        yield cell.day, ""
+    if whole := cell.day or (cell.kind is Kind.TEXT and plain_day(cell.text)):
+        yield whole, ""
         return
     text = normalise_label(cell.text).rstrip(STOPS)
     if cell.kind not in (Kind.TEXT, Kind.NUMBER) or not text:
@@ -232,6 +243,8 @@ def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> 
 def _choose_days(options: Sequence[Sequence[date]], span: tuple[date, date]) -> list[date | None]:
     """Choose each row's date from its candidates, using the rows' date order. None means undecided."""
     certain = [candidates[0] for candidates in options if len(candidates) == 1]
+    if len(certain) == len(options):
+        return [*certain]
     if certain != sorted(certain):
         return [candidates[0] if len(candidates) == 1 else None for candidates in options]
     remaining = [list(candidates) for candidates in options]

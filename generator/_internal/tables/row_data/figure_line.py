@@ -109,3 +109,8 @@ class TableFacts:
     has_waived_cells: bool = False
     # Whether each row is a payment to a person or under a scheme. Such a row may have any name and any size.
     is_of_payments: bool = False
+
+    @property
+    def known_openings(self) -> tuple[Decimal, ...]:
+        """Return the opening balance from a title or note, or else the previous closing balances."""
+        return self.closings if self.opening is None else (self.opening,)

@@ -58,6 +58,11 @@ class RowAnswers:
     proved_entries: frozenset[int] = frozenset()
 
     @property
+    def is_empty(self) -> bool:
+        """Return whether no row can have an answer."""
+        return not self.given and self.remembered is None and not self.proved_entries
+
+    @property
     def rows(self) -> set[int]:
         """Return the rows, from 0, that this import has an answer about."""
         return {int(cell.lstrip(ascii_letters)) - 1 for cell in self.given}

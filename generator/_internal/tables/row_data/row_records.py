@@ -1,4 +1,4 @@
-"""Turns one row of a sheet into a record, with a finding at every cell that cannot be read.
+"""The records of a table, and the state that its rows share while they are read.
 
 A block is one of several side-by-side tables, an entry a data row, a side income or expense. An opening is
 the row with the balance brought forward; the role ``lead`` is a row's main text.
@@ -6,19 +6,17 @@ the row with the balance brought forward; the role ``lead`` is a row's main text
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Container, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from decimal import Decimal
 from typing import Any
 
 from generator._internal.formats.cells.amounts import written
-from generator._internal.formats.cells.cell_parser import Answer, CellProblem, ParseOptions, read_cell
-from generator._internal.formats.cells.grid import BLANK, Cell, Grid, parse_cell_name, text_cell
-from generator._internal.formats.cells.header_names import side_marked
+from generator._internal.formats.cells.cell_parser import Answer, CellProblem, ParseOptions
+from generator._internal.formats.cells.grid import Cell, Grid, parse_cell_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.formats.cells.units import measure_in
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import NO_LEDGER_COLUMNS, Field, LedgerColumns, TableSchema
@@ -27,18 +25,14 @@ from generator._internal.model.table import WrittenAccount
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells, SkippedKind
 from generator._internal.tables.heading.footers import Footer
 from generator._internal.tables.heading.header_rows import (
-    BY_CAPTION,
-    BY_SIGN,
     MappedColumn,
     TableBlock,
 )
 from generator._internal.tables.row_data.claim import Claim
-from generator._internal.tables.row_data.contract_terms import part_of_term
-from generator._internal.tables.schema_roles import opening_words
-from generator._internal.tables.spellings import spell
+from generator._internal.tables.schema_roles import opening_categories, opening_words
 
 
-@frozen
+@dataclass(slots=True)
 class Record:
     """One record: its cells by column, its row in the sheet, and its village if the row names one.
 
@@ -93,7 +87,7 @@ class Record:
     @property
     def book(self) -> tuple[str, ...]:
         """Return the cells that name the row's book."""
-        return tuple(self.cells[name] for name in self.ledger_columns.book)
+        return tuple(map(self.cells.__getitem__, self.ledger_columns.book))
 
     @property
     def category(self) -> str:
@@ -113,7 +107,8 @@ class Record:
     @property
     def net_amount(self) -> Decimal:
         """Return the row's money in minus its money out."""
-        return self.income - self.expense
+        cells, columns = self.cells, self.ledger_columns
+        return Decimal(cells.get(columns.income) or 0) - Decimal(cells.get(columns.expense) or 0)
 
     @property
     def balance(self) -> Decimal | None:
@@ -225,101 +220,13 @@ class ReadContext:
         self.reading.skipped.append(entry)
 
 
-def parse_record(
-    context: ReadContext, block: TableBlock, number: int, row: int, month: str
-) -> tuple[Record, str]:
-    """Return the record in ``row``, and the month that the next row inherits."""
-    cells: dict[str, str] = {column.name: "" for column in context.schema.fields}
-    for column in block.columns:
-        cell = _cell_at(context, row, column) if context.filled else context.grid.rows[row][column.index]
-        if cell is BLANK and context.is_record:
-            continue
-        if cell.is_blank and cells[column.field.name]:
-            # Two columns may share a field, such as "income item" and "expense item". Keep the one that is
-            # filled.
-            continue
-        cells[column.field.name] = _parse_cell(context, cell, column, row)
-    if block.split_date is not None:
-        cells[block.split_date.field.name], month = _date_of(context, block, row, month)
-    if block.sides is not None:
-        _put_on_side(context, block, cells, row)
-    if context.constants:
-        on_sheet = {column.field.name for column in block.columns if column.index not in context.added}
-        for name, value in context.constants.items():
-            if cells.get(name) == "" and name not in on_sheet:
-                cells[name] = value
-    _compare_measure(context, block, cells, row)
-    village = ""
-    if block.village_column is not None:
-        position = context.filled.get((row, block.village_column), (row, block.village_column))
-        village = context.grid.rows[position[0]][position[1]].text
-    added = {c.index: c.field.name for c in block.columns if c.index in context.added}
-    reporter = context.reporter
-    columns = context.schema.ledger_columns
-    record = Record(cells, row, number, village, reporter.file, reporter.sheet, added, ledger_columns=columns)
-    return record, month
-
-
-def _put_on_side(context: ReadContext, block: TableBlock, cells: dict[str, str], row: int) -> None:
-    """Move an amount that was read as income to expense, where its row or its sign says so."""
-    income, expense = (str(context.schema.name_of(role)) for role in ("income", "expense"))
-    if not cells[income]:
-        return
-    if block.sides == BY_CAPTION:
-        side = context.captions[-1] if context.captions else ""
-        if side == "expense":
-            cells[expense] = cells[income]
-            cells[income] = ""
-        elif not side:
-            column = next(mapped for mapped in block.columns if mapped.field.name == income)
-            cells[income] = odd_cell(context, CellProblem("cell-required"), row, column)
-        return
-    if block.sides == BY_SIGN:
-        if Decimal(cells[income]) < 0:
-            cells[expense] = cells[income].removeprefix("-")
-            cells[income] = ""
-        return
-    assert block.sides is not None
-    text = context.grid.rows[row][block.sides].text
-    side = side_marked(text)
-    if side == "expense":
-        cells[expense] = cells[income]
-        cells[income] = ""
-    elif not side:
-        column = MappedColumn(block.sides, expense, context.schema.field_named(expense))
-        message_args = {"allowed": _("Income, expenses")}
-        cells[income] = odd_cell(context, CellProblem("cell-enum", text, message_args), row, column)
-
-
-def _compare_measure(context: ReadContext, block: TableBlock, cells: dict[str, str], row: int) -> None:
-    """Take the unit written beside a quantity; report a unit that contradicts the row's unit column."""
-    quantity = context.schema.name_of("quantity")
-    if quantity is None:
-        return
-    measure = context.schema.name_of("measure")
-    column = block.column_of(quantity)
-    if column is None or measure is None or (context.is_record and not cells[measure]):
-        return
-    text = context.grid.rows[row][column.index].text
-    unit = measure_in(text)
-    allowed = context.schema.field_named(measure).constraints.get("enum", ())
-    if block.column_of(measure) is None and unit in allowed:
-        cells[measure] = unit
-    if unit and unit != cells[measure]:
-        message_args = {"unit": unit, "expected": cells[measure] or _(", ").join(allowed)}
-        cells[column.field.name] = odd_cell(
-            context, CellProblem("sheet-cell-unit", text, message_args), row, column
-        )
-
-
-def opening_category(context: ReadContext, cells: Mapping[str, str], label: str) -> str:
-    """Return the opening-balance category that a row's category or label names, or "" for other rows."""
-    kind = context.schema.name_of("category")
-    if kind is None:
-        return ""
-    named = (cells[kind], label, context.options.spellings.get((kind, label), ""))
-    allowed = context.schema.field_named(kind).constraints.get("enum", ())
-    return next((word for word in named if word in allowed and word in opening_words(context.schema)), "")
+def opening_category(context: ReadContext, category: str, label: str, openings: Container[str]) -> str:
+    """Return the one of the categories ``openings`` that a row's category or label names, or ""."""
+    respelt = context.options.spellings.get((context.schema.ledger_columns.category, label), "")
+    for word in (category, label, respelt):
+        if word in openings:
+            return word
+    return ""
 
 
 def opening_record(
@@ -345,7 +252,8 @@ def opening_record(
     first_day = context.options.first_day
     if kind is not None and cells[kind] not in opening_words(context.schema):
         allowed = _allowed_opening_words(schema, kind)
-        cells[kind] = opening_category(context, cells, label) or next(iter(allowed), cells[kind])
+        named = opening_category(context, cells[kind], label, opening_categories(schema))
+        cells[kind] = named or next(iter(allowed), cells[kind])
         filled.append(kind)
     if day is not None and day not in problem_columns and not cells[day] and first_day is not None:
         cells[day] = first_day.isoformat()
@@ -392,41 +300,6 @@ def _is_irrelevant(context: ReadContext, problem: CellFinding, label: str, kind:
     return text == label or problem.finding.place.column == kind or is_side
 
 
-def _cell_at(context: ReadContext, row: int, column: MappedColumn) -> Cell:
-    """Return a row's cell in ``column``. A vertically merged cell repeats in each row that it covers.
-
-    A number must count only once, so its further rows get an empty cell and a finding instead.
-    """
-    above = context.filled.get((row, column.index))
-    if above is None:
-        return context.grid.rows[row][column.index]
-    cell = context.grid.rows[above[0]][above[1]]
-    if column.field.is_numeric and not cell.is_blank:
-        message_args = {"first": above[0] + 1, "column": column.field.name}
-        context.report("sheet-merged-amount", row, column.index, under=column.field.name, **message_args)
-        return BLANK
-    return cell
-
-
-def _parse_cell(context: ReadContext, cell: Cell, column: MappedColumn, row: int) -> str:
-    if column.shared:
-        cell = text_cell(part_of_term(cell.text, column.shared))
-    # The cells of a committed file are read by their text alone.
-    key = (cell.text if context.is_record else cell, column.field.name, column.factor)
-    parsed = context.parsed.get(key)
-    if parsed is None:
-        if context.is_record:
-            parsed = spell(cell.text, column.field, context.options, column.factor)
-        else:
-            parsed = read_cell(cell, column.field, context.options, column.factor)
-        context.parsed[key] = parsed
-    if isinstance(parsed, str):
-        return parsed
-    finding = problem_finding(context.reporter, parsed, column.field, row, column.index)
-    context.reading.findings.append(replace(finding, is_unread=cell is context.grid.rows[row][column.index]))
-    return ""
-
-
 def odd_cell(context: ReadContext, problem: CellProblem, row: int, column: MappedColumn) -> str:
     """Report a cell that could not be read, and return "" as its value."""
     context.reading.findings.append(
@@ -451,18 +324,3 @@ def problem_finding(
         **problem.facts,
     }
     return reporter.finding(problem.code, row, index, under=field_.name, **message_args)
-
-
-def _date_of(context: ReadContext, block: TableBlock, row: int, month: str) -> tuple[str, str]:
-    """Return the date of a row with separate month and day columns, and the month for the next row."""
-    split = block.split_date
-    assert split is not None
-    day_cell = context.grid.rows[row][split.day]
-    row_month = normalise_label(context.grid.rows[row][split.month].text) or month
-    day = normalise_label(day_cell.text)
-    if not day:
-        return "", row_month
-    year = split.year or context.options.year
-    text = f"{row_month}月{day}日" if year is None else f"{year}年{row_month}月{day}日"
-    column = MappedColumn(split.day, split.field.name, split.field)
-    return _parse_cell(context, text_cell(text), column, row), row_month

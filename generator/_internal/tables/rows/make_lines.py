@@ -12,11 +12,12 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from string import ascii_letters, digits
 
 from generator._internal.formats.cells.cell_parser import read_cell
 from generator._internal.formats.cells.grid import Kind, column_name
 from generator._internal.formats.cells.header_names import is_serial, side_in
-from generator._internal.formats.cells.normalise_label import listed_word, normalise_label
+from generator._internal.formats.cells.normalise_label import normalise_label, word_list
 from generator._internal.formats.cells.row_words import (
     Role,
     balance_role,
@@ -30,7 +31,7 @@ from generator._internal.model.entry_mark import REMARKS, has_mark
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding
-from generator._internal.tables.heading.header_rows import BY_CAPTION, TableBlock
+from generator._internal.tables.heading.header_rows import TableBlock
 from generator._internal.tables.heading.row_kinds import (
     RowKind,
     closing_word,
@@ -55,12 +56,13 @@ from generator._internal.tables.schema_roles import (
     is_needed,
     ledger_sides,
     money_names,
+    opening_categories,
 )
 
 _ZERO = Decimal(0)
 _HALF_CENT = Decimal("0.005")
 _REFERENCE = lazy_regex(r"([A-Z]{1,3})\$?[0-9]+")
-_NUMBERING = lazy_regex("[0-9A-Za-z甲乙丙丁戊己庚辛壬癸]+$")
+_NUMBERING = f"{digits}{ascii_letters}甲乙丙丁戊己庚辛壬癸"
 _LONGEST_NAME = 4
 _ROLES = ("date", "voucher", "category", "group", "person", "lead", "balance", "account", "count")
 
@@ -110,11 +112,11 @@ def total_readings(
 
     A single amount in a ledger may be total income, total expense, their difference or their sum.
     """
-    filled = [amount for amount in amounts.values() if amount]
+    filled = list(filter(None, amounts.values()))
     if sides is None or len(filled) != 1:
         return (amounts,) if amounts else ()
     figure = filled[0]
-    by_side = dict(zip(("income", "expense"), sides, strict=True))
+    by_side = {"income": sides[0], "expense": sides[1]}
     if named := side_in(label):
         return ({by_side[named]: abs(figure)}, {by_side[named]: figure})
     if len(amounts) > 1:
@@ -154,75 +156,98 @@ class LineMaker:
         ]
         self._has_days = self._role["date"] in self._index_by_field or block.split_date is not None
         self._keywords = [word for word, _side in schema.rows.keywords]
+        self._label_column = self._index_by_field.get(self._label_field)
+        self._is_described = self._label_column is not None or self._role["category"] in self._index_by_field
+        self._open_category = schema.open_fields.get(self._role["category"]) if self._sides else None
+        self._accounts = None
+        if self._sides and self._role["account"]:
+            self._accounts = word_list(schema.field_named(self._role["account"]))
+        self._openings = opening_categories(schema)
         self._month = context.options.first_day.month if context.options.first_day else None
         self._group = ""
         # The rows of a summary that each name one of the village's groups.
         self._group_rows: set[int] = set()
-        self._marks: list[tuple[FigureLine, dict[str, bool]]] = []
+        self._marks: list[tuple[FigureLine, set[str]]] = []
 
     def line(self, record: Record, kind: RowKind, section: int) -> FigureLine:
         """Return the ``FigureLine`` of a parsed row. ``section`` counts the section headings above it."""
-        cells, row = record.cells, self._context.grid.rows[record.row]
+        cells = record.cells
         label = normalise_label(cells.get(self._label_field, ""))
-        has_label = bool(label) or self._label_field not in self._index_by_field
+        day = cells.get(self._role["date"], "")
+        has_label = bool(label) or self._label_column is None
         if self._is_label_waived:
-            has_label = bool(label or cells.get(self._role["date"]))
-        label = label or self._first_text(record.row)
-        amounts = {name: Decimal(cells[name]) for name in self._names if cells[name]}
-        amounts = amounts or self._amount_without_side(record.row)
-        main = next((name for name, amount in amounts.items() if amount), next(iter(amounts), ""))
-        balance = cells.get(self._role["balance"], "") if self._sides else ""
-        positions = self._index_by_field
-        column = positions.get(
-            main or self._role["balance"], positions.get(self._names[0], 0) if self._names else 0
-        )
-        is_part = not self._sides and any(
-            proposed_role(normalise_label(cells[name])) is Role.PART for name in self._details
-        )
-        hint = Role.PART if is_part else self._hint(label)
-        if (word := self._own_word(cells)) and (names_only_a_sum(word) or names_only_a_balance(word)):
-            hint = hint or self._hint(word)
-        if hint is None and self._names_only_an_account(record, label):
-            hint = Role.BALANCE
-        self._group = cells.get(self._role["group"], "") or self._group
-        side = (
-            self._context.captions[-1] if self._block.sides == BY_CAPTION and self._context.captions else ""
-        )
-        is_mixed = self._block.sides is not None
-        line = FigureLine(
-            record.row,
-            record.block,
-            column,
-            label,
-            amounts,
-            total_readings(label, amounts, self._sides, side=side, is_mixed=is_mixed),
-            figure=amounts.get(main),
-            flow=amounts.get(self._sides[0], _ZERO) - amounts.get(self._sides[1], _ZERO)
-            if self._sides
-            else _ZERO,
-            balance=Decimal(balance) if balance else None,
-            series=tuple(cells[name] for name in self._series),
-            day=cells.get(self._role["date"], ""),
-            section=(record.village, self._group, str(section)),
-            is_described=self._label_field in positions or self._role["category"] in positions,
-            worded=self._role_from_words(record, kind, label, word),
-            hint=hint,
-            has_own_category=bool(word),
-            likeness=self._likeness(cells, label, is_worded=hint is None and has_label),
-            slack=_HALF_CENT if row[column].is_rounded else _ZERO,
-            voucher=cells.get(self._role["voucher"], "") if self._role["voucher"] in positions else "",
-        )
+            has_label = bool(label or day)
+        line = self._with_figures(record, label or self._first_text(record.row))
+        line.day = day
+        line.series = tuple(map(cells.__getitem__, self._series))
+        line.is_described = self._is_described
+        if self._role["voucher"] in self._index_by_field:
+            line.voucher = cells[self._role["voucher"]]
+
         group = cells.get(self._role["group"], "")
+        self._group = group or self._group
+        line.section = (record.village, self._group, str(section))
         if self._role["count"] and (is_group_name(group) or group[-1:].isdigit()):
             self._group_rows.add(record.row)
-        is_place = bool(self._role["person"]) and is_place_name(label)
-        line.is_summary = not has_label or is_place or self._sums_its_column(record.row, column)
+
+        self._weigh_words(line, record, kind, has_label=has_label)
+        self._marks.append((line, self._marks_of(record, line)))
+        return line
+
+    def _with_figures(self, record: Record, label: str) -> FigureLine:
+        """Return a line that has only a row's label and its figures."""
+        cells, context, sides = record.cells, self._context, self._sides
+        amounts = {name: Decimal(cells[name]) for name in self._names if cells[name]}
+        amounts = amounts or self._amount_without_side(record.row)
+        main = next(filter(amounts.get, amounts), "") or next(iter(amounts), "")
+        column = self._index_by_field.get(main or self._role["balance"])
+        if column is None:
+            column = self._index_by_field.get(self._names[0], 0) if self._names else 0
+        side = context.captions[-1] if context.captions else ""
+        as_total = total_readings(label, amounts, sides, side=side, is_mixed=self._block.sides is not None)
+        line = FigureLine(record.row, record.block, column, label, amounts, as_total, amounts.get(main))
+        if context.grid.rows[record.row][column].is_rounded:
+            line.slack = _HALF_CENT
+        if sides:
+            line.flow = amounts.get(sides[0], _ZERO) - amounts.get(sides[1], _ZERO)
+            if balance := cells.get(self._role["balance"]):
+                line.balance = Decimal(balance)
+        return line
+
+    def _weigh_words(self, line: FigureLine, record: Record, kind: RowKind, *, has_label: bool) -> None:
+        """Note in ``line`` what the words of its row say about its role."""
+        cells, label = record.cells, line.label
+        category = cells.get(self._role["category"], "")
+        own_word = self._own_word(category) if category else ""
+        line.has_own_category = bool(own_word)
+        line.hint = self._hint_of_row(record, line, own_word)
+        line.likeness = self._likeness(cells, label, is_worded=line.hint is None and has_label)
+        line.is_summary = not has_label or bool(self._role["person"] and is_place_name(label))
+        if self._context.grid.formulas and self._sums_its_column(record.row, line.column):
+            line.is_summary = True
         if line.flow and cells.get(REMARKS) and has_mark(cells[REMARKS]):
             line.worded = Role.ENTRY
             line.is_answered = True
-        line.is_settled = line.worded is None and self._is_settled(record, line)
-        self._marks.append((line, self._marks_of(record)))
-        return line
+        elif kind is not RowKind.RECORD:
+            line.worded = self._role_of_summary(record.row)
+        elif self._sides and self._is_opening(category, label, own_word):
+            line.worded = Role.OPENING
+        else:
+            line.is_settled = self._is_settled(record, line, category)
+
+    def _hint_of_row(self, record: Record, line: FigureLine, own_word: str) -> Role | None:
+        """Return the role that a row's label, details or custom category suggest."""
+        if not self._sides:
+            details = (normalise_label(record.cells[name]) for name in self._details)
+            if Role.PART in map(proposed_role, details):
+                return Role.PART
+        if hint := self._hint(line.label):
+            return hint
+        if own_word and (names_only_a_sum(own_word) or names_only_a_balance(own_word)):
+            hint = self._hint(own_word)
+        if hint is None and line.day and self._accounts and self._accounts.find(line.label):
+            return Role.BALANCE if self._says_nothing_more(record) else None
+        return hint
 
     def finish(self) -> None:
         """Update each ``FigureLine`` built so far with the evidence that comes from comparing all rows."""
@@ -250,20 +275,25 @@ class LineMaker:
 
         Letters number rows too, so English labels are all alike. Only a sum can tell a total among those.
         """
-        stems = Counter(_NUMBERING.sub("", label) for label in {line.label for line, _marks in self._marks})
-        for line, _marks in self._marks:
-            has_evidence = line.likeness or line.hint or line.is_summary
-            stem = _NUMBERING.sub("", line.label)
-            if line.label and not has_evidence and stems[stem] > 2:
+        lines = [line for line, _marks in self._marks]
+        unknown = [
+            line for line in lines if line.label and not (line.likeness or line.hint or line.is_summary)
+        ]
+        if not unknown:
+            return
+        stems = Counter(label.rstrip(_NUMBERING) for label in {line.label for line in lines})
+        for line in unknown:
+            stem = line.label.rstrip(_NUMBERING)
+            if stems[stem] > 2:
                 line.likeness = Likeness.WORDS
                 line.is_label_unknown = not stem and not line.label[-1].isdigit()
 
     def _common_marks(self) -> set[str]:
         """Return the kinds of cell, such as "date" or "voucher", that data rows are expected to fill."""
         entries = [marks for line, marks in self._marks if line.worded is None]
-        common_marks = {name for marks in entries for name, is_there in marks.items() if is_there}
+        common_marks = set[str]().union(*entries)
         for name in common_marks & {"group", "details"}:
-            if 2 * sum(marks[name] for marks in entries) < len(entries):
+            if 2 * sum(name in marks for marks in entries) < len(entries):
                 common_marks.discard(name)
         return common_marks
 
@@ -272,14 +302,19 @@ class LineMaker:
         common_marks = self._common_marks()
         is_numbered = bool(common_marks & {"serial", "date"})
         for line, marks in self._marks:
-            missing = {name for name in common_marks if not marks[name]}
-            line.lacks_mark = bool(missing)
-            line.is_bare = bool(missing & {"serial", "date"}) or (not is_numbered and "details" in missing)
-            if not self._sides and (line.hint is Role.PART or "serial" in missing):
+            missing = common_marks - marks
+            if missing:
+                line.lacks_mark = True
+                line.is_bare = bool(missing & {"serial", "date"}) or (
+                    not is_numbered and "details" in missing
+                )
+            if self._sides:
+                continue
+            if line.hint is Role.PART or "serial" in missing:
                 # Outside ledgers, breakdown and total rows repeat details such as type and location, so
                 # filled cells do not prove that this is a data row.
                 line.likeness = min(line.likeness, Likeness.WORDS)
-            if line.likeness is Likeness.WORDS and not self._sides and marks["serial"] and not line.hint:
+            if line.likeness is Likeness.WORDS and "serial" in marks and not line.hint:
                 line.likeness = Likeness.CELLS
 
     def _unmark_sum_of_schemes(self) -> None:
@@ -299,29 +334,23 @@ class LineMaker:
             if all(2 * amount == sums[name] for name, amount in line.amounts.items() if amount):
                 line.likeness = Likeness.NONE
 
-    def _is_settled(self, record: Record, line: FigureLine) -> bool:
+    def _is_settled(self, record: Record, line: FigureLine, category: str) -> bool:
         schema = self._context.schema
         is_own = self._context.is_record and self._context.has_own_heading
         if not self._sides:
             needed = (record.cells[field.name] for field in schema.fields if is_needed(field, schema))
             return is_own and not line.label.endswith("计") and all(needed)
-        category = record.cells.get(self._role["category"], "")
         if not category or category == schema.field_named(self._role["category"]).default:
             return False
-        if self._own_word(record.cells) and line.hint:
+        if line.has_own_category and line.hint:
             # A custom category may be the village's own word for a balance or a total.
             return False
         is_other = all(map(line.amounts.get, self._sides)) or names_only_a_sum(line.label)
         return not is_other and (is_own or line.hint is not Role.PART)
 
-    def _names_only_an_account(self, record: Record, label: str) -> bool:
-        """Return whether a dated ledger row says nothing about its money but an account's name."""
-        cells = record.cells
-        schema = self._context.schema
-        account = self._role["account"]
-        if not (self._sides and account and cells.get(self._role["date"])):
-            return False
-        if cells.get(self._role["category"]) or not listed_word(label, schema.field_named(account)):
+    def _says_nothing_more(self, record: Record) -> bool:
+        """Return whether a ledger row says nothing about its money beyond its label."""
+        if record.cells.get(self._role["category"]):
             return False
         # A column that is not read, such as 对方科目 (contra account), may say what the money is.
         read = set(self._index_by_field.values())
@@ -329,27 +358,33 @@ class LineMaker:
         unread = "".join(cell.text for index, cell in enumerate(row) if index not in read)
         return not any(word in unread for word in self._keywords)
 
-    def _own_word(self, cells: Mapping[str, str]) -> str:
+    def _own_word(self, category: str) -> str:
         """Return a ledger row's category if it is a custom one, or "" if it is a standard one."""
-        field = self._context.schema.open_fields.get(self._role["category"]) if self._sides else None
-        return normalise_label(cells[field.name]) if field and field.is_own(cells[field.name]) else ""
+        field = self._open_category
+        return normalise_label(category) if field and field.is_own(category) else ""
 
     def _to_numbered_line(self, line: FigureLine) -> NumberedLine:
         cells = self._context.grid.rows[line.row]
-        lead = self._index_by_field.get(self._label_field)
+        lead = self._label_column
         number = cells[self._block.serials[0]].text if self._block.serials else ""
         label = "" if lead is None else cells[lead].text
         return NumberedLine(line, number, label, (line.row, lead) in self._context.grid.indented)
 
-    def _marks_of(self, record: Record) -> dict[str, bool]:
-        cells, row = record.cells, self._context.grid.rows[record.row]
-        return {
-            "serial": any(_has_digit(row[index].text) for index in self._block.serials),
-            "date": bool(self._sides and cells.get(self._role["date"]) and self._has_days),
-            "voucher": _has_digit(cells.get(self._role["voucher"], "")),
-            "group": bool(cells.get(self._role["group"])),
-            "details": not self._sides and any(cells[name] for name in self._details),
-        }
+    def _marks_of(self, record: Record, line: FigureLine) -> set[str]:
+        cells = record.cells
+        marks = set()
+        for index in self._block.serials:
+            if _has_digit(self._context.grid.rows[record.row][index].text):
+                marks.add("serial")
+        if self._sides and line.day and self._has_days:
+            marks.add("date")
+        if _has_digit(cells.get(self._role["voucher"], "")):
+            marks.add("voucher")
+        if cells.get(self._role["group"]):
+            marks.add("group")
+        if not self._sides and any(map(cells.get, self._details)):
+            marks.add("details")
+        return marks
 
     def _first_text(self, row: int) -> str:
         cells = self._context.grid.rows[row][self._block.first : self._block.last + 1]
@@ -372,14 +407,17 @@ class LineMaker:
         role = proposed_role(label, self._month)
         return role if self._sides or role in (Role.TOTAL, Role.PART) else None
 
-    def _role_from_words(self, record: Record, kind: RowKind, label: str, own_word: str) -> Role | None:
-        if kind is RowKind.RECORD:
-            if self._sides and opening_category(self._context, record.cells, label):
-                return Role.OPENING
-            is_unclassified = self._sides and (own_word or not record.cells.get(self._role["category"]))
-            is_opening = is_unclassified and Role.OPENING in map(balance_role, (label, own_word))
-            return Role.OPENING if is_opening else None
-        cells = self._context.grid.rows[record.row][self._block.first : self._block.last + 1]
+    def _is_opening(self, category: str, label: str, own_word: str) -> bool:
+        """Return whether a ledger row's category or label says that it is an opening balance."""
+        if opening_category(self._context, category, label, self._openings):
+            return True
+        if own_word and balance_role(own_word) is Role.OPENING:
+            return True
+        is_unclassified = bool(own_word) or not category
+        return is_unclassified and balance_role(label) is Role.OPENING
+
+    def _role_of_summary(self, row: int) -> Role:
+        cells = self._context.grid.rows[row][self._block.first : self._block.last + 1]
         word = total_word(cells)
         if self._sides and not word and closing_word(cells):
             return Role.CLOSING
@@ -419,7 +457,7 @@ class LineMaker:
 
 
 def _has_digit(text: str) -> bool:
-    return any(map(str.isdigit, text))
+    return bool(text) and any(map(str.isdigit, text))
 
 
 def _has_words(text: str) -> bool:

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.row_data.figure_line import FigureLine, Likeness
 
@@ -21,8 +21,7 @@ _SUBITEM_MARK = lazy_regex(
 _SUBNUMBER = lazy_regex(r"([^.-]+)[.-]0*[^0]")
 
 
-@frozen
-class NumberedLine:
+class NumberedLine(NamedTuple):
     """A row's amounts, with its row number and its label exactly as they were typed."""
 
     line: FigureLine
@@ -68,24 +67,27 @@ def mark_numbered_parts(lines: Sequence[NumberedLine]) -> None:
 
 
 def _breakdowns(lines: Sequence[NumberedLine]) -> list[_Breakdown]:
-    """Group each row with the following rows that are numbered or indented as its sub-items."""
+    """Return the rows that are followed by rows numbered or indented as their sub-items."""
     found: list[_Breakdown] = []
-    for line in lines:
-        is_subordinate = bool(found) and _is_subnumber(line.number, found[-1].whole.number)
-        is_subordinate = is_subordinate or (bool(found) and _is_indented_below(line, found[-1].whole))
-        if is_subordinate or (
-            found and (_SUBITEM_MARK.match(line.number) or _SUBITEM_MARK.match(line.label))
-        ):
-            found[-1].parts.append(line.line)
-            found[-1].is_subordinate |= is_subordinate
-        else:
-            found.append(_Breakdown(line))
+    if not lines:
+        return found
+    whole = lines[0]
+    for line in lines[1:]:
+        is_subordinate = bool(line.number) and _is_subnumber(line.number, whole.number)
+        is_subordinate = is_subordinate or (line.is_indented and _is_indented_below(line, whole))
+        if not (is_subordinate or _SUBITEM_MARK.match(line.number) or _SUBITEM_MARK.match(line.label)):
+            whole = line
+            continue
+        if not found or found[-1].whole is not whole:
+            found.append(_Breakdown(whole))
+        found[-1].parts.append(line.line)
+        found[-1].is_subordinate |= is_subordinate
     return found
 
 
 def _is_indented_below(line: NumberedLine, whole: NumberedLine) -> bool:
-    """Return whether a row is indented below ``whole``, is not larger, and lacks its own number or date."""
-    if not line.is_indented or whole.is_indented:
+    """Return whether an indented row is below ``whole``, is not larger, and lacks its own number or date."""
+    if whole.is_indented:
         return False
     is_independent = (
         bool(line.number.strip()) or line.line.day not in ("", whole.line.day) or line.line.worded

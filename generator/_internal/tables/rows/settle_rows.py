@@ -64,7 +64,7 @@ def settle_rows(
     """Fill ``context.reading`` with a table's records, stated totals, findings and skipped rows."""
     reading = context.reading
     # A row whose date is mistyped looks like an undated total. The clerk must fix the date first.
-    misdated = {row.line for row in rows if _has_impossible_date(context, row)}
+    misdated = {row.line for row in rows if row.problems and _has_impossible_date(context, row)}
     doubts = {
         line: role
         for line, role in structure.doubts.items()
@@ -115,6 +115,7 @@ def _settle_block(
     # In a committed file, an empty cell in the column of groups means that the row has no group.
     has_group_column = block.column_of(context.schema.name_of("group") or "") is not None
     fills_groups = not (context.is_record and has_group_column) or groups.is_required
+    may_be_unpaid = _may_have_unpaid_rows(context)
     for sheet_row in block_rows:
         groups.reach(sheet_row.row)
         line = sheet_row.line
@@ -137,7 +138,7 @@ def _settle_block(
             _note_divider(context, line, structure)
         if role is Role.TOTAL and (run := structure.totals.fitting.get(line)) and run.size:
             _note_subtotal(context, line, block, run)
-        if role is Role.ENTRY and _is_unpaid(context, line):
+        if role is Role.ENTRY and may_be_unpaid and _is_unpaid(context, line):
             context.skip(
                 line.row,
                 _("the amount is 0, so the row does not count as a household"),
@@ -177,14 +178,14 @@ def _note_subtotal(context: ReadContext, line: FigureLine, block: TableBlock, ru
         context.reading.subtotals.append(Subtotal(line.row, line.block, line.column, name, rows))
 
 
-def _is_unpaid(context: ReadContext, line: FigureLine) -> bool:
-    """Return whether to skip a row of a list of persons because its amount is 0.
+def _may_have_unpaid_rows(context: ReadContext) -> bool:
+    """Return whether the table is a list of persons that is neither committed nor exported by cunwu."""
+    return not context.options.keeps_plain and bool(context.schema.name_of("person"))
 
-    The row is kept if the clerk confirmed it, or if the file is committed or was exported by cunwu.
-    """
-    schema = context.schema
-    is_wanted = line.worded is Role.ENTRY or context.options.keeps_plain or not schema.name_of("person")
-    return not is_wanted and line.amounts.get(schema.name_of("amount") or "") == 0
+
+def _is_unpaid(context: ReadContext, line: FigureLine) -> bool:
+    """Return whether to skip a person's row because its amount is 0, unless the clerk confirmed the row."""
+    return line.worded is not Role.ENTRY and line.amounts.get(context.schema.name_of("amount") or "") == 0
 
 
 def _add_record(
@@ -210,11 +211,9 @@ def _add_record(
         reading.findings.extend(problems)
     if groups is not None:
         groups.fill(record.cells)
-    has_balance = line.balance is not None or (record.is_opening and line.sole_figure is not None)
-    is_summed = line in structure.totals.summed
-    is_confirmed = line.worded is Role.ENTRY or line.is_recalled
-    if is_summed or has_balance or is_confirmed:
-        record = replace(record, is_summed=is_summed, has_balance=has_balance, is_confirmed=is_confirmed)
+    record.has_balance = line.balance is not None or (record.is_opening and line.sole_figure is not None)
+    record.is_summed = line in structure.totals.summed
+    record.is_confirmed = line.worded is Role.ENTRY or line.is_recalled
     reading.records.append(record)
 
 
@@ -309,9 +308,9 @@ def _note_last_page(context: ReadContext, rows: Sequence[SheetRow]) -> None:
 
 def _report_rounded(context: ReadContext, block: TableBlock, rows: Sequence[int]) -> None:
     """Report columns whose cells are displayed rounded: the imported value is not the one the clerk saw."""
-    for column in block.columns:
+    for column in (column for column in block.columns if column.field.is_numeric):
         rounded = [row for row in rows if context.grid.rows[row][column.index].is_rounded]
-        if rounded and column.field.is_numeric:
+        if rounded:
             name = column.field.name
             context.report(
                 "sheet-rounded", rounded[0], column.index, under=name, column=name, count=len(rounded)
@@ -323,11 +322,12 @@ def _is_shifted(context: ReadContext, block: TableBlock, row: int) -> bool:
 
     Extra cells count only in a committed file. Such a file may omit optional text cells at the end of a row.
     """
-    width, cells = context.heading_width, context.grid.rows[row]
+    width = context.heading_width
     length = context.grid.widths[row] if width else 0
     if length >= width:
         return context.is_record and length > width
     # A row of a committed file may omit optional text cells at its end, such as the remarks.
+    cells = context.grid.rows[row]
     absent = [column.field for column in block.columns if length <= column.index < width]
     is_remarks = all(field.type == "string" and not field.is_required for field in absent)
     return bool(absent) and not (context.is_record and is_remarks and not cells[length - 1].is_blank)

@@ -20,7 +20,7 @@ from generator._internal.tables.answers import Answers, LastClosings
 from generator._internal.tables.cell_findings import FindingFactory, SkippedKind
 from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.heading.footers import read_footer
-from generator._internal.tables.heading.header_rows import TableBlock
+from generator._internal.tables.heading.header_rows import BY_CAPTION, TableBlock
 from generator._internal.tables.heading.row_kinds import (
     RowKind,
     caption_side,
@@ -28,11 +28,11 @@ from generator._internal.tables.heading.row_kinds import (
 from generator._internal.tables.heading.split_tables import SheetTable, has_own_heading, row_texts
 from generator._internal.tables.row_data.claim import Claim
 from generator._internal.tables.row_data.figure_line import TableFacts
+from generator._internal.tables.row_data.record_parser import RecordParser
 from generator._internal.tables.row_data.row_answers import RowAnswers
 from generator._internal.tables.row_data.row_records import (
     ReadContext,
     TableRows,
-    parse_record,
     problem_finding,
 )
 from generator._internal.tables.rows.bank_sides import settle_sides
@@ -140,9 +140,10 @@ def _parse_rows(
         for number, block in enumerate(blocks)
         for row in _read_block(context, table, block, number, loose_figures)
     ]
-    for row in rows:
-        if row.line is not None:
-            answers.apply(row.line, blocks[row.block])
+    if not answers.is_empty:
+        for row in rows:
+            if row.line is not None:
+                answers.apply(row.line, blocks[row.block])
     records = [
         row.record for row in rows if row.record and row.line and row.line.worded in (None, Role.ENTRY)
     ]
@@ -167,6 +168,8 @@ def _join_shared_books(
     if not fields:
         return
     lines = [row.line for row in rows if row.line and row.record]
+    if len({line.series for line in lines}) < 2 and not earlier:
+        return
     book_rows = []
     for line in lines:
         role = line.worded or line.hint
@@ -187,17 +190,17 @@ def _join_shared_books(
 def _read_block(
     context: ReadContext, table: SheetTable, block: TableBlock, number: int, loose_figures: LooseFigures
 ) -> list[SheetRow]:
+    parser = RecordParser(context, block, number)
     maker = LineMaker(context, block)
     rows = []
     month = ""
     section = 0
     findings = context.reading.findings
     context.captions.clear()
-    complete = complete_rows(context, block, table.rows) if context.is_record else ()
     for row, kind in row_kinds_of(context, table, block, loose_figures.answers).items():
         sheet_row = SheetRow(row, number, kind)
         rows.append(sheet_row)
-        if side := caption_side(context.grid.rows[row]):
+        if block.sides == BY_CAPTION and (side := caption_side(context.grid.rows[row])):
             context.captions.append(side)
         if kind not in (RowKind.RECORD, RowKind.TOTAL):
             section += kind in (RowKind.CAPTION, RowKind.GROUP, RowKind.LONE)
@@ -205,17 +208,29 @@ def _read_block(
             continue
         # Set the row's parsing errors aside until it is known whether this is a data row.
         before = len(findings)
-        record, row_month = parse_record(context, block, number, row, month)
-        month = row_month if row_month.isdigit() or len(findings) == before else month
-        sheet_row.problems = tuple(findings[before:])
-        del findings[before:]
+        record, row_month = parser.record(row, month)
+        if len(findings) > before:
+            sheet_row.problems = tuple(findings[before:])
+            del findings[before:]
+        if row_month.isdigit() or not sheet_row.problems:
+            month = row_month
         sheet_row.record = record
         sheet_row.line = maker.line(record, kind, section)
-        is_record = row in complete and kind is RowKind.RECORD and sheet_row.line.amounts
-        if not is_record and loose_figures.read_statement(sheet_row, block):
+        if not _is_in_columns(context, block, sheet_row) and loose_figures.read_statement(sheet_row, block):
             sheet_row.record = sheet_row.line = None
     maker.finish()
     return rows
+
+
+def _is_in_columns(context: ReadContext, block: TableBlock, sheet_row: SheetRow) -> bool:
+    """Return whether a row certainly follows the table's columns, and is not a sentence with figures."""
+    line = sheet_row.line
+    if line is None or not line.amounts:
+        return False
+    if line.day:
+        return True
+    is_committed_record = context.is_record and sheet_row.kind is RowKind.RECORD
+    return is_committed_record and bool(complete_rows(context, block, [sheet_row.row]))
 
 
 def _merge_tops(grid: Grid) -> dict[tuple[int, int], tuple[int, int]]:

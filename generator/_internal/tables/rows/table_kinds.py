@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import islice
 
 from generator._internal.formats.cells.grid import Cell
 from generator._internal.formats.cells.header_names import is_unshown_heading
@@ -17,6 +18,7 @@ from generator._internal.tables.heading.row_kinds import (
     caption_side,
     closing_word,
     is_end_mark,
+    is_ordinary_row,
     role_of,
     says_nothing,
     total_word,
@@ -44,6 +46,9 @@ def row_kinds_of(
     has_ended = False
     for row in table.rows:
         cells = context.grid.rows[row][block.first : block.last + 1]
+        if not has_ended and row not in captions and is_ordinary_row(cells):
+            kinds[row] = RowKind.RECORD
+            continue
         filled = {block.first + index for index, cell in enumerate(cells) if not cell.is_blank}
         # Printed forms number all rows in advance, so a row with only a row number is unused.
         if filled and filled <= set(block.serials) and all(map(str.isdigit, _texts(context, block, row))):
@@ -140,13 +145,16 @@ def complete_rows(context: ReadContext, block: TableBlock, rows: Sequence[int]) 
     return complete
 
 
-def _foot_of(context: ReadContext, block: TableBlock, kinds: Mapping[int, RowKind]) -> dict[int, RowKind]:
+def _foot_of(context: ReadContext, block: TableBlock, kinds: dict[int, RowKind]) -> dict[int, RowKind]:
     """Return the new kinds, by row, of the signatures and notes at a table's end that no keyword marks."""
     last: list[int] = []
-    for row in reversed([row for row, kind in kinds.items() if kind is not RowKind.BLANK][-_MOST_FOOT_ROWS:]):
+    filled_rows = (row for row in reversed(kinds) if kinds[row] is not RowKind.BLANK)
+    for row in islice(filled_rows, _MOST_FOOT_ROWS):
         if _has_value(context, block, row) or complete_rows(context, block, [row]):
             break
         last.insert(0, row)
+    if not last:
+        return {}
     below_total = dict.fromkeys(_texts_below_total(context, block, kinds, last), RowKind.FOOTER)
     names = [
         c.index for c in block.columns if (c.field.is_required or c.field.is_waived) and is_free_text(c.field)
@@ -176,7 +184,7 @@ def _texts_below_total(
 ) -> list[int]:
     """Return the rows among ``last`` that follow a committed ledger's final total and have no amount."""
     totals = [row for row, kind in kinds.items() if kind is RowKind.TOTAL]
-    if not (context.is_record and is_ledger(context.schema) and totals and last):
+    if not (context.is_record and is_ledger(context.schema) and totals):
         return []
     if complete_rows(context, block, [row for row in kinds if row > totals[-1]]):
         return []

@@ -31,7 +31,9 @@ def follow_balances(lines: Sequence[FigureLine], facts: TableFacts, sign: int = 
     ``lines`` must be oldest first. A ``sign`` of -1 swaps income and expense.
     """
     chain = BalanceChain()
-    first = facts.closings if facts.opening is None else (facts.opening,)
+    if all(line.balance is None for line in lines):
+        return chain
+    first = facts.known_openings
     before: dict[tuple[str, ...], tuple[Decimal, ...]] = {}
     pending: dict[tuple[str, ...], list[FigureLine]] = {}
     previous: dict[tuple[str, ...], tuple[FigureLine, tuple[Decimal, ...]]] = {}

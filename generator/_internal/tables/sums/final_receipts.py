@@ -12,7 +12,7 @@ from generator._internal.formats.cells.row_words import Role
 from generator._internal.tables.row_data.figure_line import FigureLine
 from generator._internal.tables.sums.line_search import LineSearch
 
-_MOST_ACCOUNTS = 4
+MOST_ACCOUNTS = 4
 _ROUND_AMOUNT = 100
 
 
@@ -25,7 +25,7 @@ def receipts_like_closing(search: LineSearch) -> list[FigureLine]:
     if len(entries) < 3 or not any(line.flow < 0 for line in entries):
         return []
     net = search.net()
-    for count in range(1, _MOST_ACCOUNTS + 1):
+    for count in range(1, MOST_ACCOUNTS + 1):
         last = entries[-count:]
         if not all(_may_be_balance(line) and line.day == last[0].day for line in last):
             break

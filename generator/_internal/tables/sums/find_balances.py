@@ -35,7 +35,7 @@ def find_opening(search: LineSearch) -> None:
 
 def _propose_opening(search: LineSearch, line: FigureLine, *, figure: Decimal, is_first: bool) -> None:
     """Weigh a row's amount, label and position as evidence that it is the opening balance."""
-    known = search.known_openings
+    known = search.facts.known_openings
     is_hinted = line.hint is Role.OPENING or (line.hint is Role.BALANCE and is_first)
     is_alone = line.balance in (None, line.figure)
     if figure in known and is_alone and (is_hinted or is_first or line in search.suspects):
@@ -61,8 +61,8 @@ def _may_be_unlabelled_opening(search: LineSearch, line: FigureLine, figure: Dec
         return False
     if line.is_bare or line.balance is not None:
         return True
-    if search.known_openings:
-        return is_about(figure, search.known_openings)
+    if search.facts.known_openings:
+        return is_about(figure, search.facts.known_openings)
     return not search.facts.is_opened_later and (not line.day or may_name_an_opening(line.label))
 
 
@@ -138,7 +138,7 @@ def openings_by_closing(search: LineSearch, totals: CheckedTotals) -> Iterator[F
     That is so if it is dated the 1st, and a later row equals the closing balance that would follow from it.
     This applies only to a committed file whose opening balance is not known.
     """
-    is_opened = Role.OPENING in search.roles.values() or search.known_openings
+    is_opened = Role.OPENING in search.roles.values() or search.facts.known_openings
     first = next((line for line in search.lines if line not in search.roles), None)
     if is_opened or not search.facts.is_opened_later or first not in search.unsettled or first is None:
         return

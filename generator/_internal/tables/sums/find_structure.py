@@ -17,11 +17,13 @@ from generator._internal.model.frozen import frozen
 from generator._internal.tables.row_data.figure_line import NET, FigureLine, TableFacts
 from generator._internal.tables.sums.balance_chain import BalanceChain, follow_balances
 from generator._internal.tables.sums.check_totals import CheckedTotals, check_totals
+from generator._internal.tables.sums.closing_balances import reconciled_closings
 from generator._internal.tables.sums.final_receipts import receipts_like_closing
 from generator._internal.tables.sums.find_balances import find_closings, find_opening, openings_by_closing
 from generator._internal.tables.sums.find_totals import find_totals
 from generator._internal.tables.sums.line_search import LineSearch
 from generator._internal.tables.sums.odd_lines import doubt_odd_lines
+from generator._internal.tables.sums.plain_reading import proved_plain_reading
 from generator._internal.tables.sums.repeated_figures import has_own_balance, repeated_figures
 from generator._internal.tables.sums.worded_roles import Roles
 
@@ -43,10 +45,13 @@ class Structure:
 def find_structure(lines: Sequence[FigureLine], facts: TableFacts) -> Structure:
     """Classify ``lines``, which must be oldest first, as data rows, totals and balances.
 
-    The first attempt treats ambiguous rows as data. A second gives them their suspected roles, and is used
-    only if it makes an undisputed total or balance add up and leaves nothing unexplained.
+    A ledger whose figures prove its plain reading needs no search. Otherwise the first attempt treats
+    ambiguous rows as data. A second gives them their suspected roles, and is used only if it makes an
+    undisputed total or balance add up and leaves nothing unexplained.
     """
     chain = follow_balances(lines, facts) if facts.sides else BalanceChain()
+    if plain := proved_plain_reading(lines, facts, chain):
+        return Structure(plain.roles, plain.totals, {}, frozenset({*plain.reconciled, *plain.totals.fitting}))
     cautious = _structure_of(LineSearch(lines, facts, chain, is_bold=False))
     if cautious.doubts:
         bold = LineSearch(lines, facts, chain, is_bold=True)
@@ -88,11 +93,7 @@ def _structure_of(search: LineSearch) -> Structure:
         doubt_odd_lines(search)
     totals = check_totals(search.lines, roles, facts)
     closings = search.closings(search.net())
-    closed = {line for line, role in roles.items() if role is Role.CLOSING and line.sole_figure in closings}
-    reconciled: set[FigureLine | Decimal] = {
-        *closed,
-        *(figure for figure in facts.stated_closings if figure in closings),
-    }
+    reconciled = reconciled_closings(roles, facts, closings)
     doubts = _remaining_doubts(search, totals, reconciled=reconciled, closings=closings)
     return Structure(roles, totals, doubts, frozenset({*reconciled, *totals.fitting}))
 

@@ -15,6 +15,7 @@ from generator._internal.formats.cells.row_words import Role, side_by_verb
 from generator._internal.tables.row_data.figure_line import FigureLine, Likeness, TableFacts
 from generator._internal.tables.sums.balance_chain import BalanceChain
 from generator._internal.tables.sums.check_totals import in_blocks
+from generator._internal.tables.sums.closing_balances import possible_closings
 from generator._internal.tables.sums.worded_roles import roles_by_words
 
 _ZERO = Decimal(0)
@@ -123,11 +124,6 @@ class LineSearch:
         """Return income minus expense over all rows that currently count as data."""
         return sum((line.flow for line in self.lines if line not in self.roles), _ZERO)
 
-    @property
-    def known_openings(self) -> tuple[Decimal, ...]:
-        """Return the opening balance from a title or note, or else the previous closing balances."""
-        return self.facts.closings if self.facts.opening is None else (self.facts.opening,)
-
     def is_plain_entry(self, line: FigureLine) -> bool:
         """Return whether a row is clearly a transaction, by a voucher or a verb ("paid" for an expense)."""
         return line.likeness is Likeness.CELLS or side_by_verb(line.label) == (
@@ -136,5 +132,4 @@ class LineSearch:
 
     def closings(self, flow: Decimal) -> list[Decimal]:
         """Return the possible closing balances: each possible opening balance plus the net ``flow``."""
-        stated = [line.sole_figure or _ZERO for line, role in self.roles.items() if role is Role.OPENING]
-        return [opening + flow for opening in ([sum(stated, _ZERO)] if stated else self.known_openings)]
+        return possible_closings(self.roles, self.facts, flow)

@@ -43,7 +43,7 @@ def doubt_odd_lines(search: LineSearch) -> None:
                 continue
             if line not in search.suspects and line not in search.edges and line.label not in labels:
                 continue
-            balances = [*search.known_openings, *(closing - line.flow for closing in closings)]
+            balances = [*search.facts.known_openings, *(closing - line.flow for closing in closings)]
             is_balance = is_about(line.figure, balances)
             if line in search.suspects:
                 is_odd = _is_odd_suspect(search, line, columns[line.column], is_balance, has_totals)

@@ -71,7 +71,7 @@ def repeated_figures(search: LineSearch) -> Iterator[tuple[FigureLine, Role]]:
             continue
         runs = (whole, section, accounts[line.series])
         if line.figure and not (line.worded or line.is_settled):
-            balances = [opening + runs[-1].net for opening in search.known_openings if not openings]
+            balances = [opening + runs[-1].net for opening in search.facts.known_openings if not openings]
             if line.series in openings:
                 balances = [openings[line.series] + runs[-1].net, sum(openings.values()) + whole.net]
             is_moved = line in search.chain.moving or has_own_balance(line, search.chain)

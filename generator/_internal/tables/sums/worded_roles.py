@@ -35,12 +35,23 @@ def roles_by_words(
     return roles, doubts
 
 
+def stated_roles(lines: Sequence[FigureLine], facts: TableFacts, chain: BalanceChain) -> Roles:
+    """Return the roles of the rows that are clearly not data, without searching the entries for parts."""
+    roles = _evident_roles(lines, facts, chain)
+    for block in in_blocks(lines):
+        _find_parts_of_balances(block, roles)
+    return roles
+
+
 def _evident_roles(lines: Sequence[FigureLine], facts: TableFacts, chain: BalanceChain) -> Roles:
     """Return the role of each row whose label, cells and position show that it is not a data row."""
     roles: Roles = {}
     begun: set[tuple[str, ...]] = set()
     for line, below in zip(lines, [*lines[1:], *lines[-1:]], strict=True):
         role = line.worded or (_role_by_appearance(line, chain) if facts.is_searched else None)
+        if role is None:
+            begun.add(line.series)
+            continue
         if role is Role.CARRIED and not begun and line.balance is not None and not line.amounts:
             # "Brought forward from the previous page" before any data row is the opening balance.
             role = Role.OPENING
@@ -62,9 +73,9 @@ def _evident_roles(lines: Sequence[FigureLine], facts: TableFacts, chain: Balanc
             )
         if role is Role.CLOSING and line.figure and line.balance and line.figure != line.balance:
             role = Role.TOTAL
-        if role in (None, Role.ENTRY, Role.OPENING):
+        if role in (Role.ENTRY, Role.OPENING):
             begun.add(line.series)
-        if role not in (None, Role.ENTRY):
+        if role is not Role.ENTRY:
             roles[line] = role
     return roles
 
@@ -74,6 +85,8 @@ def _balance_before(line: FigureLine) -> Decimal:
 
 
 def _role_by_appearance(line: FigureLine, chain: BalanceChain) -> Role | None:
+    if line.hint is None and line.balance is None:
+        return None
     if line in chain.moving or line.likeness is Likeness.CELLS or (line.is_settled and line.figure):
         return None
     if line.balance is not None and not any(line.amounts.values()) and (line.hint or not line.likeness):
@@ -158,7 +171,7 @@ def _without_coincidences(
 
 def _find_parts_of_balances(block: Sequence[FigureLine], roles: Roles) -> None:
     """Find the balances that add up to the balance above them, and so only say where that money is kept."""
-    if any(any(line.series) for line in block):
+    if any(map(any, {line.series for line in block})):
         # In a ledger that names its accounts, each such balance is checked against its own account.
         return
     for index, whole in enumerate(block):
