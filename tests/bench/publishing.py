@@ -24,8 +24,7 @@ _COUNTS = re.compile(r"新增 (\d+) 个文件，改动 (\d+) 个，删去 (\d+) 
 def pipeline_figures(pipeline: Pipeline) -> dict[str, float]:
     """Return the costs of the first run, of the one after it, and then of a new record and a correction.
 
-    The second run also rebuilds each village that was corrected before the log began, because the first log
-    entry can change the dates on its pages (see ``harmless_first_line``). No later run has that cost.
+    The second run also compares each village that has a past with the log's first entry.
     """
     figures = _publish("first_pipeline", pipeline)
     pipeline.correct()

@@ -55,7 +55,7 @@ class Topic:
 
 STEPS = {
     "first_pipeline": "cunwu deploy in a pipeline without a cache",
-    "next_pipeline": "the run after it, which rebuilds the villages that were corrected before the log began",
+    "next_pipeline": "the run after it, of one corrected row",
     "pipeline_record": "a later run with the last run's cache, for a new month's ledger",
     "pipeline_row": "the same for one corrected row",
     "first_push": "the first git push to an empty server, to its end",

@@ -4,24 +4,48 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Callable
-from datetime import date
+from contextlib import AbstractContextManager
+from datetime import UTC, date, datetime
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.resource import ONLINE
 from tests.support.build.furnished import WRITTEN, pages
+from tests.support.git import repositories
 from tests.support.once import made_once
-from tests.support.publish.shown_county import AUGUST, LINE, LIST, PERSONS, REGISTER, ShownCounty
+from tests.support.publish.shown_county import (
+    AUGUST,
+    HEAD,
+    LINE,
+    LIST,
+    PERSONS,
+    REGISTER,
+    VILLAGE,
+    ShownCounty,
+)
 
 pytestmark = pytest.mark.slow
+
+SEPTEMBER = f"{VILLAGE}/finance/2026-09.csv"
+ENTRY = "001,2026-09-03,记-002,购买树苗,村委会,银行,维修养护,,200.00,,\n"
+
+
+def committing_on(day: str) -> AbstractContextManager[object]:
+    """Return a context in which commits are dated ``day``. The log's entries have today's date."""
+    moment = f"{day}T12:00:00+08:00"
+    environment = repositories.left_alone() | {"GIT_AUTHOR_DATE": moment, "GIT_COMMITTER_DATE": moment}
+    return patch.object(repositories, "left_alone", return_value=environment)
 
 
 def begin(folder: Path) -> None:
     county = ShownCounty(folder)
-    county.begin()
+    with committing_on("2026-09-19"):
+        county.begin()
     (county.root / LOG).unlink()
     shutil.rmtree(county.www)
 
@@ -61,13 +85,70 @@ def the_register_has_a_correction(county: ShownCounty) -> None:
     county.append(REGISTER, LINE.replace(",1,公开,", ",2,更正,").replace(",\n", ",抄错了\n"))
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("change", [a_record_has_two_versions, the_register_has_a_correction])
-def test_a_village_with_a_past_is_rendered_again_once_it_is_in_the_log(
-    county: ShownCounty, change: Callable[[ShownCounty], None]
+def an_amount_was_corrected_with_a_reason(county: ShownCounty) -> None:
+    county.write(SEPTEMBER, HEAD + ENTRY)
+    county.commit()
+    county.edit(AUGUST, "1000.00", "1100.00")
+    the_register_has_a_correction(county)
+
+
+def a_record_was_edited_but_never_posted(county: ShownCounty) -> None:
+    county.write(SEPTEMBER, HEAD + ENTRY)
+    county.commit()
+    county.edit(SEPTEMBER, "200.00", "250.00")
+
+
+def a_list_was_edited(county: ShownCounty) -> None:
+    county.append(REGISTER, LINE.replace("财务收支,2026-08", "补贴发放,2026Q2--elderly"))
+    for persons in (PERSONS, PERSONS.replace("2.00,月,50.00,100.00", "1.00,月,50.00,50.00")):
+        county.write(LIST, persons)
+        county.run("privacy", "seal")
+        county.commit()
+
+
+def a_correction_was_reverted(county: ShownCounty) -> None:
+    a_record_has_two_versions(county)
+    county.commit()
+    county.edit(AUGUST, "维修水塘", "维修水渠")
+
+
+def a_corrected_record_was_posted_online(county: ShownCounty) -> None:
+    county.edit(REGISTER, "村委会公开栏", ONLINE)
+    a_record_has_two_versions(county)
+
+
+@pytest.mark.parametrize(
+    ("change", "count"),
+    [
+        (an_amount_was_corrected_with_a_reason, 0),
+        pytest.param(a_record_has_two_versions, 0, marks=pytest.mark.soak),
+        pytest.param(the_register_has_a_correction, 0, marks=pytest.mark.soak),
+        pytest.param(a_record_was_edited_but_never_posted, 0, marks=pytest.mark.soak),
+        pytest.param(a_list_was_edited, 0, marks=pytest.mark.soak),
+        pytest.param(a_correction_was_reverted, 1, marks=pytest.mark.soak),
+        pytest.param(a_corrected_record_was_posted_online, 1, marks=pytest.mark.soak),
+    ],
+)
+def test_a_village_with_a_past_is_rendered_again_only_if_the_log_may_change_its_pages(
+    county: ShownCounty, change: Callable[[ShownCounty], None], count: int
 ):
-    change(county)
-    county.publish()
+    with committing_on("2026-09-22"):
+        change(county)
+        county.publish()
+
+    assert rendered(county) == count
+
+
+@pytest.mark.soak
+def test_a_village_that_was_edited_on_the_day_of_its_first_publication_is_rendered_again(county: ShownCounty):
+    with (
+        committing_on("2026-09-22"),
+        patch("generator._internal.commands.server.publish.datetime", wraps=datetime) as clock,
+    ):
+        clock.now.return_value = datetime(2026, 9, 22, 8, tzinfo=UTC)
+        a_record_has_two_versions(county)
+        county.publish()
+    assert "维修水渠" in county.served("corrections/index.html")
 
     assert rendered(county) == 1
 

@@ -135,21 +135,6 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
     assert said == ["refs/cunwu/target b stranger\n", "refs/cunwu/target b 不知道是谁\n"]
 
 
-def test_github_is_given_no_packed_copies(tmp_path: Path):
-    jobs = yaml.safe_load((FILES / "github.yml").read_text(encoding="utf-8"))["jobs"]
-    (step,) = [s["run"] for job in jobs.values() for s in job["steps"] if "ci/publish.sh" in s.get("run", "")]
-    site = tmp_path / "www/current"
-    site.mkdir(parents=True)
-    for name in ("index.html", "index.html.gz", "index.html.br", "a.jpg"):
-        (site / name).write_text("x", encoding="ascii")
-    copying = "cp -rL" + step.partition("cp -rL")[2]
-    told = {"RUNNER_TEMP": str(tmp_path), "PATH": os.environ["PATH"]}
-
-    subprocess.run(["sh", "-ec", copying], cwd=tmp_path, env=told, capture_output=True, check=True)
-
-    assert sorted(path.name for path in (tmp_path / "public").iterdir()) == ["a.jpg", "index.html"]
-
-
 def test_gitlab_is_given_a_packed_copy_of_each_longer_text(tmp_path: Path):
     script = yaml.safe_load((FILES / "gitlab.yml").read_text(encoding="utf-8"))["pages"]["script"]
     (packing,) = [step for step in script if "gzip" in step]

@@ -80,6 +80,7 @@ def run_build(
     notify: Callable[[str], None] = lambda text: None,
     today: date | None = None,
     has_audit_site: bool = True,
+    is_audit_next: bool = False,
 ) -> BuildReport:
     """Build all sites of the county at ``root`` for the date ``as_of``; raises SetupError.
 
@@ -90,7 +91,7 @@ def run_build(
 
     ``today`` is the real date. Except in a demo county, a list of persons that has expired by then is not
     published, whatever ``as_of`` says. If ``has_audit_site`` is False, the audit site and its red flags are
-    left to the next build.
+    left out. ``is_audit_next`` says that a build with them follows the publication.
     """
 
     def run_steps() -> BuildReport:
@@ -98,7 +99,18 @@ def run_build(
             paths.flags.parent.mkdir(parents=True, exist_ok=True)
         with open_database(paths.cache) as cache, ExitStack() as stack:
             log_step(_("Reading the settings and the villages' names"))
-            build = _Build(root, paths, as_of, notify, cache, stack, today, audit_step, has_audit_site)
+            build = _Build(
+                root,
+                paths,
+                as_of,
+                notify,
+                cache,
+                stack,
+                today,
+                audit_step,
+                has_audit_site=has_audit_site,
+                is_audit_next=is_audit_next,
+            )
             if not build.finds_leaks_beside_villages():
                 log_step(_("Finding the villages that changed"))
                 jobs = build.find_jobs(is_whole=is_whole)
@@ -148,7 +160,9 @@ class _Build:
         stack: ExitStack,
         today: date | None,
         audit_step: AuditWithWorklist,
+        *,
         has_audit_site: bool,
+        is_audit_next: bool,
     ) -> None:
         """Load the configuration and list the villages, while git looks for changes in the background."""
         self._paths = paths
@@ -174,6 +188,7 @@ class _Build:
             paths.states,
             self._county.townships,
             has_audit_site=has_audit_site,
+            is_audit_next=is_audit_next,
             audit_step=audit_step,
         )
         if today != day and not config.settings.is_demo:

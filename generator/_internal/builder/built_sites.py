@@ -10,6 +10,7 @@ from typing import Any
 
 from generator._internal.builder.config_cache import pickled_values, unpickled_values
 from generator._internal.builder.write_output import FileStat
+from generator._internal.history.first_line import NO_HARMLESS_LINE, HarmlessLine
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.reports.finding_json import finding_as_dict, finding_from_dict
@@ -18,7 +19,7 @@ from generator._internal.system.cache_database import CacheDatabase
 PORTAL = "_portal"
 AUDIT = "_audit"
 # Cache entries survive an upgrade: increment this when the fields of BuiltSite change.
-_KIND = "site 4"
+_KIND = "site 5"
 
 
 @frozen
@@ -46,9 +47,6 @@ class BuiltSite:
     inputs: str = ""
     # The ``records_digest`` of the village's public source files, or "" if a file could not be read.
     records: str = ""
-    # For a village that was never published: the ``first_line_digest`` of the log entry that publishing this
-    # build would add. It is "" if that entry could change the pages.
-    first_line: str = ""
     # The warnings that explain why something is missing from a page. A build prints these in full.
     reminders: Sequence[Finding] = ()
     # A digest of the village's source files and of the data given to its templates. A village's first build
@@ -56,13 +54,9 @@ class BuiltSite:
     rendered_from: str = ""
     # How many of the ``warnings`` came from the privacy scan of the source files.
     privacy_warnings: int = 0
-
-    def foresaw(self, first_line: str) -> bool:
-        """Return whether ``first_line`` is the digest of the first log entry that this build predicted.
-
-        A site that was built before the village's first publication then needs no rebuild after it.
-        """
-        return bool(first_line) and first_line == self.first_line
+    # For a village that was never published: the log entry that publishing this build would add, if the site
+    # needs no rebuild after that entry.
+    first_line: HarmlessLine = NO_HARMLESS_LINE
 
     def holds_on(self, day: date) -> bool:
         """Return whether a build on ``day`` would make the same pages from the same records."""
@@ -107,12 +101,13 @@ def built_site(cache: CacheDatabase, name: str) -> BuiltSite:
 
 
 def _encode(site: BuiltSite) -> bytes:
-    days = [day and day.toordinal() for day in (site.as_of, site.valid_until)]
+    days = [day and day.toordinal() for day in (site.as_of, site.valid_until, site.first_line.past_until)]
     errors, reminders = (list(map(_finding_fields, found)) for found in (site.errors, site.reminders))
-    rest = (errors, site.warnings, site.receipts, site.root, site.inputs, site.records, site.first_line)
+    rest = (errors, site.warnings, site.receipts, site.root, site.inputs, site.records)
     fields = [
         site.source_digest,
         *days,
+        site.first_line.digest,
         site.stats,
         *rest,
         reminders,
@@ -124,9 +119,13 @@ def _encode(site: BuiltSite) -> bytes:
 
 def _decode(value: bytes) -> BuiltSite:
     line, _newline, summary = value.partition(b"\n")
-    source_digest, since, until, stats, *rest = json.loads(line.decode("ascii"))
+    source_digest, since, until, past_until, line_digest, stats, *rest = json.loads(line.decode("ascii"))
     valid_until = until and date.fromordinal(until)
     site = BuiltSite(source_digest, date.fromordinal(since), valid_until, stats, summary, *rest)
+    if line_digest:
+        site = replace(
+            site, first_line=HarmlessLine(line_digest, past_until and date.fromordinal(past_until))
+        )
     if not site.errors and not site.reminders:
         return site
     return replace(site, errors=_findings(site.errors), reminders=_findings(site.reminders))

@@ -80,7 +80,8 @@ class FlagCache:
         self.database.put(_FLAGS, slug, encrypt(packed.flags, self._keys[slug]))
         self.database.put(_SUMMARY, slug, encrypt(packed.summary, self._keys[slug]))
         self.database.put(_INDEX, slug, packed.index)
-        self.database.put(_MADE_FROM, slug, f"{packed.inputs} {packed.logged} {site.first_line}".encode())
+        made_from = (packed.inputs, packed.logged, site.first_line.certain_digest)
+        self.database.put(_MADE_FROM, slug, " ".join(made_from).encode())
         self.database.put(_STATE, slug, " ".join(self._states[slug]).encode())
 
     def forget(self, slugs: Iterable[str]) -> None:

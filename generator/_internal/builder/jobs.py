@@ -25,7 +25,8 @@ class BuildContext:
 
     ``writer`` is a unique name for this process if others might write the same files, and otherwise "".
     ``today`` is the real date if it differs from ``as_of``; a list of persons that has expired by then is not
-    published. If ``has_audit_site`` is False, red flags are left to a later build.
+    published. If ``has_audit_site`` is False, red flags are left to a later build. ``is_audit_next`` says
+    that such a build follows the publication, and can use flags that were computed in advance.
     """
 
     config: CountyConfig
@@ -37,6 +38,7 @@ class BuildContext:
     writer: str = ""
     today: date | None = None
     has_audit_site: bool = True
+    is_audit_next: bool = field(default=False, kw_only=True)
     # True if the pages on disk were just verified against their manifests, and need no second hashing.
     are_pages_hashed: bool = field(default=False, kw_only=True)
     audit_step: AuditStep = field(kw_only=True)

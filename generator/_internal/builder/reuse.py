@@ -18,7 +18,6 @@ from generator._internal.builder.digests import VillageDigest
 from generator._internal.builder.jobs import BuildContext, manifest_path
 from generator._internal.builder.village_output import matches_manifest
 from generator._internal.builder.write_output import is_unchanged
-from generator._internal.history.first_line import first_line_digest
 from generator._internal.history.log_cache import LogCache
 from generator._internal.model.frozen import frozen
 from generator._internal.records.receipt_store import receipt_stat, store_of
@@ -41,7 +40,8 @@ def is_untouched(site: BuiltSite, context: BuildContext, inputs: str, log: LogCa
 def _has_same_inputs(site: BuiltSite, inputs: str, log: LogCache, folder: str) -> bool:
     if site.inputs == inputs + log.digest(folder):
         return True
-    return site.inputs == inputs and site.foresaw(log.first_line(folder))
+    expected = site.first_line.certain_digest
+    return site.inputs == inputs and bool(expected) and expected == log.first_line(folder)
 
 
 def _has_same_receipts(site: BuiltSite, context: BuildContext) -> bool:
@@ -82,7 +82,7 @@ class PreviousBuild:
 
     def _has_same_sources(self) -> bool:
         site = self.site
-        if site.source_digest == self.digest.text and site.foresaw(first_line_digest(self.logged)):
+        if site.source_digest == self.digest.text and site.first_line.matches(self.logged):
             return True
         return site.source_digest == source_digest(self.digest, self.logged)
 

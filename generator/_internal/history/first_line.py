@@ -7,7 +7,10 @@ A "line" in the names here is an entry of the publication log. It holds the SHA-
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from datetime import date
+from typing import NamedTuple
 
+from generator._internal.history.logged_lines import first_day_of_log
 from generator._internal.history.public_versions import (
     BY_PREFIX,
     HEAD_PREFIX,
@@ -15,6 +18,34 @@ from generator._internal.history.public_versions import (
     SHOWN_PREFIX,
 )
 from generator._internal.system.packed_text import digest_of
+
+
+class HarmlessLine(NamedTuple):
+    """The first log entry that would not change a village's pages; its ``digest`` is "" if there is none.
+
+    ``past_until`` is set for a village whose records were edited or corrected before. The entry must then be
+    the county's first and have a later date, and it may still change the village's red flags.
+    """
+
+    digest: str = ""
+    past_until: date | None = None
+
+    @property
+    def certain_digest(self) -> str:
+        """Return the digest if the entry changes neither pages nor red flags on any date, otherwise ""."""
+        return self.digest if self.past_until is None else ""
+
+    def matches(self, logged: str) -> bool:
+        """Return whether a village's part of the log consists of this entry."""
+        if not self.digest or self.digest != first_line_digest(logged):
+            return False
+        if self.past_until is None:
+            return True
+        first_day = first_day_of_log(logged)
+        return first_day is not None and self.past_until < first_day
+
+
+NO_HARMLESS_LINE = HarmlessLine()
 
 
 def expected_first_line(folder: str, records: Mapping[str, str], shown: Mapping[str, str]) -> str:

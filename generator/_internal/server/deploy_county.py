@@ -91,7 +91,7 @@ class Verbs(Protocol):
     def scan(self, since: str) -> bool:
         """Return whether the commits after ``since``, or for "" all files, are free of personal data."""
 
-    def build(self, *, is_whole: bool, has_audit_site: bool) -> BuildReport:
+    def build(self, *, is_whole: bool) -> BuildReport:
         """Build the site."""
 
     def finish_build(self) -> BuildReport:
@@ -415,13 +415,11 @@ class _Deployment(JobRun):
 
     def _build(self, *, is_whole: bool = False) -> None:
         with self.step(_("the build failed; see above"), title=_("Build")):
-            # A pipeline shows nothing before it ends, and a code host throws the audit site away.
-            has_audit_site = self.job.is_pipeline and not self.job.is_staged
-            report = self.verbs.build(is_whole=is_whole, has_audit_site=has_audit_site)
+            report = self.verbs.build(is_whole=is_whole)
             if self.job.is_staged and self._cache and self._cache.forget(report.unbuilt):
                 # A code host has no earlier pages of such a village, so the county's must not quote them.
-                report = self.verbs.build(is_whole=False, has_audit_site=False)
-        self._owes_audit_site = not self.job.is_pipeline
+                report = self.verbs.build(is_whole=False)
+        self._owes_audit_site = self.job.builds_audit_site_later
         if report.failures:
             self.console.warn(
                 _("cunwu crashed while building some villages (see above); the others were published")

@@ -40,8 +40,24 @@ class DeployJob:
     is_pipeline: bool = False
     is_staged: bool = False  # a code host serves ``target`` later, and only after exit code 0
     is_scheduled: bool = False
+    needs_audit_site: bool = True  # False in a pipeline that only deletes it
     bucket: KnownMirror | None = None  # in a staged job, it takes the place of the code host's Pages
     pauses: tuple[int, ...] = ()  # seconds before each further look at a bucket's site that is still old
+
+    @property
+    def builds_audit_site_at_once(self) -> bool:
+        """Return whether the audit site is built with the pages. A code host would throw it away."""
+        return self.is_pipeline and self.needs_audit_site and not self.is_staged and not self.is_takedown
+
+    @property
+    def builds_audit_site_later(self) -> bool:
+        """Return whether the audit site is built after the publication, so that no reader waits for it."""
+        return not self.is_pipeline
+
+    @property
+    def serves_compressed_copies(self) -> bool:
+        """Return whether .gz and .br files are used. GitHub Pages and a bucket's upload ignore them."""
+        return not (self.is_staged and (self.bucket or self.pages_host == "github"))
 
     def add_to_summary(self, line: str) -> None:
         """Repeat a line of the run's output in the summary that a code host shows."""

@@ -38,9 +38,10 @@ class ProcessPool:
         from generator._internal.system.parallel_map import parallel_map
 
         # Load shared modules once, before the workers fork.
-        if has_new_village := not all(job.former.root for job in tasks):
+        has_new_village = not all(job.former.root for job in tasks)
+        if has_new_village:
             config_class()
-        if context.has_audit_site or has_new_village:
+        if context.has_audit_site or (context.is_audit_next and has_new_village):
             context.audit_step.preload()
         yield from parallel_map(
             _attempt,

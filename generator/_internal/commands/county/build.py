@@ -142,6 +142,7 @@ def build_and_report(
     wait: float = LOCK_TIMEOUT,
     is_whole: bool = False,
     has_audit_site: bool = True,
+    is_audit_next: bool = False,
 ) -> BuildReport:
     """Build what changed, and print and return the report."""
     started = time.monotonic()
@@ -164,6 +165,7 @@ def build_and_report(
         notify=warn,
         today=effective_date(None, None),
         has_audit_site=has_audit_site,
+        is_audit_next=is_audit_next,
     )
     clear_expired_posters(root)
     print_report(report, time.monotonic() - started, root)

@@ -59,6 +59,7 @@ def deploy(target: Path, root: Path) -> None:
         is_pipeline="CI" in given,
         is_staged="CUNWU_STAGED" in given,
         is_scheduled="schedule" in (given.get("GITHUB_EVENT_NAME"), given.get("CI_PIPELINE_SOURCE")),
+        needs_audit_site=given.get("CUNWU_AUDIT_SITE", "1") != "0",
         bucket=_bucket_in(given),
         pauses=tuple(int(word) for word in given.get("CUNWU_PAUSES", _PAUSES).split() if word.isdecimal()),
     )
@@ -98,13 +99,20 @@ class JobVerbs:
         scope = [f"--range={since}..HEAD"] if since else [f"--exclude={name}" for name in NOT_SCANNED]
         return _passes(scan, self.job.root, "--before-build", *scope)
 
-    def build(self, *, is_whole: bool, has_audit_site: bool) -> BuildReport:
+    def build(self, *, is_whole: bool) -> BuildReport:
+        job = self.job
         pool = ProcessPool(os.cpu_count() or 1)
-        report = build_and_report(self.job.root, pool, is_whole=is_whole, has_audit_site=has_audit_site)
-        if self.job.check_format != "text":
+        report = build_and_report(
+            job.root,
+            pool,
+            is_whole=is_whole,
+            has_audit_site=job.builds_audit_site_at_once,
+            is_audit_next=job.builds_audit_site_later,
+        )
+        if job.check_format != "text":
             from generator._internal.commands.county.check import report_parts
 
-            write_report_parts(report_parts(self.job.check_format, report.errors, "", shows_all=True), None)
+            write_report_parts(report_parts(job.check_format, report.errors, "", shows_all=True), None)
         return report
 
     def finish_build(self) -> BuildReport:
@@ -139,7 +147,12 @@ class JobVerbs:
             only_changes=not is_whole,
             county=county,
         )
-        options = replace(options, pages_host=job.pages_host, is_takedown=job.is_takedown)
+        options = replace(
+            options,
+            pages_host=job.pages_host,
+            is_takedown=job.is_takedown,
+            has_compressed_copies=job.serves_compressed_copies,
+        )
         return publish_and_report(
             config, job.target, replace(options, passed=passed, movable=movable), is_staged=job.is_staged
         )

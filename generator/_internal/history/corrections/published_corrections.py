@@ -34,6 +34,7 @@ from generator._internal.history.corrections.followed_sums import with_followed_
 from generator._internal.history.corrections.former_titles import with_former_titles
 from generator._internal.history.corrections.masked_corrections import without_masked
 from generator._internal.history.corrections.moved_tables import with_moved_tables
+from generator._internal.history.corrections.past_before_log import last_edit, last_posting
 from generator._internal.history.corrections.published_states import PublishedStates
 from generator._internal.history.corrections.record_corrections import (
     CorrectionHistory,
@@ -43,7 +44,7 @@ from generator._internal.history.corrections.record_corrections import (
 from generator._internal.history.corrections.register_versions import RegisterVersions
 from generator._internal.history.corrections.shown_amounts import ShownAmounts
 from generator._internal.history.corrections.withdrawals import Withdrawals
-from generator._internal.history.first_line import expected_first_line
+from generator._internal.history.first_line import NO_HARMLESS_LINE, HarmlessLine, expected_first_line
 from generator._internal.history.log_cache import has_log, with_vanished_folders
 from generator._internal.history.logged_lines import (
     first_day_of_log,
@@ -229,35 +230,44 @@ def read_corrections(
 
 
 def harmless_first_line(
-    checked_village: CheckedVillage, timeline: Timeline, config: CountyConfig, shown: ShownVillage | None
-) -> str:
-    """Return the digest of a first log entry that would not change the result of ``read_corrections``.
+    checked_village: CheckedVillage,
+    timeline: Timeline,
+    config: CountyConfig,
+    shown: ShownVillage | None,
+    *,
+    has_corrections: bool,
+) -> HarmlessLine:
+    """Return the first log entry that would leave a village's pages as they are, and log exactly ``shown``.
 
-    That entry logs exactly the current pages, ``shown``. Returns "" if a log entry could affect the result:
-    when a file has several versions, publications.csv declares a correction, or there was a purge.
-
-    The result is also "" if the village is already in the log, or ``shown`` is None.
+    There is no such entry if the village is already in the log, ``shown`` is None, there was a purge, or the
+    log would change how the village's past is reported. ``has_corrections`` says whether a page shows any.
     """
+    if shown is None or timeline.logged or read_erasures(config.root):
+        return NO_HARMLESS_LINE
     package = checked_village.package
     folder = f"{config.display_path(config.settings.content)}/{package.village.folder}"
-    changed = (path for path, versions in timeline.by_path.items() if len(versions) > 1)
-    if (
-        shown is None
-        or timeline.logged
-        or any(path.rpartition("/")[0] != folder for path in changed)
-        or any(line.kind == RegisterKind.CORRECTED for line in package.publications)
-        or read_erasures(config.root)
-    ):
-        return ""
-    present = _current_files(
-        checked_village, config, {record_name(resource) for resource in package.resources}
-    )
+    names = {record_name(resource) for resource in package.resources}
+    files = list(_current_files(checked_village, config, names))
     records = {
         record_of(file.path): file.digest
-        for file in present
+        for file in files
         if file.digest and is_record(canonical_path(file.path))
     }
-    return expected_first_line(folder, records, shown.records)
+    digest = expected_first_line(folder, records, shown.records)
+    edited = {
+        path: versions
+        for path, versions in timeline.by_path.items()
+        if len(versions) > 1 and path.rpartition("/")[0] != folder
+    }
+    if not edited and not has_corrections:
+        return HarmlessLine(digest)
+    # The records to which ``read_corrections`` gives a first date from the log. Only corrections cite it.
+    dated = [file.resource for file in files if file.path in edited or not config.settings.requires_register]
+    posted = last_posting(checked_village, dated if has_corrections else ())
+    committed = last_edit(edited, {file.path: file.resource for file in files})
+    if posted is None or committed is None:
+        return NO_HARMLESS_LINE
+    return HarmlessLine(digest, past_until=max(posted, committed))
 
 
 def _current_files(

@@ -113,6 +113,7 @@ class PublishOptions:
 
     ``pages_host`` is the code host whose Pages will serve the site. A site beyond that host's size limit, or
     the county's, is refused unless it ``is_takedown``: a publication that only removes expired lists.
+    ``has_compressed_copies`` is False for a host that would not serve the assets' .gz and .br files.
     """
 
     scan: Scan
@@ -133,6 +134,7 @@ class PublishOptions:
     pages_host: str = ""
     is_takedown: bool = False
     movable: frozenset[str] = frozenset()
+    has_compressed_copies: bool = True
 
 
 @frozen
@@ -248,12 +250,14 @@ def publish_site(
                 result = UnchangedSite(staged.former, len(log.entries))
             elif logged:
                 log_step(_("Writing the log entry and switching to the new site"))
-                precompress_portal(staged)
+                if options.has_compressed_copies:
+                    precompress_portal(staged)
                 result = UnchangedSite(_switch_to(config, staged, log, entry.as_of, options)[0], line.number)
             elif usage and usage.is_refused and not is_removal:
                 return ReleaseProblems((usage.refusal(),), usage=usage)
             else:
-                precompress_portal(staged)
+                if options.has_compressed_copies:
+                    precompress_portal(staged)
                 result = activate_release(config, staged, log, entry, options, stored_log.is_ahead_of(moment))
                 log = log.with_lines([result.entry])
         if git_tree and plan.records == records:

@@ -101,6 +101,7 @@ jobs:
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
           TOKEN: ${{ secrets.CUNWU_TOKEN || github.token }}
           TARGET: ${{ vars.CUNWU_TARGET }}
+          CUNWU_AUDIT_SITE: "0" # 后面的步骤要用 site-audit 的，删去这一行
         run: |
           trap 'exit 1' INT TERM # 取消的时候等程序停下，不然它在清理以后还会写出名单
           trap 'sh ci/clean.sh' EXIT # 旧版的 runner 取消作业以后，不运行后面的步骤

@@ -143,8 +143,6 @@ jobs:
           # 硬链接比复制快；不在一个文件系统上的，只能复制。
           cp -rLl "$RUNNER_TEMP/www/current" public 2>/dev/null || cp -rL "$RUNNER_TEMP/www/current/." public
           rm -rf public/.until
-          # GitHub 自己压缩；压缩副本只占地方，网站最多 1 GB。
-          find public -type f -name '*.[gb][zr]' -delete
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         if: vars.CUNWU_BUCKET == ''
         with:
