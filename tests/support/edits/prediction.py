@@ -131,17 +131,11 @@ def _amounts_of_given_book(before: Village, after: Village, key: str) -> tuple[i
     return 0, opening, closing - sum(one.amount for one in entries)
 
 
-def _month_page(village: Village, month: str) -> str:
-    """Return the address of a month's page. A month whose only file has a slug is at that file's address."""
-    is_joined = village.filings[month].split == "joined"
-    return f"finance/{month}--owners" if is_joined else f"finance/{month}"
-
-
 def _entry_changes(before: Village, after: Village) -> Iterator[Change]:
     for key, entry in (before.entries | after.entries).items():
         # The mapped ledger is alone in its month, and a withdrawn ledger has no page.
         has_page = entry.book != MAPPED_BOOK and entry.book in after.books
-        page = _month_page(after, entry.month) if has_page else ""
+        page = f"finance/{entry.month}" if has_page else ""
         if key not in before.entries:
             amount = (entry.amount,)
             yield Change(key, amount, amount, texts=(entry.description,), page=page, is_of_row=True)
