@@ -150,6 +150,54 @@ def test_a_correction_that_the_later_part_does_not_follow_is_an_error(tmp_path: 
     assert codes(village_with(tmp_path, files)) == ["continuity"]
 
 
+CORRECTED = (OPENING, "10-5,收租金,800,,")
+# Later parts that still follow a rent of 700.
+STALE_PARTS = {
+    "running balances": (f"{POWER}9300", f"{PAPER}9250"),
+    "an opening on the first day": ("10-1,上月结转,,,9700", POWER, PAPER),
+    "an undated opening": (",Balance brought forward,,,9700", POWER, PAPER),
+    "an opening on the day of the last entry": ("10-5,上期结转,,,9700", "10-5,付电费,,400,"),
+}
+
+
+@pytest.mark.parametrize("names", [("2026-10", "2026-10--2"), ("2026-10--early", "2026-10--late")])
+@pytest.mark.parametrize("later", STALE_PARTS.values(), ids=STALE_PARTS)
+def test_a_later_part_that_may_be_another_book_is_not_added_up(tmp_path: Path, later, names):
+    parts = dict(zip(names, (plain(*CORRECTED), plain(*later)), strict=True))
+
+    village = village_with(tmp_path, {"2026-09": plain("9-1,上月结转,,,9000"), **parts})
+
+    assert balances(village)[-1] == (9000, 9800)
+    assert codes(village) == ["book-doubt"]
+
+
+def test_only_the_part_that_does_not_follow_is_asked_about(tmp_path: Path):
+    files = {
+        "2026-10": plain(*CORRECTED),
+        "2026-10--2": plain(POWER),
+        "2026-10--3": plain(f"{PAPER}9250"),
+    }
+
+    [finding] = (one for one in village_with(tmp_path, files).checked_village.findings if one.is_error)
+
+    assert finding.place.file.endswith("2026-10--3.csv")
+    assert (finding.facts["opening"], finding.facts["closing"]) == ("9,300.00", "9,400.00")
+
+
+def test_a_second_book_that_the_next_month_continues_is_not_asked_about(tmp_path: Path):
+    files = {
+        "2026-10": plain(OPENING, RENT),
+        "2026-10--2": plain("10-1,期初余额,,,500", POWER),
+        "2026-11": plain("11-1,上月结转,,,9700", PENS),
+        "2026-11--2": plain("11-1,上月结转,,,100", "11-8,收租金,5,,"),
+    }
+
+    village = village_with(tmp_path, files)
+
+    assert balances(village) == [(9500, 9800), (9800, 9785)]
+    assert codes(village) == []
+
+
 UNSURE = {
     "an unreadable part": (bank(OPENING, RENT), bank("10-12,付电费,,4OO,", PAPER), bank(PENS)),
     "a part or another book": (plain(OPENING, RENT, PAPER), plain(POWER), plain(PENS)),

@@ -8,7 +8,7 @@ from itertools import groupby
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.derived_cells import complete_package
-from generator._internal.checks.registry import LEDGER_CHECKS, findings_of
+from generator._internal.checks.registry import LEDGER_CHECKS, LEDGER_FILES_CHECKS, findings_of
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Package, Resource
 from generator._internal.records.row_doubts import as_note, with_mistakes
@@ -35,12 +35,15 @@ def check_ledgers(package: Package) -> tuple[Package, Package]:
 
 def _mistakes_by_path(completed: Package, reported: Container[str]) -> dict[str, list[Finding]]:
     """Return the findings of each ledger whose path is not in ``reported``."""
-    mistakes = {}
+    mistakes: dict[str, list[Finding]] = {}
     for _name, group in groupby(filter(_is_money_ledger, completed.resources), key=lambda one: one.item.name):
         ledgers = list(group)
         for ledger in ledgers:
             if ledger.path not in reported and (findings := findings_of(LEDGER_CHECKS, ledger, ledgers)):
                 mistakes[ledger.path] = findings
+        for finding in findings_of(LEDGER_FILES_CHECKS, ledgers, completed.shown):
+            if finding.place.file not in reported:
+                mistakes.setdefault(finding.place.file, [finding])
     return mistakes
 
 

@@ -9,7 +9,7 @@ A table is "held back" when an error keeps it off the site.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import groupby
@@ -28,6 +28,7 @@ from generator._internal.checks.arithmetic import (
     balances,
     copied_entries,
     cross_table,
+    doubtful_parts,
     ledger_transfers,
     number_rules,
     own_words,
@@ -112,6 +113,9 @@ LEDGER_CHECKS: Checks[[Resource, Sequence[Resource]]] = (
     repeated_balances.receipt_is_first_balance,
     year_end_rows.rows_without_money,
 )
+# These are like LEDGER_CHECKS, but run once for all ledgers of an item, and also get the published ones. They
+# find a mistake between two files, and choose the file that the error stops.
+LEDGER_FILES_CHECKS: Checks[[Sequence[Resource], Container[Resource]]] = (doubtful_parts.doubtful_parts,)
 
 # These run on each table once its cells are filled in, even if it is already held back and so may have
 # unreadable cells. An error holds the table back.

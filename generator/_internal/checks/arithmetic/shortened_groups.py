@@ -31,7 +31,7 @@ def unproved_whole_name(ledger: Resource, ledgers: Sequence[Resource]) -> Iterat
                 Place(ledger.path, flow.opening_line),
                 name=flow.series[0],
                 opening=money(flow.opening),
-                short_name=closed.series[0],
+                earlier=closed.series[0],
                 closing=money(closed.closing),
                 period=earlier.period.title,
             )

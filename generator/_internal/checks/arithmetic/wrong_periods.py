@@ -32,9 +32,9 @@ def dated_in_another_period(ledger: Resource, ledgers: Sequence[Resource]) -> It
     if any(finding.code == "row-copied" for finding in ledger.findings):
         return
     # A month without entries may consist of an opening balance that is dated in the month before.
-    entry_dates = _entry_dates(ledger)
-    if entry_dates:
-        meant = _period_of(entry_dates, ledger)
+    dates = entry_dates(ledger)
+    if dates:
+        meant = _period_of(dates, ledger)
         facts = {"period": period.title, "meant": meant.title, "command": _rename(ledger, meant, ledgers)}
         yield Finding.of("period-dates", Place(ledger.path), **facts)
 
@@ -54,7 +54,7 @@ def continues_a_later_period(ledger: Resource, ledgers: Sequence[Resource]) -> I
     if not opening or _balances(later[0])[0] in (opening, closing):
         return
     # An idle book has the same balance in every period.
-    if not _entry_dates(ledger):
+    if not entry_dates(ledger):
         return
     for other in later:
         is_continued = any(other.period.leads_to(one.period) for one in later)
@@ -87,26 +87,28 @@ def continues_the_same_period(ledger: Resource, ledgers: Sequence[Resource]) -> 
     previous = [one for one in ledgers if one.slug == ledger.slug and one.period.leads_to(ledger.period)]
     for flow in known_flows(ledger):
         # Two separate books may have equal balances by chance.
-        if not flow.opening or any(_ends_at_opening(one, flow) for one in previous):
+        if not flow.opening or any(ends_at_opening(one, flow) for one in previous):
             continue
-        if any(_ends_at_opening(one, flow) and _precedes(one, ledger) for one in others):
+        if any(ends_at_opening(one, flow) and precedes(one, ledger) for one in others):
             unit = translate_term(unit_of(ledger))
             yield Finding.of("period-split", Place(ledger.path), opening=money(flow.opening), unit=unit)
 
 
-def _ends_at_opening(ledger: Resource, later: Flow) -> bool:
+def ends_at_opening(ledger: Resource, later: Flow) -> bool:
+    """Return whether ``ledger`` closes the book of ``later`` with that book's opening balance."""
     flows = () if ledger.is_held_back else known_flows(ledger)
     return any((flow.series, flow.closing) == (later.series, later.opening) for flow in flows)
 
 
-def _precedes(first: Resource, second: Resource) -> bool:
+def precedes(first: Resource, second: Resource) -> bool:
     """Return whether both ledgers have entries, and those of ``first`` all come first."""
-    earlier = _entry_dates(first)
-    later = _entry_dates(second)
+    earlier = entry_dates(first)
+    later = entry_dates(second)
     return bool(earlier and later) and max(earlier) <= min(later)
 
 
-def _entry_dates(ledger: Resource) -> list[date]:
+def entry_dates(ledger: Resource) -> list[date]:
+    """Return the sorted dates of the rows that have an amount."""
     table = ledger.table
     dates = table.values.get(table.schema.name_of("date") or "", ())
     amounts = table.keys([table.schema.name_of(role) or "" for role in ("income", "expense")])

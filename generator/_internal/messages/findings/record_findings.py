@@ -556,12 +556,12 @@ RECORDS: dict[str, Wording] = {
     ),
     "book-doubt": Wording(
         N_(
-            "It is unclear whether “{name}” is the group that earlier ledgers call “{short_name}”: it opens with {opening}, but “{short_name}” closed {period} with {closing}"
+            "It is unclear whether “{name}” continues “{earlier}”: it opens with {opening}, but the last balance of “{earlier}” for {period} is {closing}"
         ),
         N_(
-            "If it is the same group, correct the balance, or write “{name}” as the entity in the earlier ledgers. If it is another group, submit this period's ledger of “{short_name}” with it; an “Opening balance” row is enough"
+            "If it is the same group, correct the balance, or write “{name}” as the entity in the earlier ledgers. If it is another group, submit this period's ledger of “{earlier}” with it; an “Opening balance” row is enough"
         ),
-        example="finance/2026-02.csv 第 2 行 | closing=250.00 | name=东三组 | opening=900.00 | period=2026年1月 | short_name=三组",
+        example="finance/2026-02.csv 第 2 行 | closing=250.00 | earlier=三组 | name=东三组 | opening=900.00 | period=2026年1月",
     ),
     "book-unnamed": Wording(
         N_(
