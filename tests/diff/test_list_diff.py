@@ -5,6 +5,8 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.changes.rows.text_table import parse_text_table
+from generator._internal.changes.snapshots import Snapshot
+from generator._internal.diff.compare_lists import PrivateLists
 from generator._internal.diff.list_diff import ListComparer
 from tests.support.counties import sample_config
 
@@ -40,3 +42,36 @@ def test_a_name_is_hidden_in_whichever_column_it_is():
 
     assert len(changes.tables[0].entered.by_line()) == 2
     assert "田某" not in repr(changes.tables[0].entered) + repr(changes.tables[0].difference)
+
+
+def lists_changed(before: dict[str, str], after: dict[str, str]) -> list[tuple[str, str]]:
+    """Return the stem and the kind of each entry in the diff of two private folders."""
+    config = sample_config()
+    folder = "content_private/dong/xi/subsidy"
+    snapshots = []
+    for files in (before, after):
+        texts = {f"{folder}/{stem}.csv": f"户主,金额\n{rows}" for stem, rows in files.items()}
+        snapshots.append(Snapshot("", texts, {path: text.encode() for path, text in texts.items()}.get))
+    diff = PrivateLists(config, {}, (folder,)).between_versions(*snapshots)
+    return [(file.subject.stem, file.kind) for file in diff.files]
+
+
+PAID = "冉某戊,150\n牟某壬,100\n简某丙,80\n"
+
+
+@pytest.mark.parametrize(
+    ("stem", "rows", "expected"),
+    [
+        ("2026-09--dibao", PAID, [("2026-09--dibao", "changed")]),
+        ("2026-09--dibao", PAID.replace("简某丙", "蒲某丁"), [("2026-09--dibao", "changed")]),
+        (
+            "2026-09--dibao",
+            PAID + "蒲某丁,60\n",
+            [("2026-08--dibao", "removed"), ("2026-09--dibao", "added")],
+        ),
+        ("2026-09--gaoling", PAID, [("2026-08--dibao", "removed"), ("2026-09--gaoling", "added")]),
+    ],
+    ids=["refiled", "a recipient is replaced", "the next month's list", "another scheme and month"],
+)
+def test_a_new_list_continues_a_deleted_one_only_if_its_public_figures_do(stem, rows, expected):
+    assert lists_changed({"2026-08--dibao": PAID}, {stem: rows}) == expected

@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from tests.support.edits import reports
-from tests.support.edits.county import EditedCounty, make_edited_county
+from tests.support.edits.county import PUBLISHED, EditedCounty, make_edited_county
 from tests.support.edits.facts import FEE_NOTE
 from tests.support.edits.files import FOLDER
 from tests.support.once import as_first_made
@@ -88,3 +88,42 @@ def test_a_column_that_is_added_later_does_not_disclose_its_earlier_cells(county
     publish(county, "The notes are public again")
 
     assert not reports.public_files_with(county, ("Quentin Harrow",))
+
+
+STRICTER = {
+    "a lower limit": ("role: amount}", "role: amount, constraints: {maximum: 1000}}"),
+    "another heading": ("name: fee,", "name: charge,"),
+    "a new check": (
+        "primaryKey: lane",
+        "primaryKey: lane\ndisclosure: {laws: {sums: {rules: [{is: fee, of: [fee, fee]}]}}}",
+    ),
+}
+
+
+@pytest.mark.parametrize("texts", STRICTER.values(), ids=STRICTER)
+def test_a_table_that_its_new_schema_refuses_is_the_same_change_in_every_report(county: EditedCounty, texts):
+    edit(county, SCHEMA, *texts)
+    county.commit("")
+    comment = reports.comment(county)
+    county.run("build", "--workers", "1", codes=(1,))
+    county.run("publish", county.site.parent)
+
+    (correction,) = reports.corrections_json(county).values["corrections"]
+    (logged,) = reports.row_log(county).values["changes"]
+    amounts = [correction["money"], reports.diff_json(county).values["summary"]["amount"], logged["amount"]]
+    assert [*map(Decimal, amounts), *reports.amounts_involved(comment)] == [TOTAL] * 4
+    page = reports.corrections_page(county)
+    for report in (comment, page, reports.diff_text(county), reports.corrections_text(county)):
+        assert report.states("the county changed the rules"), report.name
+        assert not report.states("The table has an error"), report.name
+
+
+def test_the_comment_reads_the_published_version_with_the_published_schema(county: EditedCounty):
+    edit(county, SCHEMA, "name: fee,", "name: charge,")
+    edit(county, FEES, "lane,fee,", "lane,charge,")
+    county.commit("")
+    county.public.git("tag", "--force", PUBLISHED)
+    edit(county, FEES, "614", "640")
+    county.commit("The meter was misread")
+
+    assert reports.amounts_involved(reports.comment(county)) == [26]

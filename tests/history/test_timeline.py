@@ -249,3 +249,28 @@ def test_three_hundred_versions_of_a_file_are_read_by_as_many_processes_as_three
         started.clear()
 
     assert counts[0] == counts[1] > 0
+
+
+@pytest.mark.parametrize(
+    ("files", "heir"),
+    [
+        ({"2026-01 bank.csv": "1\n"}, "2026-01 bank.csv"),
+        ({"2026-01 cash.csv": ROWS[:200], "2026-01 bank.csv": ROWS[200:]}, "2026-01 bank.csv"),
+        ({"2026-01 group 1.csv": ROWS, "2026-01 现金.csv": "1\n"}, "2026-01 现金.csv"),
+    ],
+    ids=["rewritten", "split", "git follows another part"],
+)
+def test_the_file_that_keeps_the_address_continues_the_history(
+    records: Records, files: dict[str, str], heir: str
+):
+    folder = LEDGER.rpartition("/")[0]
+    records.write(LEDGER, ROWS)
+    records.commit("2026-02-01")
+    (records.root / LEDGER).unlink()
+    for name, text in files.items():
+        records.write(f"{folder}/{name}", text)
+    records.commit("2026-02-09")
+
+    counts = {path.rpartition("/")[2]: len(versions) for path, versions in timeline(records).by_path.items()}
+
+    assert counts == dict.fromkeys(files, 1) | {heir: 2}

@@ -1,4 +1,4 @@
-"""Finds what an edit of a schema did to the columns that a record fills."""
+"""Finds what an edit of a schema did to a record, and to the columns that it fills."""
 
 from __future__ import annotations
 
@@ -7,10 +7,12 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.changes.meanings import ColumnRecounted, ColumnRedefined, Meaning
+from generator._internal.changes.amounts import amount_of
+from generator._internal.changes.meanings import ColumnRecounted, ColumnRedefined, Meaning, RefusedBySchema
+from generator._internal.changes.rows.file_diff import compare_read
 from generator._internal.changes.rows.manual_changes import MONEY_ROLES
 from generator._internal.changes.rows.text_table import TextTable, is_number, normalise_number
-from generator._internal.changes.village_state import RecordVersion
+from generator._internal.changes.village_state import RecordVersion, VillageState
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import ZERO
@@ -49,6 +51,20 @@ def column_meanings(old: RecordVersion, new: RecordVersion) -> Iterator[Meaning]
             if _money_role(column.old) != _money_role(column.new):
                 total = sum((abs(Decimal(cell)) for cell in cells if is_number(cell)), ZERO)
                 yield ColumnRecounted((field.name,), (money_factor(field.unit) or ZERO) * total)
+
+
+def refusal(
+    old: RecordVersion, new: RecordVersion, before: VillageState, after: VillageState
+) -> RefusedBySchema | None:
+    """Return the meaning for a file that only the later schema refuses, or else None."""
+    if before.reader is None or after.reader is None or before.resource(old) is None:
+        return None
+    if after.resource(new) is not None:
+        errors = after.reader.error_codes(new, after.day)
+        if not errors or errors <= before.reader.error_codes(old, after.day):
+            return None
+    gone = compare_read(old.tables, {}, old.subject)
+    return RefusedBySchema(amount_of(old.subject.item, gone.tables))
 
 
 def adds_or_drops_column(old: RecordVersion, new: RecordVersion) -> bool:

@@ -10,7 +10,7 @@ from generator._internal.changes.disclosure import for_auditors, with_withheld_t
 from generator._internal.changes.openings import BalanceStep, explain_openings
 from generator._internal.changes.record_change import Cause, ChangeKind, RecordChange, counted_amount
 from generator._internal.changes.refiled_records import between_files_of_a_period, with_successors
-from generator._internal.changes.rows.file_diff import compare_read
+from generator._internal.changes.rows.file_diff import FileChanges, compare_read
 from generator._internal.changes.village_state import RecordVersion, VillageState
 from generator._internal.model.cached_property import cached_property
 from generator._internal.model.table import ZERO
@@ -76,7 +76,8 @@ def compare_village(before: VillageState, after: VillageState) -> VillageChanges
             revise(_paired_by_subject(of_item(item), before, after))
         revise(between_files_of_a_period(list(changes.values())))
     revise(with_successors(list(changes.values())))
-    revise([_with_column_meanings(change) for change in changes.values() if Cause.SCHEMA in change.causes])
+    redefined = [change for change in changes.values() if Cause.SCHEMA in change.causes]
+    revise([_with_schema_meanings(change, before, after) for change in redefined])
     if has_models:
         for item in items:
             revise(_with_meanings(of_item(item), before, after))
@@ -126,13 +127,15 @@ def _causes(old: RecordVersion | None, new: RecordVersion | None) -> Iterator[Ca
 # The subjects' comparisons are imported late, because a commit or a build mostly needs none of them.
 
 
-def _with_column_meanings(change: RecordChange) -> RecordChange:
+def _with_schema_meanings(change: RecordChange, before: VillageState, after: VillageState) -> RecordChange:
     old = change.before
     new = change.after
     if old is None or new is None or not has_other_schema(old.subject, new.subject):
         return change
-    from generator._internal.changes.changed_schemas import adds_or_drops_column, column_meanings
+    from generator._internal.changes.changed_schemas import adds_or_drops_column, column_meanings, refusal
 
+    if Cause.CONTENT not in change.causes and (refused := refusal(old, new, before, after)):
+        return replace(change, rows=FileChanges(), meanings=(refused,), is_redefined=True)
     meanings = tuple(column_meanings(old, new))
     has_other_columns = any(table.difference.columns.is_changed for table in change.rows.tables)
     # A file may fill an optional column that its schema always had.

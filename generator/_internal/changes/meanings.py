@@ -78,6 +78,14 @@ class ColumnRecounted:
 
 
 @frozen
+class RefusedBySchema:
+    """An unchanged record fails its edited schema, and so leaves the site with all its money."""
+
+    amount: Decimal
+    names: tuple[str, ...] = ()
+
+
+@frozen
 class ClauseMoved:
     """A clause is under another one in a nested list. ``names`` are the clause and its old and new parent."""
 
@@ -130,6 +138,7 @@ Meaning = (
     | TotalsChanged
     | ColumnRedefined
     | ColumnRecounted
+    | RefusedBySchema
     | ClauseMoved
     | RulesReplaced
     | LeftOffice

@@ -29,10 +29,13 @@ def with_refiled_batches(
     changes: Sequence[RecordChange], before: VillageState, after: VillageState
 ) -> Iterator[RecordChange]:
     """Yield the changes of one item's payments that were refiled, with their figures."""
-    arrivals = [change for change in changes if change.kind is ChangeKind.ADDED]
+    withdrawn = {one.key: one.before for one in changes if one.kind is ChangeKind.REMOVED and one.before}
+    arrivals = {one.key: one.after for one in changes if one.kind is ChangeKind.ADDED and one.after}
+    successors = refiled_payments(before._replace(records=withdrawn), after._replace(records=arrivals))
+    by_key = {change.key: change for change in changes}
     for change in changes:
         old = change.before
-        if old is None or change.kind not in (ChangeKind.MOVED, ChangeKind.REMOVED):
+        if old is None or not (change.kind is ChangeKind.MOVED or change.key in successors):
             continue
         figures = _figures(old, before)
         if figures is None:
@@ -40,14 +43,29 @@ def with_refiled_batches(
         if change.after is not None:
             yield _refiled(change, old, change.after, _figures(change.after, after) or figures, figures)
             continue
-        same = [one for one in arrivals if one.after and _is_same_payment(old, figures, one.after, after)]
+        moved = _continued(change, by_key[successors[change.key]], figures, after)
+        yield moved
+        yield replace(change, kind=ChangeKind.REARRANGED, rows=FileChanges(), successors=(moved.subject,))
+
+
+def refiled_payments(withdrawn: VillageState, added: VillageState) -> dict[str, str]:
+    """Map the key of each of one item's ``withdrawn`` records to that of the ``added`` one that continues it.
+
+    Only public figures decide, so that the private folder's diff pairs the same lists as the public reports.
+    """
+    arrivals = dict(added.records)
+    successors = {}
+    for key, old in withdrawn.records.items():
+        figures = _figures(old, withdrawn)
+        if figures is None:
+            continue
+        same = [other for other, new in arrivals.items() if _is_same_payment(old, figures, new, added)]
         if len(same) > 1:
-            same = [one for one in same if one.after and _figures(one.after, after) == figures]
+            same = [other for other in same if _figures(arrivals[other], added) == figures]
         if len(same) == 1:
-            arrivals.remove(same[0])
-            moved = _continued(change, same[0], figures, after)
-            yield moved
-            yield replace(change, kind=ChangeKind.REARRANGED, rows=FileChanges(), successors=(moved.subject,))
+            successors[key] = same[0]
+            del arrivals[same[0]]
+    return successors
 
 
 def _continued(

@@ -14,7 +14,7 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages.translate import lazy_messages
 from generator._internal.model.cached_property import cached_property
 from generator._internal.model.period import Period, read_stem
-from generator._internal.model.resource import BOOK_SLUG, Resource, WordLine
+from generator._internal.model.resource import BOOK_SLUG, Package, Resource, WordLine
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.records.mapping_versions import mappings_of
@@ -135,6 +135,21 @@ class VersionReader:
         if resource is None or resource.is_held_back:
             return None
         return resource
+
+    def error_codes(self, version: RecordVersion, day: date) -> set[str]:
+        """Return the errors that the checks find in a readable record, without those between files."""
+        # Imported late, because only an edit of a schema needs the checks.
+        from generator._internal.checks.check_village import check_tables
+        from generator._internal.checks.derived_cells import Everything
+
+        resource = self.read(version)
+        if resource is None:
+            return set()
+        config = replace(self._config, catalogue=version.subject.catalogue or self._config.catalogue)
+        alone = replace(resource, was_shown=True)
+        package = Package(self.village, (alone,), (), (), shown=Everything())
+        [checked] = check_tables(package, config, day).resources
+        return {error.code for error in checked.errors}
 
 
 def _no_others(_item: str) -> Iterable[RecordVersion]:

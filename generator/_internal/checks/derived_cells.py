@@ -88,10 +88,12 @@ def complete_as_shown(
 
     Because the tables were published, a doubtful row does not count as an error.
     """
-    return _complete_all(resources, nil_of, _Everything())
+    return _complete_all(resources, nil_of, Everything())
 
 
-class _Everything:
+class Everything:
+    """Stands for the published tables, where all tables are known to be published."""
+
     def __contains__(self, _member: object) -> bool:
         return True
 

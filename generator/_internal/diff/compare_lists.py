@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from functools import partial
 
+from generator._internal.changes.refiled_batches import refiled_payments
 from generator._internal.changes.rows.file_diff import MISSING, FileChanges
 from generator._internal.changes.rows.text_table import EMPTY, CompareProblem, TextTable, is_number
 from generator._internal.changes.snapshots import Snapshot
+from generator._internal.changes.village_state import RecordVersion, VillageState
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.compare_periods import period_pairs
 from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, SnapshotDiff
@@ -35,8 +38,13 @@ class PrivateLists:
         old_paths = self._paths(before)
         new_paths = self._paths(after)
         paths = old_paths | new_paths
+        refiled = self._refiled(before, after)
         files = []
         for key, path in sorted(paths.items()):
+            if path in refiled:
+                files.append(self._refiled_list(before, after, refiled[path], path))
+            if path in refiled or path in refiled.values():
+                continue
             old = before.read(old_paths[key]) if key in old_paths else b""
             new = after.read(new_paths[key]) if key in new_paths else b""
             if old is not None and old == new:
@@ -49,29 +57,36 @@ class PrivateLists:
             subject = parse_record_path(path, self.config)
             if changes := self._changes(old, new, subject, subject):
                 files.append(FileDiff(subject, self._title(subject), kind, changes))
-        files = self._with_refiled_lists(files, before, after)
         return SnapshotDiff(before.title, after.title, tuple(files), looked_at=len(paths))
 
-    def _with_refiled_lists(self, files: list[FileDiff], before: Snapshot, after: Snapshot) -> list[FileDiff]:
-        """Return ``files`` with one entry for each list that was both filed elsewhere and edited.
+    def _refiled(self, before: Snapshot, after: Snapshot) -> dict[str, str]:
+        """Map the path of each list that was filed under another period or name to its former path."""
+        old_paths = self._paths(before)
+        new_paths = self._paths(after)
+        withdrawn = [path for key, path in sorted(old_paths.items()) if key not in new_paths]
+        added = [path for key, path in sorted(new_paths.items()) if key not in old_paths]
+        former: dict[str, str] = {}
+        for folder in {path.rpartition("/")[0] for path in withdrawn}:
+            pairs = refiled_payments(
+                self._state(before, withdrawn, folder), self._state(after, added, folder)
+            )
+            former |= {new: old for old, new in pairs.items()}
+        return former
 
-        As a deleted list and a new one, the two would not show who was replaced.
-        """
-        joined = list(files)
-        for old in files:
-            if old.kind != FileChangeKind.REMOVED:
-                continue
-            for index, new in enumerate(joined):
-                if not _may_replace(new, old):
-                    continue
-                contents = (before.read(old.subject.path), after.read(new.subject.path))
-                changes = self._changes(*contents, old.subject, new.subject)
-                if _keeps_most_rows(changes):
-                    title = self._title(old.subject) + " → " + new.subject.title
-                    joined[index] = FileDiff(new.subject, title, FileChangeKind.CHANGED, changes)
-                    joined.remove(old)
-                    break
-        return joined
+    def _state(self, snapshot: Snapshot, paths: Iterable[str], folder: str) -> VillageState:
+        records = {
+            path: RecordVersion(parse_record_path(path, self.config), partial(snapshot.read, path))
+            for path in paths
+            if path.rpartition("/")[0] == folder
+        }
+        return VillageState(records)
+
+    def _refiled_list(self, before: Snapshot, after: Snapshot, former: str, path: str) -> FileDiff:
+        first = parse_record_path(former, self.config)
+        second = parse_record_path(path, self.config)
+        changes = self._changes(before.read(former), after.read(path), first, second)
+        title = self._title(first) + " → " + second.title
+        return FileDiff(second, title, FileChangeKind.CHANGED, changes)
 
     def between_periods(self, snapshot: Snapshot, periods: tuple[str, str]) -> SnapshotDiff:
         """Return how each list of the second period differs from the same batch of the first.
@@ -127,20 +142,6 @@ class PrivateLists:
 
 def _is_list(subject: RecordPath) -> bool:
     return subject.item is not None and subject.item.is_private and format_of(subject.path) == "csv"
-
-
-def _may_replace(new: FileDiff, old: FileDiff) -> bool:
-    """Return whether ``new`` is an added list of the same village and item as ``old``."""
-    is_beside = (new.subject.village, new.subject.name) == (old.subject.village, old.subject.name)
-    return is_beside and new.kind == FileChangeKind.ADDED
-
-
-def _keeps_most_rows(changes: FileChanges) -> bool:
-    """Return whether two lists differ, but have more rows in common than either has alone."""
-    differences = (table.difference for table in changes.tables)
-    return any(
-        one.unchanged > max(len(one.added), len(one.removed)) + len(one.changed) for one in differences
-    )
 
 
 def _read_list(content: bytes, subject: RecordPath) -> TextTable | None:

@@ -16,6 +16,7 @@ from generator._internal.changes.meanings import (
     LeftOffice,
     Meaning,
     OwnerChanged,
+    RefusedBySchema,
     RulesReplaced,
     TotalsChanged,
 )
@@ -62,6 +63,10 @@ def _sentence(meaning: Meaning, names: list[str]) -> str:
     if isinstance(meaning, ColumnRecounted):
         wording = _("The amounts in the column “{column}” now count differently in the totals (¥{amount})")
         return wording.format(column=translate_term(names[0]), amount=f"{meaning.amount:,.2f}")
+    if isinstance(meaning, RefusedBySchema):
+        return _(
+            "The file is unchanged, but the county changed the rules for it, and it no longer meets them"
+        )
     if isinstance(meaning, ClauseMoved):
         wording = _("“{clause}” was listed under “{old}”, and is now listed under “{new}”")
         return wording.format(clause=names[0], old=names[1], new=names[2])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date
 from itertools import groupby
 from operator import itemgetter
@@ -30,6 +30,7 @@ from generator._internal.history.timeline import (
     move_village,
     passed_by,
     source_of,
+    with_book_renames,
 )
 from generator._internal.records.stored_files import book_key
 
@@ -233,7 +234,7 @@ class HistoryIndex:
         twins = {path: paths for paths in spellings.values() if len(paths) > 1 for path in paths}
         for index, same in groupby(on_line, itemgetter(1)):
             commit, since = self._commits[index], self._since[index]
-            changes = [change for _number, _index, change in same]
+            changes = with_book_renames([change for _number, _index, change in same], chains)
             for change in changes:
                 merged = sources.get((index, change.path)) or sources.get((index, change.former), [])
                 # Git may pair a merge's files differently from those of the commits that it merged.
@@ -251,7 +252,7 @@ class HistoryIndex:
                 move_village(chains, old, new, commit)
 
 
-def _moved_villages(changes: list[FileChange]) -> Iterator[tuple[str, str]]:
+def _moved_villages(changes: Sequence[FileChange]) -> Iterator[tuple[str, str]]:
     """Yield the old and the new folder of each village that one commit moved.
 
     Git sees no rename of a village.yaml that was rewritten on the way, but the other files show the move.

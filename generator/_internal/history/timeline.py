@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
 from datetime import date
 from itertools import groupby, pairwise
@@ -13,7 +13,7 @@ from generator._internal.git.git_log import Commit, FileChange
 from generator._internal.git.queries import LastCommits, known_folder_of
 from generator._internal.git.trailers import NO_TRAILERS, Trailers
 from generator._internal.model.frozen import frozen
-from generator._internal.records.stored_files import possible_paths, record_key, renamed_books
+from generator._internal.records.stored_files import book_key, name_rank, possible_paths, record_key
 
 # A renamed file counts as the same file from this similarity on, in percent.
 _SAME_FILE = 90
@@ -227,25 +227,41 @@ def join_spellings(chains: dict[str, list[FileVersion]], paths: Iterable[str], c
         chain[-1] = replace(chain[-1], passed=(*chain[-1].passed, *blobs))
 
 
-def with_renamed_books(timeline: Timeline) -> Timeline:
-    """Return ``timeline`` with one history for a file that was renamed after a book, and edited at once.
+def with_book_renames(changes: Sequence[FileChange], chains: Container[str]) -> Sequence[FileChange]:
+    """Return one commit's ``changes``, with a rename for each file whose name gains, loses or changes a book.
 
-    Git reports such a commit as a deletion and an addition.
+    Git reports a deletion and additions if the file was also split or edited. The file that is published
+    under the old one's name continues its history. ``chains`` are the paths that have a history already.
     """
-    chains = dict(timeline.by_path)
-    deleted: dict[str, list[str]] = {}
-    for path, versions in chains.items():
-        if not versions[-1].blob:
-            deleted.setdefault(versions[-1].commit.id, []).append(path)
-    formers: dict[str, str] = {}
-    for commit, paths in deleted.items():
-        added = (path for path, own in chains.items() if own[0].blob and own[0].commit.id == commit)
-        formers |= renamed_books(paths, sorted(added))
-    for path in formers.keys() - formers.values():
-        former = path
-        while former := formers.get(former, ""):
-            chains[path] = (*chains.pop(former)[:-1], *chains[path])
-    return replace(timeline, by_path=chains)
+    departures = {
+        change.former or change.path: change
+        for change in changes
+        if not change.blob or (change.former and record_key(change.former) == record_key(change.path))
+    }
+    if not departures:
+        return changes
+    arrivals = {
+        change.path: change
+        for change in changes
+        if change.blob and change.path not in chains and (not change.former or change.former in departures)
+    }
+    revised = {change.path: change for change in changes}
+    gone = sorted(departures, key=name_rank)
+    for path in sorted(arrivals, key=name_rank):
+        own = [former for former in gone if record_key(former) == record_key(path)]
+        gone = [former for former in gone if former not in own]
+        # ``join_spellings`` follows a file that keeps its book.
+        if not own or any(book_key(former) == book_key(path) for former in own):
+            continue
+        departure = departures[own[0]]
+        if departure.blob:
+            revised[departure.path] = FileChange(departure.path, departure.blob)
+        else:
+            del revised[departure.path]
+        if displaced := revised[path].former:
+            revised[displaced] = FileChange(displaced, "")
+        revised[path] = FileChange(path, arrivals[path].blob, own[0], 100)
+    return list(revised.values())
 
 
 def move_village(chains: dict[str, list[FileVersion]], old: str, new: str, commit: Commit) -> None:

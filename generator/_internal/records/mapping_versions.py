@@ -14,7 +14,7 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.mapped_item import mapped_item
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.records.mapping_file import read_mappings
-from generator._internal.records.record_path import RecordPath
+from generator._internal.records.record_path import RecordPath, definition_of
 from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.village_file import last_readable
 from generator._internal.records.village_mappings import (
@@ -43,7 +43,7 @@ def with_schemas(subject: RecordPath, catalogue: Catalogue | None, today: Catalo
     latest = today.governing(subject.name, subject.period) or current
     if item is None or item.is_private or item.is_document != current.is_document:
         return subject
-    if (item.schema, item.parts) == (latest.schema, latest.parts):
+    if definition_of(item) == definition_of(latest):
         return subject
     item = mapped_item(item, mappings_of(subject))
     config = subject.config and replace(subject.config, catalogue=catalogue)

@@ -94,10 +94,15 @@ class RecordPath:
 
 
 def has_other_schema(old: RecordPath, new: RecordPath) -> bool:
-    """Return whether an edit of the county's schemas gave two versions of a record other columns."""
+    """Return whether an edit of a schema gave two versions of a record other columns or checks."""
     if old.catalogue is new.catalogue or old.item is None or new.item is None:
         return False
-    return (old.schema, old.item.parts) != (new.schema, new.item.parts)
+    return definition_of(old.item) != definition_of(new.item)
+
+
+def definition_of(item: DisclosureItem) -> tuple[object, ...]:
+    """Return the parts of a schema that decide how a record is read, and whether it is valid."""
+    return item.schema, item.parts, item.written_checks
 
 
 def record_title(item: DisclosureItem, stem: str) -> str:

@@ -14,6 +14,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.shown_records import (
     MAPPING,
     READER,
+    SCHEMAS,
     UNREACHED,
     UNSEALED,
     VILLAGE,
@@ -44,6 +45,8 @@ class _Shown(NamedTuple):
     mappings: dict[str, dict[int, str]]
     # The name of each record, with each edition of the readers that published a new version of it.
     readers: set[tuple[str, str]]
+    # By village folder, the digest of the county's schemas with which it was last published.
+    schemas: dict[str, str]
 
 
 @frozen
@@ -115,6 +118,10 @@ class ShownFiles:
         """Return the last logged SHA-256 of a file without a page, such as words.csv; "" if there is none."""
         return self._read().offline.get(path) or ""
 
+    def schemas(self, folder: str) -> str:
+        """Return the digest of the schemas with which a village was last published; "" if it is unknown."""
+        return self._read().schemas.get(folder, "")
+
     def was_published(self, path: str) -> bool:
         """Return whether any version of the file at ``path`` was ever published."""
         return canonical_path(path) in self._read().last
@@ -130,7 +137,7 @@ class ShownFiles:
 
     def _read(self) -> _Shown:
         if not self.log.is_file():
-            return _Shown({}, set(), {}, {}, set(), {}, set())
+            return _Shown({}, set(), {}, {}, set(), {}, set(), {})
         stat = self.log.stat()
         return _shown(self.log, stat.st_size, stat.st_mtime_ns)
 
@@ -154,6 +161,7 @@ def _shown(log: Path, *_version: int) -> _Shown:
     offline: dict[str, str | None] = {}
     ever: dict[tuple[str, str], str] = {}
     editions: dict[str, str] = {}
+    schemas: dict[str, str] = {}
     unsealed: set[str] = set()
     mappings: dict[str, dict[int, str]] = {}
     for entry in read_log(log.read_bytes())[0]:
@@ -162,7 +170,9 @@ def _shown(log: Path, *_version: int) -> _Shown:
         }
         for folder, records in entry.shown.items():
             if village := records.get(VILLAGE):
-                editions[folder] = read_aspects(village).get(READER, "")
+                of_village = read_aspects(village)
+                editions[folder] = of_village.get(READER, "")
+                schemas[folder] = of_village.get(SCHEMAS, "")
         digests |= entry.changes
         aspects |= changed
         for path in {*entry.changes, *changed}:
@@ -182,4 +192,4 @@ def _shown(log: Path, *_version: int) -> _Shown:
                 offline[path] = digest
     newest = {(_name(path), last[path]) for path in last if not offline.get(path)}
     readers = {(name, edition) for (name, _digest), edition in ever.items()}
-    return _Shown(ever, newest, last, offline, unsealed, mappings, readers)
+    return _Shown(ever, newest, last, offline, unsealed, mappings, readers, schemas)

@@ -9,7 +9,6 @@ from pathlib import Path
 
 from generator._internal.config.county_config import mask_digits
 from generator._internal.git.file_versions import committed_version
-from generator._internal.model.book_kinds import OwnerKind, owner_kind
 from generator._internal.model.item import FORMATS, TABLE_FORMATS
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import BOOK_SLUG
@@ -20,7 +19,7 @@ from generator._internal.records.stored_files import (
     book_path,
     canonical_path,
     format_of,
-    precedence,
+    name_rank,
     record_key,
     short_book_path,
     stored_files,
@@ -135,24 +134,10 @@ def path_on_disk(root: Path, path: str) -> str:
 
 
 def standing_file(twins: Iterable[Path], usual_format: str = "csv") -> Path:
-    """Choose among files of the same record: the published one, or else the most canonically named.
-
-    The format decides only between files of the same book, because a further book can have its own slug.
-    """
+    """Choose among files of the same record: the published one, or else the most canonically named."""
 
     def rank(path: Path) -> tuple[object, ...]:
-        name = path.name
-        suffix = format_of(path.name)
-        is_new, is_second_format = precedence(name, is_online=_was_published(path))
-        if usual_format != "csv":
-            # A document's formats have been read alike in every version.
-            is_second_format = False
-        unusual = canonical_path(name) != name, suffix != usual_format, path.suffix != f".{suffix}"
-        # A file that names no book can have no other place. The village's book comes before a group's.
-        book = book_in_name(path.as_posix())
-        is_of_group = owner_kind(book.get("entity", "")) is OwnerKind.GROUP
-        has_own_slug = book_path(path.as_posix()) != canonical_path(path.as_posix())
-        return is_new, has_own_slug, is_of_group, is_second_format, bool(book), *unusual, len(name), name
+        return not _was_published(path), name_rank(path.as_posix(), usual_format)
 
     return min(twins, key=rank)
 

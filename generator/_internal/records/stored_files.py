@@ -176,6 +176,23 @@ def book_key(path: str) -> str:
     return record_key(book_path(path))
 
 
+def name_rank(path: str, usual_format: str = "csv") -> tuple[object, ...]:
+    """Return a key that sorts first the file which gets a record's canonical name, if none is published.
+
+    The format decides only between files of the same book, because a further book can have its own slug.
+    """
+    name = path.rpartition("/")[2]
+    suffix = format_of(name)
+    # A document's formats have been read alike in every version.
+    is_second_format = usual_format == "csv" and suffix != "csv"
+    unusual = canonical_path(name) != name, suffix != usual_format, not name.endswith(f".{suffix}")
+    # A file that names no book can have no other place. The village's book comes before a group's.
+    book = book_in_name(path)
+    is_of_group = owner_kind(book.get("entity", "")) is OwnerKind.GROUP
+    has_own_slug = book_path(path) != canonical_path(path)
+    return has_own_slug, is_of_group, is_second_format, bool(book), *unusual, len(name), name
+
+
 def renamed_books(deleted: Iterable[str], added: Iterable[str]) -> dict[str, str]:
     """Map each of the ``added`` paths to the ``deleted`` one that it continues, if any.
 

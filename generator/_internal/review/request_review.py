@@ -17,7 +17,7 @@ from generator._internal.model.reading import Reading
 from generator._internal.model.resource import MAPPING_FILE, WORDS
 from generator._internal.privacy.detectors.masking import without_any_name
 from generator._internal.records.find_files import walk_county
-from generator._internal.records.record_path import RecordPath, parse_record_path
+from generator._internal.records.record_path import RecordPath, has_other_schema, parse_record_path
 from generator._internal.reports.brought_findings import Proposal
 from generator._internal.review.carried_changes import CarriedFigures
 from generator._internal.review.change_lines import ChangeLines, removes_text, row_lines
@@ -119,7 +119,10 @@ class RequestReview:
         if own.before is not None and own.before.path in self._snapshots.lacking:
             return _("This clone lacks the published version, so the comparison is with the main branch")
         own_base, listed_base = (one.before and one.before.content for one in (own, listed))
-        if own_base == listed_base:
+        is_redefined = (
+            own.before and listed.before and has_other_schema(own.before.subject, listed.before.subject)
+        )
+        if own_base == listed_base and not is_redefined:
             return ""
         return _(
             "The comparison is with the published version, "

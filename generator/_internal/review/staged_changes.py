@@ -46,7 +46,8 @@ class StagedChanges:
     def since_publication(self, change: RecordChange) -> list[RecordChange] | None:
         """Return how the record of ``change`` differs from what is online; None if it was not published."""
         published = self._snapshots.published.content_ids
-        if published == self._snapshots.base.content_ids:
+        has_same_schemas = self._snapshots.published.catalogue is self._snapshots.base.catalogue
+        if has_same_schemas and published == self._snapshots.base.content_ids:
             return [change]
         known = self._published_changes.get(change.key)
         if known is not None:

@@ -19,6 +19,7 @@ from generator._internal.model.cached_property import cached_property
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import MAPPING_FILE, WORDS
 from generator._internal.records.find_files import COUNTY
+from generator._internal.records.record_path import definition_of
 from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.stored_files import possible_paths, record_stem
 
@@ -63,7 +64,18 @@ class StagedSnapshots:
             paths = (f"{folder}/{name}" for name in (WORDS, MAPPING_FILE))
             logged = {path: digest for path in paths if (digest := self._shown.supporting(path))}
             blobs |= self._versions(folder, logged, self.base.content_ids)
-        return self._snapshot(blobs, self._catalogue)
+        return self._snapshot(blobs, self._published_catalogue() or self._catalogue)
+
+    def _published_catalogue(self) -> Catalogue | None:
+        """Return the villages' published schemas; None if they are the base's, or are unknown."""
+        villages = {self._village_of(path) for path in self.base.content_ids}
+        digests = set(map(self._shown.schemas, villages)) - {""}
+        if len(digests) != 1 or (self._catalogue or self._config.catalogue).digest in digests:
+            return None
+        # Imported late, because the main branch seldom has an unpublished edit of a schema.
+        from generator._internal.records.schema_versions import logged_catalogue
+
+        return logged_catalogue(self._config, digests.pop(), self._commit)
 
     def _affected_folders(self) -> set[str]:
         """Return the folders of the staged records, and of those whose words, mappings or schema differ."""
@@ -159,7 +171,7 @@ def _redefined_items(former: Catalogue | None, today: Catalogue) -> Iterator[str
     if former is None:
         return
     for name in former.versions.keys() & today.versions.keys():
-        old, new = ([(item.schema, item.parts) for item in one.versions[name]] for one in (former, today))
+        old, new = (list(map(definition_of, one.versions[name])) for one in (former, today))
         if old != new:
             yield name
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from generator._internal.config.county_config import load_config
 from generator._internal.desk.web.stores.table_location import TablePath
 from generator._internal.desk.web.views.compared_tables import ComparedTables, Versions
-from generator._internal.desk.web.views.diff_view import TableChanges
+from generator._internal.desk.web.views.diff_view import TableChanges, list_changes
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import walk_county
 from tests.support.counties import EXAMPLES, county_at
@@ -59,3 +59,19 @@ def test_a_submitted_word_changes_the_totals_of_a_table_that_is_not_submitted(tm
 
     assert totals.index("8,060.00") < totals.index("260.00")
     assert "7,800.00" in amount
+
+
+def test_a_household_that_leaves_a_list_changes_no_other_row(tmp_path: Path):
+    config = load_config(county_at(tmp_path / "county", EXAMPLES / "good/empty-register"))
+    village = next(one for one in walk_county(config).villages if one.folder == "dong/he")
+    item = config.catalogue.versions["subsidy"][-1]
+    location = TablePath(
+        "content_private/dong/he/subsidy/2026-01.csv", village, item, Period.parse("2026-01"), ""
+    )
+    before = "编号,户主,金额\n1,冉某戊,150\n2,牟某壬,100\n3,简某丙,80\n".encode()
+    after = "编号,户主,金额\n1,牟某壬,100.00\n2,简某丙,95\n".encode()
+
+    changes = list_changes(location, before, after)
+
+    assert [(row.kind, row.number) for row in changes.rows] == [("changed", 2), ("removed", 0)]
+    assert [column for column, _old, _new in changes.rows[0].cells] == ["金额"]

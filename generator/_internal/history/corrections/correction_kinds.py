@@ -14,7 +14,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from generator._internal.changes.decisions import Decision, decision_of
-from generator._internal.changes.meanings import BookAdded, Meaning
+from generator._internal.changes.meanings import BookAdded, Meaning, RefusedBySchema
 from generator._internal.changes.rows.file_diff import FileChanges, TableChange
 from generator._internal.changes.rows.row_updates import (
     are_updates,
@@ -205,6 +205,11 @@ class Correction:
     def only_follows_schema(self) -> bool:
         """Return whether a schema changed the record's columns, and no row was edited."""
         return self.is_redefined and not any(table.entered for table in self.changes.tables)
+
+    @property
+    def is_refused_by_schema(self) -> bool:
+        """Return whether an edit of the schema, and not of the file, took the record off the site."""
+        return any(isinstance(meaning, RefusedBySchema) for meaning in self.meanings)
 
     @property
     def is_replaced(self) -> bool:

@@ -63,6 +63,8 @@ def _no_reason_text(correction: Correction) -> str:
         return _("The file is unchanged; the upgraded program checks more strictly")
     if correction.shown is not None and correction.shown.is_same_file:
         return _("The file has not changed, but the program now reads it differently")
+    if correction.is_refused_by_schema:
+        return ""
     if correction.is_withheld:
         return _("The table has an error and will be shown once it is fixed")
     if correction.is_replaced and correction.kind == CorrectionKind.RESTORED:
@@ -120,7 +122,9 @@ def shown_lines(correction: Correction, *, is_neutral: bool = False) -> Iterator
     if change.money and "state" in change.names and is_taken_off(change.before, change.after):
         income, expense, _other = totals_in(change.before)
         measure = _("income and spending added together") if income and expense else ""
-        yield withdrawn_text(change.money, _row_measure() if whole_amount(change.before) else measure)
+        if whole_amount(change.before) or (measure and correction.is_refused_by_schema):
+            measure = _row_measure()
+        yield withdrawn_text(change.money, measure)
 
 
 def withdrawn_text(money: Decimal, measure: str = "") -> str:

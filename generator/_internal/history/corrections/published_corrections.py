@@ -336,7 +336,6 @@ def _existing_files(
         published = public.get(record, ())
         versions = timeline.of(current.path)
         if published:
-            versions = _with_former_edits(versions, published, timeline)
             # Assume that the last published version still applies if a list's commitment file is missing, or
             # if an error holds the current file back.
             digest = current.digest if current.digest and not resource.is_held_back else published[-1].digest
@@ -391,24 +390,6 @@ def _file_of(
         content=content,
         is_shallow=timeline.is_shallow,
     )
-
-
-def _with_former_edits(
-    versions: tuple[FileVersion, ...], published: Sequence[PublicVersion], timeline: Timeline
-) -> tuple[FileVersion, ...]:
-    """Return a file's ``versions``, preceded by those of the published file that it was split from.
-
-    Git sees too little in common to follow such a file, but the earlier commits have the edits' reasons.
-    """
-    if not versions:
-        return versions
-    first = versions[0]
-    for path in dict.fromkeys(version.path for version in published):
-        former = timeline.of(path)
-        for position, version in enumerate(former):
-            if position and version.commit.id == first.commit.id and version != first:
-                return (*former[:position], *versions)
-    return versions
 
 
 def _departures(published: Sequence[PublicVersion], record: str, timeline: Timeline) -> list[FileVersion]:

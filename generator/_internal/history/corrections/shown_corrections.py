@@ -129,6 +129,10 @@ def _with_reread(entry: Correction, reread: Correction | None) -> Correction:
     shown = entry.shown
     if reread is None or shown is None or shown.is_same_file:
         return entry
+    if reread.is_refused_by_schema:
+        if not entry.is_withheld:
+            return entry
+        return replace(entry, meanings=reread.meanings, shown=replace(shown, money=reread.logged_money))
     is_by_schema = reread.is_redefined and entry.kind == CorrectionKind.RULES
     if not is_by_schema and {MAPPED, CURRENCY, APART}.isdisjoint(shown.names):
         return entry

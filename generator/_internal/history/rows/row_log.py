@@ -29,7 +29,7 @@ from generator._internal.history.rows.asked_rows import (
 from generator._internal.history.rows.committed_changes import committed_changes
 from generator._internal.history.rows.record_log import ChangeDict, record_changes
 from generator._internal.history.rows.row_lives import RowLife, cells_by_column, follow_records, row_identity
-from generator._internal.history.timeline import Timeline, VillageHistory, with_renamed_books
+from generator._internal.history.timeline import Timeline, VillageHistory
 from generator._internal.messages import _, translate_message
 from generator._internal.model.resource import Package, without_lists
 from generator._internal.model.spoken_references import is_sayable
@@ -94,7 +94,7 @@ def asked_row_log(
     else:
         history = KeptHistories(*cache).of(village.folder, [one.folder for one in county.villages], config)
     package = PackageReader(config, reads_tables=False).read_package(village)
-    timeline = with_renamed_books(with_moved_tables(history[1], package, config)[0])
+    timeline = with_moved_tables(history[1], package, config)[0]
     records = _all_records(package, timeline, config)
     asked, row = _asked_records(words, records, package)
     # The item's other records explain changed opening balances, and may have had the same rows.

@@ -100,7 +100,7 @@ class _SubmissionReview:
                 if before or after:
                     versions[config.display_path(config.settings.content / file)] = (before, after)
             day = self._context.day(self._snapshot)
-            self._compared[village.slug] = ComparedTables(config, village, versions, day)
+            self._compared[village.slug] = ComparedTables(config, village, versions, day, submission.commit)
         return self._compared[village.slug]
 
     def _elsewhere(self, village: Village) -> Iterator[TableChanges]:

@@ -27,22 +27,33 @@ from generator._internal.desk.web.views.diff_view import (
 )
 from generator._internal.diff.diff_phrases import refusal_text
 from generator._internal.diff.diff_text import change_notes
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.queries import resolve_commit
 from generator._internal.importer.staging.table_csv import Row, RowsDiff
 from generator._internal.messages import _, ngettext, pgettext, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
+from generator._internal.records.schema_versions import committed_catalogue
 
 # By display path, a file's content before and after. None or no bytes mean that there is no file.
 Versions = Mapping[str, tuple[bytes | None, bytes | None]]
 
 
 class ComparedTables:
-    """Compares the ``versions`` of some files of a village. Its other files are taken from the disk."""
+    """Compares the ``versions`` of some files of a village. Its other files are taken from the disk.
 
-    def __init__(self, config: CountyConfig, village: Village, versions: Versions, day: date) -> None:
+    If a ``commit`` has already made the change, both versions are read with the schemas of that commit.
+    """
+
+    def __init__(
+        self, config: CountyConfig, village: Village, versions: Versions, day: date, commit: str = ""
+    ) -> None:
         self._versions = versions
         folder = config.settings.content / village.folder
         disk = state_of_folder(folder, config.display_path(folder), "")
+        if commit and resolve_commit(config.root, commit):
+            with BlobReader(config.root) as reader:
+                disk = replace(disk, catalogue=committed_catalogue(config, commit, reader))
         before = _with_files(disk, {path: old for path, (old, _new) in versions.items()})
         after = _with_files(disk, {path: new for path, (_old, new) in versions.items()})
         states = SnapshotStates(before, after, config).of_villages([village], day)
@@ -64,8 +75,9 @@ def worded_change(location: TablePath, change: RecordChange | None) -> TableChan
     path = location.display_path
     if change is None:
         return TableChanges(location.title, path, _("Same content"), (), 0, False)
-    rows = tuple(row for table in _edited_tables(change) for row in _views(table, location.item))
-    summary = _summary(change, location.item, rows)
+    item = change.subject.item or location.item
+    rows = tuple(row for table in _edited_tables(change) for row in _views(table, item))
+    summary = _summary(change, item, rows)
     return TableChanges(location.title, path, summary, rows, 0, False, tuple(_notes(change)))
 
 
@@ -78,7 +90,9 @@ def changes_between(config: CountyConfig, location: TablePath, before: bytes, af
 def _with_files(snapshot: Snapshot, files: Mapping[str, bytes | None]) -> Snapshot:
     ids = {path: content_id for path, content_id in snapshot.content_ids.items() if path not in files}
     ids |= {path: hashlib.sha256(content).hexdigest() for path, content in files.items() if content}
-    return Snapshot("", ids, lambda path: files[path] if path in files else snapshot.read(path))
+    return replace(
+        snapshot, content_ids=ids, read=lambda path: files[path] if path in files else snapshot.read(path)
+    )
 
 
 def _edited_tables(change: RecordChange) -> tuple[TableChange, ...]:

@@ -7,8 +7,10 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from difflib import SequenceMatcher
 
+from generator._internal.changes.rows.household_pairs import compared_fields, pair_households
+from generator._internal.changes.rows.text_table import normalise_number, table_of
 from generator._internal.desk.web.stores.table_location import TablePath
-from generator._internal.importer.staging.table_csv import Row, RowsDiff, difference, parse_table_rows
+from generator._internal.importer.staging.table_csv import Row, RowsDiff, parse_table_rows
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.messages.translate import ngettext, npgettext
 from generator._internal.model.frozen import frozen
@@ -74,10 +76,38 @@ def list_changes(location: TablePath, before: bytes, after: bytes) -> TableChang
     old = parse_table_rows(before, item.schema, path, location.mappings)
     if old is None:
         return TableChanges(location.title, path, replaced_text(len(new)), (), 0, True)
-    found = difference(item.schema, old, new, item)
+    found = _household_changes(item.schema, old, new)
     changes = describe_diff(location.title, path, item, found)
     numbers = {row: number for number, row in enumerate(new, 1)}
     return replace(changes, rows=tuple(row_views(item, found, numbers, shows_lists=True)), left=0)
+
+
+def _household_changes(schema: TableSchema, old: Sequence[Row], new: Sequence[Row]) -> RowsDiff:
+    """Return the whole rows of the households that left, joined or changed. A new number is not a change."""
+    names = [field.name for field in schema.fields]
+    before = table_of(names, old)
+    after = table_of(names, new)
+    old_rows = dict(zip(before.lines, old, strict=True))
+    new_rows = dict(zip(after.lines, new, strict=True))
+    compared = [field.name for field in compared_fields(schema)]
+    pairs = pair_households(before, after, schema)
+    changed = []
+    for earlier, later in pairs.stayed:
+        row = new_rows[later.line]
+        former = dict(zip(names, row, strict=True))
+        # The reviewer also sees a name or a group that is only spelt differently.
+        for name, was, now in zip(compared, earlier.cells, later.cells, strict=True):
+            if not schema.field_named(name).is_numeric or normalise_number(was) != normalise_number(now):
+                former[name] = was
+        if tuple(former.values()) != row:
+            changed.append((tuple(former.values()), row))
+    found = RowsDiff(
+        added=tuple(new_rows[entry.line] for entry in pairs.joined),
+        removed=tuple(old_rows[entry.line] for entry in pairs.left),
+        changed=tuple(changed),
+    )
+    is_reordered = any(earlier.line != later.line for earlier, later in pairs.stayed)
+    return replace(found, is_reordered=is_reordered and not found)
 
 
 def replaced_text(count: int) -> str:
