@@ -51,6 +51,20 @@ def test_added_removed_and_edited_lines_read_as_in_a_file_of_their_own(
     assert together == [RegisterRows(schema).of(version) for version in versions]
 
 
+@pytest.mark.parametrize("postings", [0, 1, 3])
+def test_an_earlier_version_of_a_canonical_register_has_only_its_own_lines(
+    schema: TableSchema, postings: int
+) -> None:
+    rows = RegisterRows(schema)
+    rows.of(register(4).encode())
+
+    earlier = rows.of(register(postings).encode())
+
+    assert {line: row["期间"] for line, row in earlier.items()} == {
+        2 + index: f"{1950 + index}-03" for index in range(postings)
+    }
+
+
 def test_a_ditto_mark_follows_the_row_above_it_in_each_version(schema: TableSchema) -> None:
     rows = RegisterRows(schema)
     dittos = (posting(2021) + posting(2022)).replace("2021-04-01", "同上").replace("2022-04-01", "同上")

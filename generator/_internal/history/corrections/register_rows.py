@@ -6,12 +6,14 @@ A register gains a version with every posting, so reading each version whole tak
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import islice
 
 from generator._internal.changes.rows.text_table import CompareProblem, parse_text_table
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.formats.csv_layout import SEPARATORS
 from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import TableSchema
+from generator._internal.records.canonical_form import plain_columns, read_canonical
 from generator._internal.records.csv_file import saved_table
 from generator._internal.records.table_reader import TableReader
 
@@ -31,6 +33,8 @@ class RegisterRows:
         self._schema = schema
         self._versions: dict[bytes, Rows] = {}
         self._layouts: dict[tuple[str, ...], _KnownLines] = {}
+        # The first version that was read, if it is in the canonical form. That is usually the current one.
+        self._canonical = b""
 
     def of(self, content: bytes | None) -> Rows:
         """Return the rows of the version ``content``."""
@@ -45,7 +49,17 @@ class RegisterRows:
         return TableReader(self._schema)
 
     def _read(self, content: bytes) -> Rows:
-        # The full table reader is slow to load, and a village without corrections does not need it.
+        if not self._versions and (rows := _canonical_rows(content, self._reader)):
+            self._canonical = content
+            return rows
+        if content.endswith(b"\n") and self._canonical.startswith(content):
+            # Each posting appends a line, so most versions are the beginning of the current one.
+            known = self._versions[self._canonical] or {}
+            return dict(islice(known.items(), content.count(b"\n") - 1))
+        return self._read_any_form(content)
+
+    def _read_any_form(self, content: bytes) -> Rows:
+        # The full table reader is slow to load, and a register in the canonical form may not need it.
         from generator._internal.records.committed_grid import committed_lines
 
         try:
@@ -128,6 +142,19 @@ class _KnownLines:
         if earlier != ([above] if above else []):
             return None
         return rows.get(len(lines), {})
+
+
+def _canonical_rows(content: bytes, reader: TableReader) -> Rows:
+    """Return the rows of a version that has one row on each line, in the canonical form; otherwise None."""
+    try:
+        text = content.decode()
+    except UnicodeDecodeError:
+        return None
+    columns = None if '"' in text else plain_columns(text, reader)
+    if columns is None or read_canonical(columns, "", reader) is None:
+        return None
+    records = zip(*columns.values(), strict=True)
+    return {number: dict(zip(columns, cells, strict=True)) for number, cells in enumerate(records, 2)}
 
 
 def _respelt_rows(text: str, schema: TableSchema) -> Rows:
