@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import NamedTuple
 
-from generator._internal.changes.rows.redaction import HIDDEN, redact_text
+from generator._internal.changes.rows.redaction import HIDDEN, needs_redaction, redact_text
 from generator._internal.changes.rows.text_table import normalise_number
 from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.officers import officers_of
@@ -25,6 +25,7 @@ from generator._internal.model.per_village import per_village
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
+from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.masking import maskable_hits, masked_cells, without_any_name
 from generator._internal.subjects.finance.rows import LedgerEntry, Row
@@ -127,7 +128,7 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         # The salt keeps a list's names from being guessed by their digest once the list is deleted.
         short_digest(resource.salt, *entered),
         tuple(
-            (field.name, redact_text(text, field.name) if field.type == "string" else text)
+            (field.name, _redacted(resource.village, field, text))
             for field, text in filled
             if not field.privacy and field.role not in ("person", ROLE)
             if not hides_words or is_figure(field)
@@ -137,6 +138,19 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         lead_column=row.table.schema.name_of("lead") or "",
         is_in_table=row.table is resource.table,
     )
+
+
+def _redacted(village: Village, field: Field, text: str) -> str:
+    """Return a cell's text, or a placeholder in the current language if the text may be personal."""
+    if field.type != "string" or not _redaction_test(village)(text, field.name):
+        return text
+    return redact_text(text, field.name)
+
+
+@per_village
+def _redaction_test(_village: Village) -> Callable[[str, str], bool]:
+    """Return ``needs_redaction`` with a cache, because every row repeats its owner, account and category."""
+    return cache(needs_redaction)
 
 
 def digest_with_parties(books: Books, row: Row, entry: LedgerEntry | None) -> str:

@@ -30,8 +30,12 @@ def redact_text(text: str, heading: str = "", offices: frozenset[str] = NO_OFFIC
     # A cell may have been redacted before the reader's language was known.
     if text == WITHHELD:
         return translate_message(WITHHELD)
-    is_hidden = text == HIDDEN or (text and detect(text, heading, offices=offices))
-    return translate_message(HIDDEN) if is_hidden else text
+    return translate_message(HIDDEN) if needs_redaction(text, heading, offices) else text
+
+
+def needs_redaction(text: str, heading: str = "", offices: frozenset[str] = NO_OFFICES) -> bool:
+    """Return whether ``redact_text`` gives a placeholder for ``text``, in whatever language."""
+    return text in (HIDDEN, WITHHELD) or bool(text and detect(text, heading, offices=offices))
 
 
 def without_names(changes: FileChanges) -> FileChanges:
