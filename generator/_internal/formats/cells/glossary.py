@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable
+from functools import lru_cache
 
 from generator._internal.formats.cells.date_parser import MONTH_NAME
 from generator._internal.formats.cells.normalise_label import folded, normalise_label
@@ -91,3 +92,9 @@ class Glossary:
 
     def _may_know(self, text: str) -> bool:
         return bool(self._words) and len(text) <= _LONGEST and text.lower() != text.upper()
+
+
+@lru_cache(maxsize=32)
+def glossary_of(pairs: tuple[tuple[str, str], ...]) -> Glossary:
+    """Return the glossary of a schema's ``pairs``, which all its readers share."""
+    return Glossary(pairs)

@@ -14,7 +14,7 @@ from itertools import count
 from generator._internal.config.catalogue.forbidden_columns import personal_heading
 from generator._internal.formats.cells.compounds import fields_meant, keys_of
 from generator._internal.formats.cells.damaged_text import CELL_LIMIT
-from generator._internal.formats.cells.glossary import Glossary
+from generator._internal.formats.cells.glossary import Glossary, glossary_of
 from generator._internal.formats.cells.normalise_label import (
     folded,
     normalise_label,
@@ -137,7 +137,7 @@ class Vocabulary:
     @cached_property
     def glossary(self) -> Glossary:
         """Return the schema's English words."""
-        return Glossary(self.schema.glossary)
+        return glossary_of(self.schema.glossary)
 
     def in_chinese(self, heading: str) -> str:
         """Return a heading in the glossary's words, unless the schema or the clerk knows its own."""
