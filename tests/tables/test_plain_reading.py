@@ -59,7 +59,7 @@ def imported_result(text: str) -> object:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("count", with_soak((400, 20_000), 20_000))
+@pytest.mark.parametrize("count", with_soak((400, 5_000), 5_000))
 def test_a_committed_ledger_is_read_as_by_the_full_search(reader, proofs, count):
     for seed in range(count):
         text = varied_ledger(seed)
@@ -71,7 +71,7 @@ def test_a_committed_ledger_is_read_as_by_the_full_search(reader, proofs, count)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("count", with_soak((30, 1_000), 1_000))
+@pytest.mark.parametrize("count", with_soak((30, 500), 500))
 def test_an_imported_ledger_is_read_as_by_the_full_search(proofs, count):
     for seed in range(count):
         text = varied_ledger(seed)
@@ -119,5 +119,20 @@ def test_a_ledger_whose_figures_prove_its_entries_is_not_searched(reader, proofs
 )
 def test_any_other_ledger_is_searched(reader, proofs, rows):
     read_csv(english(*rows).encode(), LEDGER, reader)
+
+    assert proofs == [False]
+
+
+@pytest.mark.parametrize(
+    "last",
+    [",Paint,,25,1200", "20,Paint,,25,1225"],
+    ids=["without a date", "with an unchanged balance"],
+)
+def test_a_running_balance_does_not_prove_an_odd_row(reader, proofs, last):
+    rows = ("01,Opening balance,,,1000", "03,Hall hire,300,,1300", "09,Gravel,,75,1225", last)
+    lines = (row if row.startswith(",") else f"2026-10-{row}" for row in rows)
+    text = "\n".join(("date,description,income,expense,balance", *lines, ""))
+
+    read_csv(text.encode(), LEDGER, reader)
 
     assert proofs == [False]

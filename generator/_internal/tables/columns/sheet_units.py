@@ -139,6 +139,10 @@ def _beside_ten_thousands(
 
 def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
     for row in rows:
+        whole = "".join([cell.text for cell in grid.rows[row]])
+        # An English unit has several words.
+        if not ("元" in whole or "万" in whole or " " in whole):
+            continue
         label = ""
         for column, cell in enumerate(grid.rows[row]):
             if cell.kind is Kind.TEXT:

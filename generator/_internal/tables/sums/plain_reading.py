@@ -47,7 +47,7 @@ def proved_plain_reading(
         return None
 
     net = sum((line.flow for line in entries), Decimal(0))
-    # If money in equals money out, the balances agree with or without a total row for each side.
+    # If money in equals money out, the balances agree whether or not the totals were counted as entries.
     if not net:
         return None
     closings = possible_closings(roles, facts, net)
