@@ -58,6 +58,8 @@ class BatchName(NamedTuple):
 
     def qualify(self, text: str) -> str:
         """Return ``text``, followed by what distinguishes this batch from the first regular one."""
+        if self.kind is BatchKind.REGULAR and not self.label:
+            return text
         for note in filter(None, (self._kind_note(), self._label_note())):
             text = _("{name} ({unit})").format(name=text, unit=note)
         return text

@@ -109,7 +109,8 @@ def rate_text(rate: Decimal, measure: str) -> str:
 
 
 def _with_unit(wording: str, figure: str, unit: str = "") -> str:
-    if _counts_in_wan():
+    is_plain = not figure.endswith(".00") and not figure.startswith(("+", "-"))
+    if is_plain or _counts_in_wan():
         return wording.format(figure=figure, unit=unit)
     figure = figure.removesuffix(".00")
     if figure.startswith(("+", "-")) and not wording.startswith("{figure}"):
@@ -233,7 +234,7 @@ def rounded_amount(value: Decimal | None, unit: str = YUAN) -> str:
 
 def is_rounded(value: Decimal, unit: str = YUAN) -> bool:
     """Return whether ``rounded_amount`` shortens this amount."""
-    return _counts_in_wan() and abs(value * (money_factor(unit) or 1)) >= _WAN
+    return abs(value * (money_factor(unit) or 1)) >= _WAN and _counts_in_wan()
 
 
 def exact_figure(value: Decimal | None, unit: str = YUAN) -> str:

@@ -59,7 +59,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
                 roles.index("entity") if "entity" in roles else -1,
                 sorted(skipped),
                 {str(entry.row.index): cited[entry.row] for entry in entries if entry.row in cited},
-                [entry.row.index for entry in entries if _is_given(entry)],
+                [entry.row.index for entry in entries if entry.is_income and _is_given(entry)],
             )
         )
     return {
@@ -74,8 +74,8 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
 
 
 def _is_given(entry: LedgerEntry) -> bool:
-    """Return whether an entry is income that the village did not earn, such as a grant or a loan."""
-    return entry.is_income and (entry.kind is EntryKind.PASSING or entry.category in GRANT.categories)
+    """Return whether the village did not earn an entry of income, such as a grant or a loan."""
+    return entry.kind is EntryKind.PASSING or entry.category in GRANT.categories
 
 
 def _entry_count(number: int) -> str:

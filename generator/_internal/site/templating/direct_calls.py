@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -36,6 +36,19 @@ class DirectCallGenerator(CodeGenerator):
         super().visit_Template(node, frame)
         if self.is_trusted:
             self.writeline(f"from {__name__} import as_markup as Markup, plain_macro as Macro")
+
+    def blockvisit(self, nodes: Iterable[nodes.Node], frame: Frame) -> None:
+        """Write the code of a body, which yields its text whole.
+
+        Jinja yields each piece by itself, through one generator for each enclosing block and template.
+        """
+        if not self.is_trusted or frame.buffer is not None:
+            super().blockvisit(nodes, frame)
+            return
+        self.buffer(frame)
+        super().blockvisit(nodes, frame)
+        self.writeline(f"yield concat({frame.buffer})")
+        frame.buffer = None
 
     def visit_Call(self, node: nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
         """Write the code of a call."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, MutableMapping
 from pathlib import Path
 from types import CodeType
 from typing import Any
@@ -95,6 +95,10 @@ class ParseOnceEnvironment(Environment):
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
         self._parsed: dict[tuple[str | None, str], nodes.Template] = {}
+
+    def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
+        """Return a template's globals. Jinja copies them for every page, which is slow for its ChainMap."""
+        return {**self.globals, **(d or {})}
 
     def compile(self, source: Any, name: str | None = None, *others: Any, **options: Any) -> Any:
         """Return the code of a template, as Jinja does."""

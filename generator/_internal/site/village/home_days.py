@@ -162,11 +162,13 @@ def _reminder_days(
             yield obligation.display.end, resource.table, {}
         return
     table = resource.table_of(reminder.part)
+    if not any(table.column(reminder.column)):
+        return
+    named = [name for name in table.values if f"{{{name}}}" in reminder.text]
     for record in table.records():
         day = record[reminder.column]
         # A payment of nothing is no event.
-        is_nil = any(value == 0 and f"{{{name}}}" in reminder.text for name, value in record.items())
-        if day is not None and not is_nil:
+        if day is not None and not any(record[name] == 0 for name in named):
             yield day, table, record
 
 

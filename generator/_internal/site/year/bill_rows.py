@@ -79,7 +79,7 @@ class BillRows:
         [file, *others] = self._files
         if others or len(file.books) != 1 or not self.bars:
             return False
-        return self._is_ordered and None not in file.series.balance
+        return self._is_ordered and all(balance is not None for balance in file.series.balance)
 
     @property
     def headings(self) -> dict[str, str]:

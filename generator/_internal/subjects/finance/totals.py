@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from operator import attrgetter
 
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -87,7 +88,7 @@ def _passing_sums(
 
 def total_of(owners: Iterable[EntityTotals], figure: str) -> Decimal:
     """Return the sum of one ``figure`` of ``EntityTotals``, such as "income" or "money_in"."""
-    return sum((getattr(one, figure) for one in owners), ZERO)
+    return sum(map(attrgetter(figure), owners), ZERO)
 
 
 def with_all_money(

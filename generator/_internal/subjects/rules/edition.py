@@ -9,6 +9,7 @@ from itertools import chain, dropwhile
 
 from generator._internal.formats.cells.article_numbers import is_article
 from generator._internal.model.cached_property import cached_property
+from generator._internal.model.per_village import per_village
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.model.text_layout import PREAMBLE
@@ -91,6 +92,11 @@ class Edition:
 
 def read_edition(resource: Resource) -> Edition | None:
     """Return a record as an edition of rules; None for a held-back edition and for any other record."""
+    return _read_standing(resource) if resource.item.cadence == "standing" else None
+
+
+@per_village
+def _read_standing(resource: Resource) -> Edition | None:
     table = article_table(resource)
     if table is None:
         return None
@@ -150,6 +156,11 @@ def subject_of(resource: Resource) -> str:
 
     The key is empty for the village's general rules, for an untitled text and for records of other items.
     """
-    if resource.item.name != RULES or article_table(resource) is None:
+    return _subject_of_rules(resource) if resource.item.name == RULES else ""
+
+
+@per_village
+def _subject_of_rules(resource: Resource) -> str:
+    if article_table(resource) is None:
         return ""
     return subject_in(title_of(resource), resource.village.name)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 
+from generator._internal.model.per_village import per_village
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.records.edition_titles import subject_in
@@ -67,6 +68,7 @@ def _is_version(record: Resource, key: str, slug: str) -> bool:
     return record.slug == slug
 
 
+@per_village
 def dated_to(resource: Resource) -> Period:
     """Return the date of an edition's latest adoption or amendment, or else the period of its file.
 

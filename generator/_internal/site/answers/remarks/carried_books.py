@@ -24,6 +24,10 @@ from generator._internal.subjects.finance.village_balance import AccountBalance,
 
 def balance_in(village_data: VillageData, files: Sequence[Resource]) -> VillageBalance:
     """Return the balance at the end of the last period of the published ones among ``files``."""
+    return village_data.once(_balance_in, *files)
+
+
+def _balance_in(village_data: VillageData, *files: Resource) -> VillageBalance:
     summaries = [village_data.summaries[one.path] for one in files if one.path in village_data.summaries]
     return balance_of(summaries) if summaries else VillageBalance()
 

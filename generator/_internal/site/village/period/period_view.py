@@ -86,7 +86,7 @@ def period_view(
 ) -> PeriodView:
     """Return the view of one resource, of which the files ``published`` are offered.
 
-    The stock page of a ledger draws its bill, so with ``is_stock`` that view has no equations and charts.
+    With ``is_stock``, the view leaves out the equations and charts that the stock templates do not draw.
     """
     obligation = village_data.obligations.get(resource.path)
     is_public = village_data.page_table(resource) is not None
@@ -100,13 +100,20 @@ def period_view(
     has_guides = after is None and fits_guides(village_data, resource)
     sentences = head_sentences(village_data, resource)
     ledger = ledger_part(village_data, resource, is_stock=is_stock)
-    rows = rows_part(village_data, resource, ledger, sentences)
+    subsidy = subsidy_part(village_data, resource)
+    # A page that has only a bill draws the bill's own bars, and the stock list of payees has no chart.
+    is_bill_only = ledger.bill is not None and not ledger.equations
+    is_payees_only = is_stock and subsidy.payments is not None and resource.item.layout == "list"
+    rows = rows_part(
+        village_data, resource, ledger, sentences, has_charts=not (is_bill_only or is_payees_only)
+    )
+    remark = validity_remark(village_data, resource)
     return PeriodView(
         title=title,
         subtitle=subtitle,
         question=translate_term(resource.item.question),
         chip=badge_of(obligation) if obligation is not None else None,
-        remark=validity_remark(village_data, resource),
+        remark=remark,
         sentences=sentences,
         older=link_to(village_data, before),
         newer=link_to(village_data, after),
@@ -114,13 +121,13 @@ def period_view(
         item_url=village_data.item_url(resource.item.name),
         home_url=village_data.url,
         ledger=ledger,
-        subsidy=subsidy_part(village_data, resource),
+        subsidy=subsidy,
         votes=election_part(village_data, resource, is_public=is_public),
         document=document_part(village_data, resource, is_public=is_public),
         rows=rows,
         history=history_part(village_data, resource),
         source=source_part(village_data, resource, published, is_public=is_public),
-        answer=card_of(head_answer(village_data, resource)),
+        answer=card_of(head_answer(village_data, resource, remark)),
         closed=dissolved_village_notice(village_data),
         asking=period_asking(village_data, resource, title, rows.keys),
         guides=item_guides(village_data, resource.item.name) if has_guides else (),

@@ -47,16 +47,18 @@ def subtitle_of(resource: Resource, summary: LedgerSummary | None, *, is_named: 
     return translate_term(resource.item.question)
 
 
-def head_answer(village_data: VillageData, resource: Resource) -> Answer | None:
-    """Return the opening answer."""
+def head_answer(village_data: VillageData, resource: Resource, validity: str) -> Answer | None:
+    """Return the opening answer of a record with this ``validity_remark``."""
     answer = page_lead(village_data, resource)
-    if answer is not None and answer.lines and repeats_rows(resource, answer):
+    if answer is None:
+        return None
+    if answer.lines and repeats_rows(resource, answer):
         answer = answer._replace(is_listed=True)
-    if answer is not None:
-        answer = answer._replace(
-            recited=recited_sentences(resource, answer), repeats_head=repeats_head(resource, answer)
-        )
-    if answer is not None and validity_remark(village_data, resource):
+    recited = recited_sentences(resource, answer)
+    is_repeat = repeats_head(resource, answer)
+    if recited or is_repeat:
+        answer = answer._replace(recited=recited, repeats_head=is_repeat)
+    if validity:
         # The item's question asks what holds now.
         return answer._replace(asked=(_("Previous edition"),))
     return answer

@@ -63,7 +63,12 @@ class RowsPart:
 
 
 def rows_part(
-    village_data: VillageData, resource: Resource, ledger: LedgerPart, printed: Sequence[str]
+    village_data: VillageData,
+    resource: Resource,
+    ledger: LedgerPart,
+    printed: Sequence[str],
+    *,
+    has_charts: bool,
 ) -> RowsPart:
     """Return a record's rows. No warning repeats a sentence that the page has already ``printed``."""
     table = village_data.page_table(resource)
@@ -73,8 +78,7 @@ def rows_part(
         things=things_named(village_data, resource),
         is_told=resource.item.schema.row is not None,
     )
-    # A page that has only a bill draws the bill's own bars.
-    if ledger.bill is None or ledger.equations:
+    if has_charts:
         part.charts = tuple(period_charts(resource, table, summary, village_data.closed.get(resource.path)))
     if table is None:
         return part
