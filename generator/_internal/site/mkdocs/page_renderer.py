@@ -12,7 +12,7 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from generator._internal.config.own_site.mkdocs_file import MkDocsFile
+from generator._internal.config.own_site.mkdocs_file import THEME, MkDocsFile
 from generator._internal.config.settings import Settings
 from generator._internal.messages import translate_term
 from generator._internal.messages.languages import SOURCE
@@ -34,6 +34,7 @@ from generator._internal.site.mkdocs.theme_folder import words_file
 from generator._internal.site.mkdocs.theme_template import ThemeTemplate, base_of, context_of, home_of
 from generator._internal.site.parts.place_names import latin_name
 from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.templating.template_sandbox import has_custom_templates
 from generator._internal.system.cache_file import read_cache, write_cache
 
 if TYPE_CHECKING:
@@ -105,19 +106,21 @@ class PageFrameCache:
         return self._folder / f"frames-{hashlib.blake2b(repr(menu).encode(), digest_size=8).hexdigest()}"
 
 
-_MAX_MENUS = 8  # villages mostly share one menu; the rest is for the portal, townships and odd ones out
+# A village uses a menu for each category and language, and each menu has about 40 kB of frames.
+_MAX_MENUS = 128
+_Frames = dict[FrameKey, PageFrame]
 
 
 @dataclass(slots=True)
 class _SiteState:
-    """The values that all pages of the current site share."""
+    """The values that all pages of the current site share. ``menus`` and ``frames`` are keyed by section."""
 
     site: Site
     name: str
     addresses: frozenset[str]
-    menu: Menu
+    menus: Mapping[str | None, Menu]
     feeds: frozenset[str]
-    frames: dict[FrameKey, PageFrame] = field(default_factory=dict)
+    frames: dict[str | None, _Frames] = field(default_factory=dict)
 
 
 class PageRenderer:
@@ -135,19 +138,25 @@ class PageRenderer:
         self._settings = settings
         self._cache = cache
         self._site_url = site_address(settings)
-        self._frames: OrderedDict[Menu, dict[FrameKey, PageFrame]] = OrderedDict()
+        self._frames: OrderedDict[Menu, _Frames] = OrderedDict()
         self._frame_cache = (
             PageFrameCache(cache, setup_digest) if cache is not None and setup_digest else None
         )
         self._loaded_template = self._load_template() if self._frame_cache is None else None
         self._translation_files: dict[str, str] = {}
         self._site_state: _SiteState | None = None
-        self._unsaved: dict[Menu, dict[FrameKey, PageFrame]] = {}
+        self._unsaved: dict[Menu, _Frames] = {}
 
     @cached_property
     def own_site(self) -> MkDocsFile:
         """Return the county's mkdocs.yml; raises SetupError."""
         return MkDocsFile(self._root)
+
+    @cached_property
+    def _has_stock_theme(self) -> bool:
+        """Return whether the county is known to have no templates, without loading MkDocs."""
+        folder = self.own_site.values["theme"].get("custom_dir", THEME)
+        return folder == THEME and not has_custom_templates(self._root / THEME)
 
     def _load_template(self) -> ThemeTemplate:
         return ThemeTemplate.of(self._root, self._settings, self._cache, self.own_site)
@@ -176,11 +185,7 @@ class PageRenderer:
         """Return the whole page (UTF-8); everything but its content is escaped."""
         state = self._state_of(site)
         key = frame_key(page, site, addresses=state.addresses, heading=site.name, feeds=state.feeds)
-        page_frame = state.frames.get(key)
-        if page_frame is None:
-            page_frame = state.frames[key] = self._render_frame(state.menu, key)
-            self._unsaved[state.menu] = state.frames
-        return page_frame.fill(
+        return self._frame(state, key).fill(
             {
                 "base": base_of(page.url, self._site_url),
                 "homepage": home_of(page, site, self._site_url),
@@ -233,19 +238,36 @@ class PageRenderer:
     def _state_of(self, site: Site) -> _SiteState:
         if self._site_state is None or self._site_state.site is not site:
             menu = Menu.of(site)
-            frames = self._frames.get(menu)
-            if frames is None:
-                frames = self._frames[menu] = (
-                    self._frame_cache.of(menu) if self._frame_cache is not None else {}
-                )
-            self._frames.move_to_end(menu)
-            if len(self._frames) > _MAX_MENUS:
-                self.keep()
-                self._frames.popitem(last=False)
-            self._site_state = _SiteState(
-                site, short_name(site), menu.addresses(), menu, feed_addresses(site), frames
-            )
+            addresses = menu.addresses()
+            # A custom template, like the audit site, may show the whole menu on every page.
+            if menu.is_public and self._has_stock_theme:
+                menus = menu.by_section()
+            else:
+                menus = dict.fromkeys((None, *addresses), menu)
+            self._site_state = _SiteState(site, short_name(site), addresses, menus, feed_addresses(site))
         return self._site_state
+
+    def _frame(self, state: _SiteState, key: FrameKey) -> PageFrame:
+        menu = state.menus[key.section]
+        frames = state.frames.get(key.section)
+        if frames is None:
+            frames = state.frames[key.section] = self._frames_of(menu)
+        page_frame = frames.get(key)
+        if page_frame is None:
+            page_frame = frames[key] = self._render_frame(menu, key)
+            self._unsaved[menu] = frames
+        return page_frame
+
+    def _frames_of(self, menu: Menu) -> _Frames:
+        """Return the frames that were rendered for a menu, and forget those of the least recent menu."""
+        frames = self._frames.pop(menu, None)
+        if frames is None:
+            frames = self._frame_cache.of(menu) if self._frame_cache is not None else {}
+        self._frames[menu] = frames
+        if len(self._frames) > _MAX_MENUS:
+            self.keep()
+            self._frames.popitem(last=False)
+        return frames
 
     def _render_frame(self, menu: Menu, key: FrameKey) -> PageFrame:
         heading = placeholder("heading")

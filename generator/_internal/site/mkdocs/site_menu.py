@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 
 from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Edition, NavEntry, Page, Site
@@ -55,6 +56,23 @@ class Menu:
     def addresses(self) -> frozenset[str]:
         """Return every address that the menu leads to."""
         return frozenset(_addresses(self.entries))
+
+    def by_section(self) -> dict[str | None, Menu]:
+        """Return for each address, and for None, as much of the menu as the built-in theme shows there.
+
+        A public page lists the children of its own entry only. Villages with different items can therefore
+        share the frames of each category in which they agree.
+        """
+        closed = [NavEntry(entry.title, entry.url) for entry in self.entries]
+        holders: dict[str | None, tuple[int, ...]] = {None: ()}
+        for place, entry in enumerate(self.entries):
+            for address in _addresses((entry,)):
+                holders[address] = holders.get(address, ()) + ((place,) if entry.children else ())
+        menus = {}
+        for places in set(holders.values()):
+            entries = (self.entries[place] if place in places else one for place, one in enumerate(closed))
+            menus[places] = replace(self, entries=tuple(entries))
+        return {section: menus[places] for section, places in holders.items()}
 
 
 @frozen

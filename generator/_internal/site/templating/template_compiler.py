@@ -63,12 +63,11 @@ class TranslatingCodeGenerator(DirectCallGenerator):
 
     def visit_Call(self, node: nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
         """Write the code of a call. A message within an expression is inlined as in an output."""
-        message = _message_of(node) if self.is_trusted else None
-        fragments = None if message is None else _split_message(*message)
+        fragments = _fragments_of(node) if self.is_trusted else None
         if fragments is None:
             super().visit_Call(node, frame, forward_caller=forward_caller)
             return
-        self.write("Markup(''.join((")
+        self.write("Markup(concat((")
         for fragment in fragments:
             if isinstance(fragment, nodes.TemplateData):
                 self.write(f"{fragment.data!r}, ")
@@ -176,9 +175,14 @@ def _remember(bucket: Bucket) -> None:
 
 def _translated_nodes(child: nodes.Expr) -> Iterator[nodes.Expr]:
     """Yield the translated text and the values of a call of ``_``; any other ``child`` unchanged."""
-    message = _message_of(child)
-    fragments = None if message is None else _split_message(*message)
+    fragments = _fragments_of(child)
     yield from (child,) if fragments is None else fragments
+
+
+def _fragments_of(child: nodes.Expr) -> list[nodes.Expr] | None:
+    """Return the translated text and the values of a call of ``_``; None for any other expression."""
+    message = _message_of(child)
+    return None if message is None else _split_message(*message)
 
 
 def _message_of(child: nodes.Expr) -> tuple[str, dict[str, nodes.Expr]] | None:

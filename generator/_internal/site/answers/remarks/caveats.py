@@ -81,7 +81,7 @@ def remarks_on(
     An answer has room for one note, so the first one also names every table that is not counted. Without
     ``names_carried``, the caller names those of the carried books that its own figure includes.
     """
-    caveats = _most_important_first(village_data, resources)
+    caveats = village_data.once(_most_important_first, *resources)
     periods: dict[str, set[Period]] = {}
     for caveat in caveats:
         if names_carried or not caveat.is_carried:
@@ -89,7 +89,7 @@ def remarks_on(
     remarks = list(first)
     remarks += [_with_periods(text, own) if is_year else text for text, own in periods.items()]
     names_absent_books = any(caveat.is_about_balance for caveat in caveats)
-    if not names_absent_books and _are_groups_only(village_data, resources):
+    if not names_absent_books and village_data.once(_are_groups_only, *resources):
         remarks.append(_("These records cover only the villagers' groups, not the village itself."))
     if uncounted := uncounted_remark(village_data, resources):
         note = next(filter(is_note, remarks), "")
@@ -109,7 +109,7 @@ def _with_periods(remark: str, periods: set[Period]) -> str:
     return Doubt(text) if isinstance(remark, Doubt) else text
 
 
-def _are_groups_only(village_data: VillageData, resources: Sequence[Resource]) -> bool:
+def _are_groups_only(village_data: VillageData, *resources: Resource) -> bool:
     # A document says whose it is in its span, as does one of several files.
     tables = [one for one in resources if one.item.period_kind and not one.item.is_document]
     files = [file for one in one_of_each_period(tables) for file in files_of(village_data, one)]
@@ -126,10 +126,10 @@ def partial_owners(village_data: VillageData, files: Sequence[Resource]) -> list
     present = list(dict.fromkeys(account.name("entity") for account in balance.listed))
     absent = (*balance.carried, *(account for account in balance.omitted if account.closing))
     lacks_owner = any(account.name("entity") not in present for account in absent)
-    return present if lacks_owner or _are_groups_only(village_data, files) else []
+    return present if lacks_owner or village_data.once(_are_groups_only, *files) else []
 
 
-def _most_important_first(village_data: VillageData, resources: Sequence[Resource]) -> list[_Caveat]:
+def _most_important_first(village_data: VillageData, *resources: Resource) -> list[_Caveat]:
     """Return figures that are known to be off, then what the last balance leaves out, and then doubts."""
     last = max((one.period for one in resources), default=None)
     return sorted(
