@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import weakref
 
-from generator._internal.model.per_village import forget_village, per_village
+from generator._internal.messages.languages import Language
+from generator._internal.messages.translate import LazyText, lazy_messages, translate_message, use_language
+from generator._internal.model.per_village import forget_village, per_village, per_village_and_language
 
 
 class Subject:
@@ -58,3 +60,25 @@ def test_a_process_that_never_ends_a_village_lets_go_of_old_subjects():
         listed(Subject())
 
     assert watched() is None
+
+
+@per_village_and_language
+def worded(_subject: Subject) -> list[str]:
+    return [translate_message("首页")]
+
+
+def test_a_worded_result_is_shared_only_within_its_language():
+    subject = Subject()
+    chinese = worded(subject)
+
+    with use_language(Language("en", "English", {"首页": "Home"}, {})):
+        assert worded(subject) == ["Home"]
+    assert worded(subject) is chinese
+
+
+def test_a_lazy_message_is_not_answered_with_the_equal_plain_text():
+    subject = Subject()
+    worded(subject)
+
+    with lazy_messages():
+        assert isinstance(worded(subject)[0], LazyText)

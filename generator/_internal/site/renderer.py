@@ -227,6 +227,8 @@ class Renderer:
         template = self._templates.get((code, name))
         if template is None:
             template = self._templates[code, name] = self._environment_in(code).get_template(name)
+            # Jinja copies the globals for every page, and a dict copies much faster than a ChainMap.
+            template.globals = dict(template.globals)
         return template
 
     def _environment_in(self, code: str) -> jinja2.Environment:

@@ -69,19 +69,64 @@ def test_a_mark_of_the_chrome_within_a_page_is_left_alone(shell: PageRenderer, v
     assert f"<title>{mark} - " in html
 
 
-def test_villages_of_one_menu_share_their_frames_and_strangers_are_forgotten(root: Path, settings: Settings):
+def _with_projects(site: Site, *items: str) -> Site:
+    """Return a village with a further category, and a page for each of its ``items``."""
+    children = tuple(NavEntry(item, f"{site.url}{item}/") for item in items)
+    category = NavEntry("工程", f"{site.url}works/", children)
+    pages = tuple(Page(entry.url, entry.title, "", "", entry.url) for entry in (category, *children))
+    return replace(site, nav=(*site.nav, category), pages=(*site.pages, *pages))
+
+
+def _print_all(page_renderer: PageRenderer, site: Site) -> list[str]:
+    return [page_renderer.render(site, page) for page in site.pages]
+
+
+def test_villages_with_different_items_each_get_their_own_menu(root: Path, settings: Settings):
     page_renderer = PageRenderer(root, settings)
-    for number in range(30):
-        site = village_named(f"{number}村", f"v{number}/")
-        for page in site.pages:
-            page_renderer.render(site, page)
-    shared = len(page_renderer._frames)
-    for number in range(30):
-        page = Page("w/", "", "", "")
+
+    for items in (("roads", "wells"), ("wells",), ("dams", "roads")):
+        site = _with_projects(village_named("白水村", "baishui/"), *items)
+        expected = [render_uncached(page_renderer, site, page) for page in site.pages]
+        assert _print_all(page_renderer, site) == expected
+
+
+def test_villages_share_the_frames_of_each_category_in_which_they_agree(root: Path, settings: Settings):
+    page_renderer = PageRenderer(root, settings)
+
+    for number, item in enumerate(("roads", "wells", "roads")):
+        _print_all(page_renderer, _with_projects(village_named(f"{number}村", f"v{number}/"), item))
+
+    # No category is open, or that of money, or that of projects with one of the two items.
+    assert len(page_renderer._frames) == 4
+
+
+def test_only_the_frames_of_recent_menus_are_kept(
+    root: Path, settings: Settings, monkeypatch: pytest.MonkeyPatch
+):
+    monkeypatch.setattr("generator._internal.site.mkdocs.page_renderer._MAX_MENUS", 3)
+    page_renderer = PageRenderer(root, settings)
+    page = Page("w/", "", "", "")
+
+    for number in range(5):
         page_renderer.render(Site("村", "w/", (NavEntry(f"{number}", "w/"),), (page,)), page)
 
-    assert shared == 1
-    assert len(page_renderer._frames) <= 8
+    assert len(page_renderer._frames) == 3
+
+
+@pytest.mark.parametrize("folder", ["site_config/theme", "overrides"])
+def test_a_custom_template_gets_the_whole_menu(
+    tmp_path: Path, settings: Settings, village: Site, folder: str
+):
+    (tmp_path / "mkdocs.yml").write_text(
+        f"site_name: x\nplugins: [cunwu]\ntheme:\n  name: material\n  custom_dir: {folder}\n",
+        encoding="utf-8",
+    )
+    partials = tmp_path / folder / "partials"
+    partials.mkdir(parents=True)
+    listing = "{% for child in nav.items[1].children %}[{{ child.title }}]{% endfor %}"
+    (partials / "path.html").write_text(listing, encoding="utf-8")
+
+    assert "[收支][报表]" in PageRenderer(tmp_path, settings).render(village, village.pages[0])
 
 
 def test_the_current_entry_is_marked_and_its_category_stands_open(shell: PageRenderer, village: Site):

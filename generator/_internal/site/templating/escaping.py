@@ -59,6 +59,8 @@ def figure_rows(text: str) -> Markup:
 
     A label with one short value is a row too, so that it lines up with the figures around it.
     """
+    if not text.endswith(("，", "。")):
+        return no_break(text)
     if labelled := _LABELLED_VALUE.fullmatch(text):
         row = Markup('<span class="head">{}<i hidden>：</i><b>{}</b><i hidden>。</i></span>')
         return row.format(*labelled.groups())

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-from collections.abc import Iterator, MutableMapping
+from collections.abc import Iterator
 from pathlib import Path
 from types import CodeType
 from typing import Any
@@ -21,7 +21,7 @@ from generator._internal.site.templating.direct_calls import DirectCallGenerator
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.system.cache_file import read_cache, write_cache
 
-# Increase when the generated code changes, to invalidate cached templates.
+# Increase when the code generated here or in direct_calls.py changes, to invalidate cached templates.
 _CODE_VERSION = "8"
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
@@ -94,10 +94,6 @@ class ParseOnceEnvironment(Environment):
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
         self._parsed: dict[tuple[str | None, str], nodes.Template] = {}
-
-    def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
-        """Return a template's globals. Jinja copies them for every page, which is slow for its ChainMap."""
-        return {**self.globals, **(d or {})}
 
     def compile(self, source: Any, name: str | None = None, *others: Any, **options: Any) -> Any:
         """Return the code of a template, as Jinja does."""
