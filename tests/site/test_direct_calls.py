@@ -24,14 +24,14 @@ PAGES = {
     "keywords": "{% import 'macros' as m %}{{ m.bold(end=name, text=1) }}{{ m.bold(2, end='') }}",
     "no caller": BOX + "{{ box() }}{{ box(name) }}",
     "caller": BOX + "{% call box() %}<i>{{ name }}</i>{% endcall %}{% call box(title=name) %}x{% endcall %}",
-    "caller's argument": "{% macro m() %}{{ caller(name) }}{% endmacro %}{% call(x) m() %}{{ x }}{% endcall %}",
+    "its argument": "{% macro m() %}{{ caller(name) }}{% endmacro %}{% call(x) m() %}{{ x }}{% endcall %}",
     "any keywords": "{% macro m(a) %}{{ a }}{{ kwargs | xmlattr }}{% endmacro %}{{ m(1, title=name) }}",
     "any values": "{% macro m() %}{{ varargs | join }}{% endmacro %}{{ m(1, name) }}{{ m(*[2, 3]) }}",
     "parent block": "{% extends 'base' %}{% block b %}1{{ super() }}2{% endblock %}",
     "own block": "{% set x %}{% block a %}<{{ name }}>{% endblock %}{% endset %}{{ x }}{{ self.a() }}",
     "include": "1{% for name in 'xy' if name %}{% include 'part' %}{% else %}none{% endfor %}2",
     "recursive loop": "{% for x in [[1], 2] recursive %}({{ loop(x) if x is iterable else x }}){% endfor %}",
-    "message in an expression": "{{ _('<i>%(a)s</i> 5%%', a=name) if name else '' }}{{ [_('<b>'), name] | join }}",
+    "message": "{{ _('<i>%(a)s</i> 5%%', a=name) if name else '' }}{{ [_('<b>'), name] | join }}",
     "function of the context": "{{ ngettext('%(num)s of %(a)s', '', 1, a=name) }}",
 }
 

@@ -123,7 +123,7 @@ def test_a_custom_template_gets_the_whole_menu(
     )
     partials = tmp_path / folder / "partials"
     partials.mkdir(parents=True)
-    listing = "{% for child in nav.items[1].children %}[{{ child.title }}]{% endfor %}"
+    listing = "{% for child in (nav.items[1:2] | sum('children', ())) %}[{{ child.title }}]{% endfor %}"
     (partials / "path.html").write_text(listing, encoding="utf-8")
 
     assert "[收支][报表]" in PageRenderer(tmp_path, settings).render(village, village.pages[0])
