@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from generator._internal.formats.office.text_blocks import row_text
@@ -64,13 +64,14 @@ def is_rule_book(table: Table) -> bool:
 @per_village_and_language
 def read_articles(table: Table) -> tuple[ShownArticle, ...]:
     """Return the articles of a rule book, labelled in the current language."""
-    return shown_articles(list(articles_in_table(table, {})))
+    return shown_articles(articles_in_table(table, {}))
 
 
 @per_village_and_language
-def shown_articles(articles: Sequence[Article]) -> tuple[ShownArticle, ...]:
+def shown_articles(articles: Iterable[Article]) -> tuple[ShownArticle, ...]:
     """Return ``articles``, labelled in the current language."""
-    return tuple(_with_whole_tables(list(map(_shown, articles, citations(articles)))))
+    listed = list(articles)
+    return tuple(_with_whole_tables(list(map(_shown, listed, citations(listed)))))
 
 
 def _with_whole_tables(articles: list[ShownArticle]) -> list[ShownArticle]:
