@@ -153,6 +153,16 @@ def test_a_village_that_was_edited_on_the_day_of_its_first_publication_is_render
     assert rendered(county) == 1
 
 
+@pytest.mark.soak
+def test_a_damaged_page_of_a_village_with_a_past_is_not_kept(county: ShownCounty):
+    with committing_on("2026-09-22"):
+        a_record_has_two_versions(county)
+        county.publish()
+    county.write("site/qingshi/index.html", "坏了")
+
+    assert rendered(county) == 1
+
+
 def test_a_first_line_that_names_other_records_than_were_built_makes_a_correction(county: ShownCounty):
     county.commit()
     head = county.git("rev-parse", "HEAD").strip()

@@ -6,6 +6,7 @@ import hashlib
 import json
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
+from functools import lru_cache
 from pathlib import Path
 
 from generator._internal.model.site import ANSWERS, ENGLISH_COPY, file_name
@@ -21,12 +22,13 @@ _HOME = "index.html"
 def is_list_file(path: str, lists: Collection[str]) -> bool:
     """Return whether a file of a site belongs to a list of persons; ``lists`` are the names of such items."""
     *folders, name = path.split("/")
-    if set(folders) & set(lists):
+    if not set(folders).isdisjoint(lists):
         return True
-    return folders[1:] == ["data"] and _list_name_pattern(lists).match(name) is not None
+    return folders[1:] == ["data"] and _list_name_pattern(frozenset(lists)).match(name) is not None
 
 
-def _list_name_pattern(lists: Collection[str]) -> re.Pattern[str]:
+@lru_cache(maxsize=4)
+def _list_name_pattern(lists: frozenset[str]) -> re.Pattern[str]:
     """Return a pattern for the download names of lists: the item's name, a hyphen and the period's year."""
     items = "|".join(re.escape(file_name(item, "")[:-1]) for item in sorted(lists))
     return re.compile(rf"(?:{items})-[0-9]")
@@ -103,7 +105,7 @@ def _lacks_only_lists(published: bytes, anew: bytes, lists: Collection[str]) -> 
 
 def _without_lists(package: bytes, lists: Collection[str]) -> object:
     descriptor = json.loads(package)
-    names = _list_name_pattern(lists)
+    names = _list_name_pattern(frozenset(lists))
     descriptor["resources"] = [
         entry for entry in descriptor["resources"] if names.match(entry["name"]) is None
     ]
