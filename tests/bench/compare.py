@@ -114,7 +114,7 @@ def _seconds(commands: Mapping[Path, Sequence[str]]) -> list[float]:
     return [cost.seconds for cost in costs.values()]
 
 
-def _python_for(source: Path, folder: Path) -> str:
+def python_for(source: Path, folder: Path) -> str:
     """Return a Python with our libraries and the program in ``source``: hooks name their interpreter."""
     venv.create(folder, symlinks=True)
     (packages,) = folder.glob("lib/*/site-packages")
@@ -123,13 +123,18 @@ def _python_for(source: Path, folder: Path) -> str:
     return str(folder / "bin/python")
 
 
+def export_commit(commit: str, folder: Path) -> Path:
+    """Write the files of one of our commits below ``folder``, and return their root."""
+    run("git", "-C", ROOT, "archive", "--prefix=source/", "--output", folder / "source.tar", commit)
+    run("tar", "-xf", folder / "source.tar", "-C", folder)
+    return folder / "source"
+
+
 def _compare(
     commit: str, villages: int, parts: Sequence[str], folder: Path, *, is_varied: bool
 ) -> Iterator[Row]:
-    run("git", "-C", ROOT, "archive", "--prefix=source/", "--output", folder / "source.tar", commit)
-    run("tar", "-xf", folder / "source.tar", "-C", folder)
-    sources = {folder / "old": folder / "source", folder / "new": ROOT}
-    pythons = {side: _python_for(source, side / "venv") for side, source in sources.items()}
+    sources = {folder / "old": export_commit(commit, folder), folder / "new": ROOT}
+    pythons = {side: python_for(source, side / "venv") for side, source in sources.items()}
     county = write_county(folder / "county", villages, is_mixed=True, is_varied=is_varied)
     # An older program refuses newer schemas.
     write_set_up(county, folder / "source", is_varied=is_varied)

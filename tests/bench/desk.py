@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import math
-import re
 import sys
 import tempfile
 import threading
@@ -17,8 +16,15 @@ from statistics import median
 
 from tests.bench.desk_clerks import MONTH, Office, StepFailed, Tally
 from tests.bench.desk_packet import one_packet
-from tests.bench.desk_server import PACKET_VILLAGES, DeskServer, install, running_desk
+from tests.bench.desk_server import (
+    PACKET_VILLAGES,
+    DeskServer,
+    is_free_or_ours,
+    prepared_server,
+    running_desk,
+)
 from tests.bench.report import Target, Topic
+from tests.support.desk.processes import descendants_of, megabytes, own_processes
 from tests.support.git.repositories import Repo
 from tests.support.ocr.models import MODELS
 from tests.support.ocr.photographs import ledger_page, ledger_rows, photographed
@@ -38,6 +44,8 @@ NOTES = {
     "requests": "steps timed under load",
     "hand_ins": "hand-ins that the desk confirmed under load",
     "approvals": "approvals that it confirmed",
+    "approvals_in_time": "those of them that it confirmed before the time was up",
+    "waiting_pages": "waiting pages that browsers followed; a step ends only when its result is shown",
     "page_p95_s": "boards, submission forms and reviews under load; 95th percentile",
     "ledger_p95_s": "the workbook to its reconciliation under load",
     "preview_p95_s": "the preview of the public page under load",
@@ -51,7 +59,8 @@ NOTES = {
     "drop_steps": "different counts that its progress showed meanwhile",
     "packet_page_s": "that board again; median",
     "packet_hand_in_s": "handing in its 12 villages, and the board after it",
-    "rss_mb": "largest resident memory of the desk's process, before any photograph",
+    "rss_mb": "the largest resident memory of each of the desk's processes, added up; before any photograph",
+    "with_server_mb": "largest total under load, with git and the server's publishing; sampled",
     "ledger_beside_ocr_s": "the workbook to its reconciliation while photographs are read; median",
 }
 TARGETS = (
@@ -65,7 +74,7 @@ TARGETS = (
     Target("served_vs_idle", 2),
     Target("drop_s", 15),
     Target("packet_page_s", 0.5),
-    Target("rss_mb", 500),
+    Target("rss_mb", 1000),
 )
 TOPIC = Topic(NOTES, TARGETS)
 
@@ -114,10 +123,23 @@ def work(office: Office, tally: Tally, until: float, think_seconds: float) -> No
         tally.errors.append(str(failure))
 
 
-def under_load(server: DeskServer, offices: Sequence[Office], seconds: int, think: float) -> dict[str, float]:
-    """Return the figures of all ``offices`` working at once."""
+def largest_memory(desk: int, until: float) -> float:
+    """Return the most megabytes that the desk and all that it starts use together, until a time."""
+    largest = 0.0
+    while time.monotonic() < until:
+        processes = (desk, *descendants_of(desk))
+        largest = max(largest, sum(megabytes(process, "VmRSS") for process in processes))
+        time.sleep(2)
+    return largest
+
+
+def under_load(
+    server: DeskServer, desk: int, offices: Sequence[Office], seconds: int, think: float
+) -> dict[str, float]:
+    """Return the figures of all ``offices`` working at once at the desk whose process is ``desk``."""
     tally, until = Tally(), time.monotonic() + seconds
-    with ThreadPoolExecutor(len(offices)) as pool:
+    with ThreadPoolExecutor(len(offices) + 1) as pool:
+        memory = pool.submit(largest_memory, desk, until)
         list(pool.map(lambda office: work(office, tally, until, think), offices))
     for error in tally.errors[:10]:
         print(error, file=sys.stderr)
@@ -127,6 +149,9 @@ def under_load(server: DeskServer, offices: Sequence[Office], seconds: int, thin
         "requests": sum(len(times) for kind, times in tally.seconds.items() if kind != "served"),
         "hand_ins": sum(office.has_handed_in for office in offices),
         "approvals": sum(office.is_approved for office in offices),
+        "approvals_in_time": sum(office.is_approved and office.confirmed_at <= until for office in offices),
+        "waiting_pages": sum(one.clerk.waiting_pages + one.supervisor.waiting_pages for one in offices),
+        "with_server_mb": memory.result(),
         **{f"{kind}_p95_s": percentile(times) for kind, times in tally.seconds.items()},
         "errors": len(tally.errors) + server.log.read_text("utf-8").count("Traceback"),
         "lost": lost,
@@ -165,26 +190,26 @@ def beside_photographs(photographer: Office, other: Office) -> dict[str, float]:
     return {"ledger_beside_ocr_s": median(tally.seconds["ledger"])}
 
 
-def measure(folder: Path, villages: int, clerks: int, seconds: int, think: float) -> dict[str, float]:
-    """Return all figures; ``folder`` takes the county and its server."""
-    print(f"publishing {villages} villages for the first time …", file=sys.stderr)
-    server = install(folder, villages, ALONE + clerks + 1)
-    figures: dict[str, float] = {"villages": villages, "clerks": clerks, "think_s": think}
-    with running_desk(server) as process:
+def measure(server: DeskServer, seconds: int, think: float, *, is_load_only: bool) -> dict[str, float]:
+    """Return the figures of a server's desk."""
+    with running_desk(server) as desk:
         *offices, spare = (Office(server, village) for village in server.villages)
-        figures |= alone(offices[:ALONE])
-        print(f"{clerks} clerks for {seconds} s …", file=sys.stderr)
-        figures |= under_load(server, offices[ALONE:], seconds, think)
+        busy = offices[ALONE:]
+        figures = {"clerks": len(busy), "think_s": think, **alone(offices[:ALONE])}
+        print(f"{len(busy)} clerks for {seconds} s …", file=sys.stderr)
+        figures |= under_load(server, desk, busy, seconds, think)
         if "served_p95_s" in figures:
             figures["served_vs_idle"] = figures["served_p95_s"] / figures["served_s"]
-        figures |= one_packet(server)
-        peak = re.findall(r"VmHWM:\s*(\d+)", Path(f"/proc/{process}/status").read_text("utf-8"))
-        figures["rss_mb"] = int(peak[0]) / 1024
+        if not is_load_only:
+            figures |= one_packet(server)
+        figures["rss_mb"] = sum(megabytes(process, "VmHWM") for process in own_processes(desk))
+        if is_load_only:
+            return figures
         if MODELS.is_dir():
             figures |= beside_photographs(offices[0], spare)
         else:
             print(f"no models in {MODELS}: photographs were not measured", file=sys.stderr)
-    return {name: figures[name] for name in NOTES if name in figures}
+    return figures
 
 
 def main() -> None:
@@ -194,20 +219,27 @@ def main() -> None:
     parser.add_argument("--clerks", type=int, help=f"default: {CLERKS}, or a third of fewer villages")
     parser.add_argument("--seconds", type=int, default=SECONDS, help="how long they work")
     parser.add_argument("--think", type=float, default=THINK, help="mean seconds between two of one's steps")
-    parser.add_argument("--folder", type=Path, help="a new folder to work in, which is kept")
+    parser.add_argument(
+        "--folder", type=Path, help="a folder to work in; another run reuses its installation"
+    )
+    parser.add_argument("--commit", help="measure the desk and server of this commit, under the same clients")
+    parser.add_argument("--load-only", action="store_true", help="leave out the packet and the photographs")
     options = parser.parse_args()
     clerks = options.clerks or max(1, min(CLERKS, options.villages // 3))
     needed = ALONE + clerks + 1 + PACKET_VILLAGES
     if options.villages < needed:
         parser.error(f"{clerks} clerks need {needed} villages")
-    if options.folder and options.folder.exists():
-        parser.error(f"{options.folder} exists")
+    if options.folder and not is_free_or_ours(options.folder):
+        parser.error(f"{options.folder} holds other files")
     with tempfile.TemporaryDirectory(prefix="cunwu-bench-desk-") as temporary:
         folder = (options.folder or Path(temporary)).resolve()
+        server = prepared_server(folder, options.villages, ALONE + clerks + 1, options.commit)
         try:
-            figures = measure(folder, options.villages, clerks, options.seconds, options.think)
+            measured = measure(server, options.seconds, options.think, is_load_only=options.load_only)
         except StepFailed as failure:
             raise SystemExit(str(failure)) from None
+    measured["villages"] = options.villages
+    figures = {name: measured[name] for name in NOTES if name in measured}
     print(TOPIC.table(figures), "", *TOPIC.verdicts(figures), sep="\n")
     raise SystemExit(bool(figures["errors"] or figures["lost"]))
 

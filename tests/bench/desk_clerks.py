@@ -19,11 +19,10 @@ from openpyxl import Workbook
 from generator._internal.model.village import Village
 from tests.bench import ledgers
 from tests.bench.desk_server import PASSWORD, DeskServer
-from tests.support.desk.running import Visitor
+from tests.support.desk.running import Visitor, multipart
 
 MONTH, ROWS = "2026-10", 300
 _LAST_DAY = 19
-_BOUNDARY = "bench-boundary"
 
 
 class StepFailed(Exception):
@@ -36,17 +35,6 @@ class Tally:
 
     seconds: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     errors: list[str] = field(default_factory=list)
-
-
-def multipart(fields: dict[str, str], files: dict[str, bytes]) -> tuple[bytes, str]:
-    """Return the body of a form with files, and its content type."""
-    parts = [f'name="{name}"\r\n\r\n{value}'.encode() for name, value in fields.items()]
-    parts += [
-        f'name="files"; filename="{name}"\r\n\r\n'.encode() + content for name, content in files.items()
-    ]
-    start = f"--{_BOUNDARY}\r\nContent-Disposition: form-data; ".encode()
-    body = b"".join(start + part + b"\r\n" for part in parts) + f"--{_BOUNDARY}--\r\n".encode()
-    return body, f"multipart/form-data; boundary={_BOUNDARY}"
 
 
 def ledger_text(server: DeskServer, village: Village) -> str:
@@ -78,7 +66,8 @@ class Office:
         self.ledger = ledger_of(server, village)
         self.clerk, self.supervisor = Visitor(server.address), Visitor(server.address)
         self.has_handed_in = self.is_approved = False
-        self.approved_at = 0.0
+        # When the approval was sent, and when its result was shown.
+        self.approved_at = self.confirmed_at = 0.0
         for role, browser in (("clerk", self.clerk), ("supervisor", self.supervisor)):
             seen = browser.post("/sign-in", login=f"{role}-{village.code}", password=PASSWORD)
             if seen.status != 200:
@@ -117,6 +106,7 @@ class Office:
             self._sent("approval", self.supervisor, address, review, act="pass", passphrase=PASSWORD),
         )
         self.is_approved = True
+        self.confirmed_at = time.monotonic()
 
     def is_served(self) -> bool:
         """Return whether the served folder has the month's page with its last voucher."""
@@ -143,7 +133,7 @@ class Office:
     ) -> str:
         start = time.monotonic()
         try:
-            seen = browser.get(path, body, **headers)
+            seen = browser.open_page(path, body, **headers)
         except OSError as error:
             raise StepFailed(f"{path}: {error}") from None
         self.tally.seconds[kind].append(time.monotonic() - start)

@@ -12,10 +12,10 @@ from decimal import Decimal
 from statistics import median
 
 from generator._internal.model.village import Village
-from tests.bench.desk_clerks import MONTH, StepFailed, field_in, ledger_of, ledger_text, multipart
+from tests.bench.desk_clerks import MONTH, StepFailed, field_in, ledger_of, ledger_text
 from tests.bench.desk_server import ACCOUNTANT, PASSWORD, DeskServer
 from tests.support.bank import export, export_rows
-from tests.support.desk.running import Visitor
+from tests.support.desk.running import Visitor, multipart
 
 _POLL_SECONDS = 0.3
 _BOARDS = 5
@@ -64,7 +64,7 @@ def one_packet(server: DeskServer) -> dict[str, float]:
 
 def _timed(browser: Visitor, path: str, body: bytes | None = None, **headers: str) -> tuple[float, str]:
     start = time.monotonic()
-    seen = browser.get(path, body, **headers)
+    seen = browser.open_page(path, body, **headers)
     if seen.status != 200:
         raise StepFailed(f"{path}: {seen.status}")
     return time.monotonic() - start, seen.text

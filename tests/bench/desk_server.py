@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import pickle
 import shutil
 import signal
 import subprocess
@@ -12,6 +13,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
+from typing import cast
 
 from generator._internal.config.county_config import load_config
 from generator._internal.config.people import FILE as PEOPLE
@@ -24,7 +26,9 @@ from generator._internal.programs.locked_keys import make_locked_key
 from generator._internal.records.find_files import walk_county
 from generator._internal.server.desk_service import DeskPaths
 from generator._internal.server.push.review_signatures import SIGNERS
-from tests.bench.county import write_county
+from tests.bench.compare import export_commit, python_for
+from tests.bench.county import write_county, write_set_up
+from tests.bench.roads import run
 from tests.support.browser.web_servers import free_port
 from tests.support.counties import changed
 from tests.support.desk.running import wait_until
@@ -34,8 +38,9 @@ from tests.support.ocr.models import MODELS
 PASSWORD = "shuiqu-hetao-denglong"
 ACCOUNTANT = "accountant"
 PACKET_VILLAGES = 12
-_PROGRAM = (sys.executable, "-P", "-m", "generator.cli")
 _LONGEST_STEP = 3600
+_LONGEST_WARM_UP = 900
+_NOTE = "installed.pickle"
 
 
 @dataclass(frozen=True)
@@ -43,10 +48,15 @@ class DeskServer:
     """A server below ``folder``; each of ``villages`` has a clerk and a supervisor."""
 
     folder: Path
+    python: str
     port: int
     villages: Sequence[Village]
     # Further villages, whose books one township accountant keeps.
     packet: Sequence[Village]
+
+    @property
+    def program(self) -> tuple[str, ...]:
+        return (self.python, "-P", "-m", "generator.cli")
 
     @property
     def address(self) -> str:
@@ -69,9 +79,43 @@ class DeskServer:
         return self.folder / "desk.log"
 
 
-def install(folder: Path, villages: int, staffed: int) -> DeskServer:
+def is_free_or_ours(folder: Path) -> bool:
+    """Return whether ``prepared_server`` may delete what it needs to below ``folder``."""
+    return not any(folder.glob("*")) or (folder / _NOTE).is_file()
+
+
+def prepared_server(folder: Path, villages: int, staffed: int, commit: str | None) -> DeskServer:
+    """Return a newly installed server below ``folder``; a later call restores it from a copy kept there.
+
+    It runs the program of ``commit``, or else that of this checkout.
+    """
+    used, copy, note = folder / "run", folder / "installed", folder / _NOTE
+    wanted = (villages, staffed, commit)
+    shutil.rmtree(used, ignore_errors=True)
+    if note.is_file():
+        installed, server = pickle.loads(note.read_bytes())
+        if installed != wanted:
+            raise SystemExit(f"{folder} was installed for other villages, clerks or commit")
+        run("cp", "-a", copy, used)
+        return cast(DeskServer, server)
+    print(f"publishing {villages} villages for the first time …", file=sys.stderr)
+    used.mkdir(parents=True)
+    server = _install(used, villages, staffed, commit)
+    shutil.rmtree(copy, ignore_errors=True)
+    run("cp", "-a", used, copy)
+    note.write_bytes(pickle.dumps((wanted, server)))
+    return server
+
+
+def _install(folder: Path, villages: int, staffed: int, commit: str | None) -> DeskServer:
     """Make the county, give ``staffed`` of its villages accounts, and publish it for the first time."""
     root = write_county(folder / "county", villages)
+    python = sys.executable
+    if commit is not None:
+        source = export_commit(commit, folder)
+        python = python_for(source, folder / "venv")
+        # An older program refuses newer schemas.
+        write_set_up(root, source)
     for name in ("content", "content_private"):
         shutil.rmtree(root / name / ".git")
     lists = Repo(folder / "county-private")
@@ -85,14 +129,16 @@ def install(folder: Path, villages: int, staffed: int) -> DeskServer:
     known = [
         village for village in walk_county(load_config(root)).villages if "/_" not in f"/{village.folder}"
     ]
-    server = DeskServer(folder, free_port(), known[:staffed], known[staffed : staffed + PACKET_VILLAGES])
+    server = DeskServer(
+        folder, python, free_port(), known[:staffed], known[staffed : staffed + PACKET_VILLAGES]
+    )
     desk = ("--desk", server.address, "--desk-port", server.port)
-    _run("install-server", server.paths.repository, server.site, "--no-night", *desk)
+    _run(server, "install-server", server.paths.repository, server.site, "--no-night", *desk)
     _make_accounts(server)
     records = Repo(root)
     records.git("config", "gc.auto", "0")
     records.commit()
-    _run("sync", server.paths.repository, "--root", root)
+    _run(server, "sync", server.paths.repository, "--root", root)
     return server
 
 
@@ -114,8 +160,8 @@ def _make_accounts(server: DeskServer) -> None:
         path.write_bytes(content)
 
 
-def _run(*words: str | int | Path) -> None:
-    command = [*_PROGRAM, *map(str, words)]
+def _run(server: DeskServer, *words: str | int | Path) -> None:
+    command = [*server.program, *map(str, words)]
     done = subprocess.run(command, capture_output=True, text=True, timeout=_LONGEST_STEP, check=False)
     if done.returncode:
         raise SystemExit(f"cunwu {words[0]} failed:\n{done.stdout[-2000:]}{done.stderr[-2000:]}")
@@ -125,14 +171,25 @@ def _run(*words: str | int | Path) -> None:
 def running_desk(server: DeskServer) -> Iterator[int]:
     """Run the desk as its service does, and yield its process id once it has filled its caches."""
     places = ("--server", server.paths.repository, "--home", server.paths.home, "--site", server.site)
-    command = [*_PROGRAM, "desk", *places, "--address", server.address, "--port", server.port]
-    models = {"CUNWU_OCR_MODELS": str(MODELS), "XDG_CACHE_HOME": str(server.folder / "cache")}
+    command = [*server.program, "desk", *places, "--address", server.address, "--port", server.port]
+    # The log is read below, so its language must not depend on the locale.
+    command += ["--lang", "zh-Hans"]
+    variables = {
+        "CUNWU_OCR_MODELS": str(MODELS),
+        "XDG_CACHE_HOME": str(server.folder / "cache"),
+    }
     with server.log.open("wb") as log:
         process = subprocess.Popen(
-            list(map(str, command)), stdout=log, stderr=log, env=os.environ | models, start_new_session=True
+            list(map(str, command)),
+            stdout=log,
+            stderr=log,
+            env=os.environ | variables,
+            start_new_session=True,
         )
     try:
-        wait_until(lambda: "各村的记录已经读好" in server.log.read_text("utf-8"), server.log, _LONGEST_STEP)
+        wait_until(
+            lambda: "各村的记录已经读好" in server.log.read_text("utf-8"), server.log, _LONGEST_WARM_UP
+        )
         yield process.pid
     finally:
         # With the publication that it may have started.

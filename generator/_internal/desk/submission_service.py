@@ -10,8 +10,11 @@ import threading
 import traceback
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from datetime import date, datetime
+from functools import partial, wraps
 from pathlib import Path
+from typing import Any, TypeVar, cast
 
 from generator._internal.audit.flags.flag_log import Step, with_step
 from generator._internal.desk.admission.admissions import Admissions
@@ -58,8 +61,10 @@ from generator._internal.desk.submissions.submission_status import (
     look_up_submission,
 )
 from generator._internal.desk.submissions.submit import Outcome, submit, submit_each
+from generator._internal.desk.submissions.writer import Writer
 from generator._internal.desk.sync.merge_remote import RemoteMerge
 from generator._internal.desk.sync.publisher import Publisher
+from generator._internal.desk.sync.publisher_state import PublisherState
 from generator._internal.desk.sync.publisher_thread import PublisherThread
 from generator._internal.desk.sync.server_clone import ServerError
 from generator._internal.desk.sync.sync import Sync
@@ -70,6 +75,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.resource import MAPPING_FILE, WORDS, WordLine
 from generator._internal.records.find_files import FLAG_FILES, County
 from generator._internal.records.word_file import added_words
+from generator._internal.system.deletions import Deletions
 from generator._internal.system.disk_errors import is_disk_full, require_room
 
 __all__ = [
@@ -96,6 +102,34 @@ _DISK_FULL = N_(
     "The server's disk is full, so the site cannot be updated for now. All that was saved is there; "
     "tell the county's technician."
 )
+_Method = TypeVar("_Method", bound=Callable[..., Any])
+
+
+def _by_writer(method: _Method) -> _Method:
+    """Have the desk's one writer run a method of the service, whichever thread or process calls it."""
+
+    @wraps(method)
+    def hand_over(service: SubmissionService, *arguments: object, **keywords: object) -> object:
+        if service.owner is None:
+            return service.writer.run(partial(method, service, *arguments, **keywords))
+        try:
+            return getattr(service.owner, method.__name__)(*arguments, **keywords)
+        finally:
+            service.look_for_changes()
+
+    return cast(_Method, hand_over)
+
+
+def _by_owner(method: _Method) -> _Method:
+    """Have the process that publishes answer a method of the service."""
+
+    @wraps(method)
+    def ask(service: SubmissionService, *arguments: object) -> object:
+        if service.owner is None:
+            return method(service, *arguments)
+        return getattr(service.owner, method.__name__)(*arguments)
+
+    return cast(_Method, ask)
 
 
 class SubmissionService:
@@ -103,14 +137,26 @@ class SubmissionService:
 
     Every method may raise GitRefusedError with a message for the user, and SetupError for a broken
     configuration. On the county's desk (``is_county_desk``) no message names git or the server.
+
+    In a pool process the service only reads. Its ``owner``, the request process's service, writes for it.
     """
 
-    def __init__(self, root: Path, home_folder: Path, *, is_county_desk: bool = False) -> None:
+    def __init__(
+        self,
+        root: Path,
+        home_folder: Path,
+        *,
+        is_county_desk: bool = False,
+        owner: SubmissionService | None = None,
+    ) -> None:
         self.root, self.home = root, home_folder
+        self.owner = owner
+        self.writer = Writer()
         self._is_county_desk = is_county_desk
         self._record_roots = RecordRoots(root)
-        self._contents_store = SubmissionContents(self._record_roots, home_folder)
-        self.deletions = self._contents_store.deletions
+        shared_deletions = owner.deletions if owner else None
+        self._contents_store = SubmissionContents(self._record_roots, home_folder, shared_deletions)
+        self.deletions: Deletions = self._contents_store.deletions
         self._reviewers = Reviewers(self._record_roots, home_folder)
         self._admissions = Admissions(self._record_roots, self._reviewers, home_folder)
         self._approval = Approval(self._record_roots, self._contents_store, self._reviewers)
@@ -124,7 +170,7 @@ class SubmissionService:
         self.after_write: Callable[[], object] = lambda: None
         self._problem = self._logged_problem = ""
         self._last_versions: tuple[object, Sequence[SubmittedVersions]] | None = None
-        # The web app serves several browsers at once, so operations on the repository take turns.
+        # The writer, the publisher and the clean-up take turns in the repositories.
         self._lock = threading.RLock()
 
     @contextmanager
@@ -142,6 +188,7 @@ class SubmissionService:
 
     @contextmanager
     def _writing(self, *, is_atomic: bool) -> Iterator[None]:
+        assert self.owner is None, "a method that writes lacks @_by_writer"
         with self._lock:
             self._record_roots.refresh()
             # Better not to begin than to be stopped halfway.
@@ -154,7 +201,7 @@ class SubmissionService:
             finally:
                 self._last_versions = None
                 if self._thread is not None and stamp != ref_stamp(repository.store):
-                    self._look_for_changes()
+                    self.look_for_changes()
                 with suppress(SetupError, OSError):
                     self.after_write()
 
@@ -166,9 +213,20 @@ class SubmissionService:
             refusal.detail = ""
         return refusal
 
-    def _look_for_changes(self) -> None:
+    def watch(self, counties: Callable[[], County], on_change: Callable[[], object]) -> None:
+        """Let only ``look_for_changes`` look at the county's files from now on, and not every request.
+
+        ``counties`` returns the villages. ``on_change`` is called whenever the files may have changed.
+        """
+        self._record_roots.counties = counties
+        self._record_roots.is_watched = True
+        self._on_change = on_change
+
+    def look_for_changes(self) -> None:
+        """Reload the county's settings and villages if their files have changed."""
         # With broken settings the last good ones serve, so that their correction can be fetched.
-        with suppress(SetupError):
+        # Without a repository, tables can still be checked.
+        with suppress(SetupError, GitRefusedError):
             self._record_roots.reload()
         self._on_change()
 
@@ -179,29 +237,20 @@ class SubmissionService:
                 with self._writing(is_atomic=True):
                     return
 
-    def start_publisher(
-        self, clock: Callable[[], datetime], counties: Callable[[], County], on_change: Callable[[], object]
-    ) -> None:
-        """Publish in the background from now on; nothing else may be working in the clones.
-
-        ``counties`` returns the villages. ``on_change`` is called whenever the county's files may have
-        changed, so that no request needs to look.
-        """
+    def start_publisher(self, clock: Callable[[], datetime]) -> None:
+        """Publish, and look for changes, in the background; nothing else may be working in the clones."""
 
         def run_round() -> bool | None:
             has_more = self.publish_round(clock())
             if not has_more:
                 # For a change made by hand; not while a write has updated only some files.
                 with self._lock, suppress(OSError):
-                    self._look_for_changes()
+                    self.look_for_changes()
             return None if self._problem else has_more
 
         with suppress(GitRefusedError):
             remove_stale_locks(self._record_roots)
         self.recover()
-        self._record_roots.counties = counties
-        self._record_roots.is_watched = True
-        self._on_change = on_change
         self._thread = PublisherThread(run_round)
         self._thread.start()
 
@@ -229,14 +278,22 @@ class SubmissionService:
         self._problem = self._logged_problem = ""
         return has_more
 
+    @_by_owner
+    def publisher_state(self) -> PublisherState:
+        """Return a copy of what the publisher remembers."""
+        state = self._publisher.state
+        return replace(state, handed_back=dict(state.handed_back), still_public=list(state.still_public))
+
+    @_by_owner
     def problem(self) -> str:
         """Return, in words for anybody, what keeps the county's desk from publishing; "" if nothing does."""
         return translate_message(self._problem) if self._problem else self.unpublished()
 
     def loss(self, today: date) -> str:
         """Return the sentence on postings or keys that the server lately could not have, or ""."""
-        return self._publisher.state.loss(today)
+        return self.publisher_state().loss(today)
 
+    @_by_writer
     def hand_in(
         self, new_submission: NewSubmission, moment: datetime, *, over: Sequence[str] = ()
     ) -> Submission | tuple[Conflict, ...]:
@@ -250,6 +307,7 @@ class SubmissionService:
             self._withdraw_included(new_submission, outcome, moment)
             return outcome
 
+    @_by_writer
     def hand_in_each(
         self, parts: Sequence[NewSubmission], moment: datetime, *, over: Sequence[str] = ()
     ) -> list[Outcome]:
@@ -303,7 +361,8 @@ class SubmissionService:
         records = list_submissions(
             main_repository, self._contents_store, is_wanted or (lambda _any: True), kinds
         )
-        return [self._publisher.state.explained(stored.submission) for stored in records]
+        state = self.publisher_state()
+        return [state.explained(stored.submission) for stored in records]
 
     def beside(
         self, submission: Submission, kinds: Container[SubmissionKind] = ONLY_TABLES
@@ -436,6 +495,7 @@ class SubmissionService:
         self._record_roots.refresh()
         return self._reviewers.reviewers()
 
+    @_by_writer
     def enrol(
         self, role: str, locations: Sequence[str], passphrase: str, moment: datetime, *, invitation: str = ""
     ) -> Reviewer:
@@ -450,11 +510,13 @@ class SubmissionService:
         """Return the names of the keys made here for accounts, until they are retired."""
         return self._reviewers.account_keys()
 
+    @_by_writer
     def retire(self, name: str, reason: str, moment: datetime) -> None:
         """Delete a key, and take its reviewer off the list; what it has signed still verifies."""
         with self._locked():
             self._reviewers.retire(name, reason, moment)
 
+    @_by_writer
     def ask_admission(
         self, role: str, locations: Sequence[str], passphrase: str, today: date
     ) -> AdmissionRequest:
@@ -467,11 +529,13 @@ class SubmissionService:
         self._record_roots.refresh()
         return self._admissions.waiting(today)
 
+    @_by_writer
     def admit(self, request: AdmissionRequest, reviewer: str, passphrase: str, moment: datetime) -> None:
         """List a new reviewer by a commit that a reviewer of the same places signs."""
         with self._reviewers.unlocking(reviewer, passphrase, moment), self._locked():
             self._admissions.admit(request, reviewer, passphrase, moment)
 
+    @_by_writer
     def sign_off(
         self, name: str, reviewer: str, passphrase: str, moment: datetime
     ) -> Submission | tuple[Conflict, ...]:
@@ -483,6 +547,7 @@ class SubmissionService:
                 self._withdraw_lapsed(outcome)
             return outcome
 
+    @_by_writer
     def reject(self, name: str, reviewer: str, passphrase: str, reason: str, moment: datetime) -> Submission:
         """Return a submission to the clerk with a reason; its content is archived."""
         with self._reviewers.unlocking(reviewer, passphrase, moment), self._locked():
@@ -492,6 +557,7 @@ class SubmissionService:
         """Return what a posting or a revert would do now; raises GitRefusedError if it cannot be signed."""
         return effects_of(self._contents_store, request)
 
+    @_by_writer
     def ask(self, request: Submission) -> Submission:
         """Hand in a posting or a revert, in place of one that waits for the same tables."""
         with self._locked():
@@ -511,6 +577,7 @@ class SubmissionService:
                 self._revert.undo(one.name, request.role, _("Another was submitted"), request.moment)
             return asked
 
+    @_by_writer
     def sign_at_once(
         self, request: Submission, reviewer: str, passphrase: str, *, is_confirmed: bool = True
     ) -> None:
@@ -521,6 +588,7 @@ class SubmissionService:
             )
             self._withdraw_lapsed(request)
 
+    @_by_writer
     def decline(self, name: str, role: str, moment: datetime) -> None:
         """Return a posting or a revert without reason or signature, as the desks of earlier releases did."""
         with self._locked():
@@ -536,6 +604,7 @@ class SubmissionService:
                     except LapsedError as lapse:
                         self._revert.undo(record.number, _("Desk"), str(lapse), signed.moment)
 
+    @_by_writer
     def undo(
         self,
         name: str,
@@ -585,6 +654,7 @@ class SubmissionService:
         """Return the paths of an approved submission that are gone, or that a later one has changed."""
         return superseded_paths(self._contents_store, name)
 
+    @_by_writer
     def add_flag_step(
         self, log: Path, step: Step, moment: datetime, attached: Mapping[str, bytes] | None = None
     ) -> None:
@@ -597,6 +667,7 @@ class SubmissionService:
                 self._record_roots, files, _("Note a step of a question"), CommitAuthor(_("Desk"), moment)
             )
 
+    @_by_writer
     def write_evidence(
         self, make: Callable[[], Mapping[Path, bytes | None]], role: str, moment: datetime, subject: str = ""
     ) -> None:
@@ -604,6 +675,7 @@ class SubmissionService:
         with self._locked():
             write_directly(self._record_roots, make(), subject or _("The bank"), CommitAuthor(role, moment))
 
+    @_by_writer
     def push(self) -> str:
         """Push the main branch and the waiting submissions, and return a message for the user."""
         with self._locked(is_atomic=False):
@@ -621,14 +693,16 @@ class SubmissionService:
     def unpublished(self) -> str:
         """Return why the server did not publish the last push, or "" if it did."""
         if self._is_county_desk:
-            return translate_message(_NOT_PUBLISHED) if self._publisher.state.has_failed else ""
+            return translate_message(_NOT_PUBLISHED) if self.publisher_state().has_failed else ""
         return self._sync.unpublished()
 
+    @_by_writer
     def bundle(self, folder: Path, today: date) -> tuple[Path, ...]:
         """Write the commits that the remote lacks as git bundles, and return their paths."""
         with self._locked():
             return self._sync.bundle(folder, today)
 
+    @_by_writer
     def receive(self, bundle: Path) -> str:
         """Import a bundle, and return a message about its contents."""
         with self._locked(is_atomic=False):

@@ -33,7 +33,9 @@ NOT_YET = 1
 _REFUSED = 2
 _UNREACHABLE = 3
 _GIT_VARIABLES = {"CUNWU_USER": "desk", "GIT_PROTOCOL": "version=2"}
-_POLITELY = ("nice", "-n", "10")
+# Publishing and the desk's pool have one priority, below that of pages, so that neither starves the other.
+NICENESS = 5
+_POLITELY = ("nice", "-n", str(NICENESS))
 _RESTORING = "cunwu-restoring"
 _FLAG_CACHE = "build/flags/cache.sqlite"
 _LONGEST_REQUEST = 8192

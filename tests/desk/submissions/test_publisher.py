@@ -188,7 +188,8 @@ def test_a_hand_in_does_not_wait_for_a_publication_that_the_approval_started(cou
     county.settle()
     county.hook("post-receive", f'rm "$0"; echo >"{begun}"; cat "{may_end}"')
     counties = CountyCache(county.desk.root)
-    county.office.start_publisher(lambda: after(9), lambda: counties.now().county, counties.look)
+    county.office.watch(lambda: counties.now().county, counties.look)
+    county.office.start_publisher(lambda: after(9))
     try:
         landed = county.desk.sign_off(handed.name, county.office.reviewers()[0])
         begun.read_text()

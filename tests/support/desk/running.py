@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 import re
 import shlex
 import ssl
@@ -14,12 +15,16 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
 from tests.support.desk.authenticator import code_at
 
 _WAIT = 180
+_BOUNDARY = "form-boundary"
+# What a browser accepts when it opens a page.
+PAGES = "text/html,application/xhtml+xml,*/*;q=0.8"
 
 
 @contextmanager
@@ -34,7 +39,7 @@ def running(command: Sequence[str | Path], said: Path, **options: Any) -> Iterat
         process.wait(_WAIT)
 
 
-def wait_until(holds: Callable[[], object], said: Path, seconds: float = _WAIT) -> None:
+def wait_until(holds: Callable[[], object], said: Path, seconds: float = _WAIT, pause: float = 0.1) -> None:
     """Return once ``holds`` is true; fails with what was ``said`` if that takes too long or is an error."""
     until = time.monotonic() + seconds
     while True:
@@ -43,7 +48,7 @@ def wait_until(holds: Callable[[], object], said: Path, seconds: float = _WAIT) 
                 return
         text = said.read_text("utf-8")
         assert time.monotonic() < until and not re.search("Traceback|设置有误|程序自己出了错", text), text
-        time.sleep(0.1)
+        time.sleep(pause)
 
 
 @dataclass(frozen=True)
@@ -54,11 +59,29 @@ class Seen:
     text: str
 
 
+def multipart(fields: dict[str, str], files: dict[str, bytes]) -> tuple[bytes, str]:
+    """Return the body of a form with files, and its content type."""
+    parts = [f'name="{name}"\r\n\r\n{value}'.encode() for name, value in fields.items()]
+    parts += [
+        f'name="files"; filename="{name}"\r\n\r\n'.encode() + content for name, content in files.items()
+    ]
+    start = f"--{_BOUNDARY}\r\nContent-Disposition: form-data; ".encode()
+    body = b"".join(start + part + b"\r\n" for part in parts) + f"--{_BOUNDARY}--\r\n".encode()
+    return body, f"multipart/form-data; boundary={_BOUNDARY}"
+
+
+def next_url(waiting_page: Seen) -> str:
+    """Return the address to which a waiting page leads."""
+    (url,) = re.findall(r'http-equiv="refresh" content="0; url=([^"]+)"', waiting_page.text)
+    return html.unescape(url)
+
+
 class Visitor:
     """A browser with cookies; ``certificate`` is the one that it trusts."""
 
     def __init__(self, address: str, certificate: Path | None = None) -> None:
         self.address = address
+        self.waiting_pages = 0
         tls = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=certificate))
         no_proxy = urllib.request.ProxyHandler({})
         self._opener = urllib.request.build_opener(no_proxy, tls, urllib.request.HTTPCookieProcessor())
@@ -75,6 +98,14 @@ class Visitor:
             answer = refusal
         with answer:
             return Seen(answer.status, answer.read().decode(errors="replace"))
+
+    def open_page(self, path: str, content: bytes | None = None, **headers: str) -> Seen:
+        """Do what ``get`` does as a browser would, which follows waiting pages until the result is shown."""
+        seen = self.get(path, content, Accept=PAGES, **headers)
+        while seen.status == HTTPStatus.ACCEPTED:
+            self.waiting_pages += 1
+            seen = self.get(next_url(seen), Accept=PAGES)
+        return seen
 
     def post(self, path: str, **form: str) -> Seen:
         """Open a page, and send its form."""

@@ -16,10 +16,7 @@ from generator._internal.model.finding import SetupError
 
 # Passwords travel in the clear only to this machine itself.
 _ADDRESS = re.compile(r"https://[a-z0-9][a-z0-9.-]*(:\d{1,5})?|http://(127\.0\.0\.1|localhost):\d{1,5}")
-# Most threads only wait: for the write lock, or for their turn to have a picture read.
-_THREADS = 128
-_CONNECTIONS = 400
-# A page lets go of the interpreter at every file that it reads, and would wait 5 ms each time for an import.
+# A page lets go of the interpreter at every file that it reads, and would wait 5 ms each time for it.
 _SWITCH_SECONDS = 0.001
 
 
@@ -49,19 +46,18 @@ def serve_county_desk(
     from generator._internal.desk.web.background import start_clean_up, start_daily_warm_up
     from generator._internal.desk.web.county.supervisor_keys import retire_unused_keys
     from generator._internal.desk.web.county_desk import CountyDesk
+    from generator._internal.desk.web.pool_desk import running_pool
     from generator._internal.system.allocator import share_memory_between_threads
 
     share_memory_between_threads()
-    county_desk = CountyDesk.open(checked_address(address), home_folder, site)
-    county_desk = replace(county_desk, demo_password=demo_password, server_gate=server_gate)
+    county_desk = CountyDesk.open(checked_address(address), home_folder, site, server_gate)
+    county_desk = replace(county_desk, demo_password=demo_password)
     context = AppContext.open(root, home_folder, china_now, AccessControl(port), county_desk)
     app = create_app(context)
     try:
         serve = listen(
             app,
             listen=f"127.0.0.1:{port}",
-            threads=_THREADS,
-            connection_limit=_CONNECTIONS,
             asyncore_use_poll=True,
             # Only the web server's own word on the client's address and on TLS counts.
             trusted_proxy="127.0.0.1",
@@ -79,7 +75,8 @@ def serve_county_desk(
         warn(problem)
     start_clean_up(context)
     sys.setswitchinterval(_SWITCH_SECONDS)
-    say(_("The desk is running; open {address} in a browser").format(address=f"{county_desk.address}/"))
-    sys.stdout.flush()
-    start_daily_warm_up(context)
-    serve()
+    with running_pool(context):
+        say(_("The desk is running; open {address} in a browser").format(address=f"{county_desk.address}/"))
+        sys.stdout.flush()
+        start_daily_warm_up(context)
+        serve()

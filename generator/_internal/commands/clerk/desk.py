@@ -102,6 +102,7 @@ def desk(
     from generator._internal.desk.web.app import create_app
     from generator._internal.desk.web.app_context import AppContext
     from generator._internal.desk.web.background import start_clean_up
+    from generator._internal.desk.web.pool_desk import running_pool
 
     # The desk shows what hooks answer, and its pages are in the county's language.
     os.environ.pop(ASKED, None)
@@ -171,7 +172,6 @@ def desk(
     serve = listen(
         app,
         listen=" ".join(f"{host}:{port}" for host in hosts),
-        threads=4,
         clear_untrusted_proxy_headers=True,
     )
     address = f"http://127.0.0.1:{port}/"
@@ -187,7 +187,8 @@ def desk(
     sys.stdout.flush()
     if not no_browser:
         threading.Timer(0.5, webbrowser.open, [address]).start()
-    serve()
+    with running_pool(context):
+        serve()
 
 
 def _user_folder() -> Path:

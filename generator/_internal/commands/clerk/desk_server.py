@@ -11,10 +11,12 @@ from waitress.server import BaseWSGIServer, create_server
 from waitress.task import ErrorTask
 
 from generator._internal.desk.web.app import BODY_LIMIT
+from generator._internal.desk.web.pool_desk import REQUEST_THREADS
 from generator._internal.desk.web.problem_page import problem_words
 from generator._internal.messages import _
 
 _TOO_LARGE = 413
+_CONNECTIONS = 400
 _PAGE = (
     '<!doctype html><html lang="zh-CN"><meta charset="utf-8"><title>{title}</title>'
     '<meta name="viewport" content="width=device-width, initial-scale=1">'
@@ -48,7 +50,15 @@ def listen(app: Any, **options: Any) -> Callable[[], None]:
     """Listen with waitress's ``options``, and return the function that serves; raises OSError."""
     sockets: dict[int, Any] = {}
     # A little above the application's own limit, so that it answers most oversized requests itself.
-    server = create_server(app, sockets, max_request_body_size=BODY_LIMIT + 1_000_000, ident=None, **options)
+    server = create_server(
+        app,
+        sockets,
+        max_request_body_size=BODY_LIMIT + 1_000_000,
+        threads=REQUEST_THREADS,
+        connection_limit=_CONNECTIONS,
+        ident=None,
+        **options,
+    )
     for listener in sockets.values():
         if isinstance(listener, BaseWSGIServer):
             listener.channel_class = _Channel

@@ -74,9 +74,11 @@ def differing(location: TableLocation, theirs: bytes | None, ours: bytes) -> Row
 class SubmissionContents:
     """Reads and stores submitted tables; lists for a folder without git are stored below ``home_folder``."""
 
-    def __init__(self, record_roots: RecordRoots, home_folder: Path) -> None:
+    def __init__(
+        self, record_roots: RecordRoots, home_folder: Path, deletions: Deletions | None = None
+    ) -> None:
         self.record_roots, self._home = record_roots, home_folder
-        self.deletions = Deletions(home_folder)
+        self.deletions: Deletions = deletions or Deletions(home_folder)
 
     def read(
         self, wanted: Iterable[tuple[str, str, SubmissionMessage]]

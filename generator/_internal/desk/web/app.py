@@ -16,6 +16,7 @@ from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.accounts.account import AccountError
 from generator._internal.desk.accounts.rights import Action
+from generator._internal.desk.pool.channel import ProcessLostError
 from generator._internal.desk.submission_service import GitRefusedError
 from generator._internal.desk.submissions.plain_words import log_problem, plain_words
 from generator._internal.desk.web.access_control import COOKIE, HEADERS
@@ -25,6 +26,8 @@ from generator._internal.desk.web.county.require_account import require_account
 from generator._internal.desk.web.county.signing_in import add_sessions
 from generator._internal.desk.web.flags.flag_routes import flags
 from generator._internal.desk.web.form_input import SIZE_LIMIT, BadFormError
+from generator._internal.desk.web.forwarding.busy_pages import interrupted_page
+from generator._internal.desk.web.forwarding.forward import Forwarder
 from generator._internal.desk.web.handouts.handout_routes import handouts
 from generator._internal.desk.web.packet.packet_routes import packet
 from generator._internal.desk.web.problem_page import problem_page
@@ -55,7 +58,7 @@ from generator._internal.desk.web.stores.uploads import UploadNotFoundError
 from generator._internal.desk.web.template_wording import add_wording
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.desk.web.views.removal_notices import removals
-from generator._internal.messages.translate import _, lazy_messages
+from generator._internal.messages.translate import _, for_terminal, lazy_messages
 from generator._internal.model.finding import SetupError
 from generator._internal.system.disk_errors import is_disk_full
 
@@ -64,8 +67,10 @@ BODY_LIMIT = 10 * SIZE_LIMIT
 
 def create_app(context: AppContext) -> Flask:
     """Return the application that answers for ``context``."""
-    with lazy_messages():
-        convert_stored_requests(context.office, context.counties.last().config, context.clock())
+    is_in_pool = context.owner is not None
+    if not is_in_pool:
+        with lazy_messages():
+            convert_stored_requests(context.office, context.counties.last().config, context.clock())
     app = Flask(__name__, static_folder="static", template_folder="templates")
     app.config.update(
         SECRET_KEY=_secret(context.home),
@@ -84,11 +89,14 @@ def create_app(context: AppContext) -> Flask:
     app.jinja_env.globals["is_county_desk"] = context.county_desk is not None
     add_wording(app.jinja_env)
     add_languages(app)
-    # Before any page, and also for a purge that somebody pulled by hand.
-    app.before_request(context.follow_erasures)
-    if context.county_desk is None:
-        app.before_request(_check_access)
-    else:
+    forwarder = Forwarder()
+    if not is_in_pool:
+        # Before any page, and also for a purge that somebody pulled by hand.
+        app.before_request(context.follow_erasures)
+        if context.county_desk is None:
+            app.before_request(_check_access)
+        app.before_request(forwarder.deliver)
+    if context.county_desk is not None:
         add_sessions(app, context.county_desk)
         app.before_request(require_account)
         app.register_blueprint(account)
@@ -97,6 +105,8 @@ def create_app(context: AppContext) -> Flask:
         app.register_blueprint(administration)
         app.register_blueprint(settings)
     CSRFProtect(app)
+    # After all checks, so that only an admitted request takes room in the queue.
+    app.before_request(forwarder.forward)
     app.after_request(_add_security_headers)
     app.context_processor(_template_globals)
     for blueprint in (
@@ -199,6 +209,10 @@ def _register_error_handlers(app: Flask) -> None:
         is_plain = current_context().county_desk is not None
         return problem_page(409, _("Not done"), plain_words(error) if is_plain else str(error))
 
+    def process_lost(_error: Exception) -> Response:
+        log_problem(for_terminal(_("A worker process stopped, possibly because it ran out of memory")))
+        return interrupted_page()
+
     def setup_error(error: Exception) -> Response:
         context = current_context()
         if is_disk_full(error, context.root, context.home):
@@ -239,5 +253,6 @@ def _register_error_handlers(app: Flask) -> None:
     app.register_error_handler(BadFormError, bad_form)
     app.register_error_handler(GitRefusedError, refused)
     app.register_error_handler(AccountError, refused)
+    app.register_error_handler(ProcessLostError, process_lost)
     app.register_error_handler(SetupError, setup_error)
     app.register_error_handler(Exception, bug)

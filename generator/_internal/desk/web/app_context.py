@@ -6,6 +6,7 @@ import secrets
 import threading
 from collections import OrderedDict
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from functools import partial
@@ -18,6 +19,8 @@ from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.accounts.account import Account
 from generator._internal.desk.accounts.rights import Action, is_allowed
+from generator._internal.desk.pool.job_queue import Job, QueueFullError
+from generator._internal.desk.pool.process_pool import ProcessPool
 from generator._internal.desk.submission_service import (
     GitRefusedError,
     Submission,
@@ -46,7 +49,7 @@ from generator._internal.desk.web.stores.month_checks import MonthCheck
 from generator._internal.desk.web.stores.original_store import OriginalStore
 from generator._internal.desk.web.stores.page_data import PageDataLoader
 from generator._internal.desk.web.stores.preview_site import DraftChange, Previewer
-from generator._internal.desk.web.stores.record_status import StatusCache
+from generator._internal.desk.web.stores.record_status import RecordKey, RecordStatus, StatusCache
 from generator._internal.desk.web.stores.row_drafts import TablesSoFar, row_draft
 from generator._internal.desk.web.stores.served_site import ServedSite
 from generator._internal.desk.web.stores.uploads import TableHints, Upload, UploadStore
@@ -104,6 +107,9 @@ class AppContext:
 
     ``county_desk`` is None on the desk of one PC, where everybody may do everything. On the county's desk
     each request has a copy with its ``account``, and the methods return only what that may see.
+
+    The request process has the ``pool``. In a pool process, ``owner`` stands in for the request process's
+    context. A desk with neither does all its work in the calling thread.
     """
 
     root: Path
@@ -131,6 +137,10 @@ class AppContext:
     flags: DeskFlags = field(default_factory=DeskFlags)
     # Why a waiting ledger cannot be approved, or "", by the name of its submission.
     barred: KeyedCache[str] = field(default_factory=lambda: KeyedCache(_MAX_BARRED, lambda _reason: 1))
+    # Fills the caches again in the background, after the settings have changed.
+    warm_up_again: Callable[[], None] = field(default=lambda: None)
+    pool: ProcessPool | None = None
+    owner: AppContext | None = None
 
     @classmethod
     def open(
@@ -164,6 +174,38 @@ class AppContext:
         context.office.after_write = context.follow_erasures
         return context
 
+    @classmethod
+    def in_pool(
+        cls,
+        root: Path,
+        home_folder: Path,
+        owner: AppContext,
+        county_desk: CountyDesk | None,
+    ) -> AppContext:
+        """Return the context of a pool process, which shares all but its caches with ``owner``."""
+        is_county_desk = county_desk is not None
+        office = SubmissionService(root, home_folder, is_county_desk=is_county_desk, owner=owner.office)
+        context = cls(
+            root,
+            home_folder,
+            owner.clock,
+            AccessControl(0),
+            CountyCache(root),
+            owner.uploads,
+            ImportCache(owner.uploads, office.reverted_content),
+            office,
+            pending=owner.pending,
+            county_desk=county_desk,
+            drop_progress=owner.drop_progress,
+            erasures=owner.erasures,
+            flags=_new_flags(county_desk),
+            warm_up_again=owner.warm_up_again,
+            owner=owner,
+        )
+        context.whole_county()
+        context._watch()
+        return context
+
     @property
     def originals(self) -> OriginalStore:
         """Return the store of what submissions were made from."""
@@ -181,7 +223,7 @@ class AppContext:
     @property
     def purges(self) -> str:
         """Return a digest that changes with each purge of the county's records."""
-        return self.erasures.purges if self.erasures else ""
+        return self.erasures.purges() if self.erasures else ""
 
     def follow_ups(self) -> FollowUps:
         """Return what clerks have done about returned submissions, as it is now."""
@@ -217,6 +259,12 @@ class AppContext:
         self.has_clean_up_failed = bool(failures)
         if failures:
             raise failures[0]
+
+    def clean_up_failures(self) -> tuple[int, bool]:
+        """Return how many deletions are owed, and whether the last clean-up failed."""
+        if self.owner is not None:
+            return self.owner.clean_up_failures()
+        return self.office.deletions.owed_count, self.has_clean_up_failed
 
     def _erase_statements(self) -> None:
         if self.county_desk is not None and self.purges:
@@ -254,11 +302,17 @@ class AppContext:
         self.pages = PageDataLoader()
         self.pending = PendingForms()
         self.villages = VillageCache()
+        if self.pool is not None:
+            self.pool.renew()
 
     def start_publishing(self) -> None:
         """Have the county's desk publish in the background, and watch its clone for all requests."""
+        self._watch()
+        self.office.start_publisher(self.clock)
+
+    def _watch(self) -> None:
         self.counties.is_watched = True
-        self.office.start_publisher(self.clock, lambda: self.whole_county().county, self.counties.look)
+        self.office.watch(lambda: self.whole_county().county, self.counties.look)
 
     def snapshot(self) -> CountySnapshot:
         """Return the county's configuration, and the villages of the account; raises SetupError."""
@@ -365,6 +419,22 @@ class AppContext:
         row = row_draft(upload, snapshot)
         so_far = TablesSoFar(self.office, snapshot.config).of(row) if row else None
         return self.reader.read(upload, snapshot, self.day(snapshot), so_far, self.months())
+
+    def status_of(self, village: Village, *, delay: float = 0) -> Mapping[RecordKey, RecordStatus]:
+        """Return the status of a village's records today. The pool checks a village that has changed.
+
+        Do not call this during a write: the pool's processes may all be waiting for the writer.
+        """
+        snapshot = self.whole_county()
+        day = self.day(snapshot)
+        pool = self.pool
+        if pool is not None:
+            job = Job("village_status", (village, day), village.folder, delay, is_repeatable=True)
+            # The board leads to all drafts, so it must open even while the queue is full.
+            with suppress(QueueFullError):
+                self.statuses.refresh(village, snapshot, day, lambda: pool.submit(job).result())
+                return self.statuses.last(village)
+        return self.statuses.of(village, snapshot, day)
 
     def months(self) -> WaitingMonths:
         """Return the ledgers that wait for review."""

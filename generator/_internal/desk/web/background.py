@@ -8,6 +8,7 @@ import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
+from generator._internal.desk.pool.channel import ProcessLostError
 from generator._internal.desk.submission_service import GitRefusedError
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.bank.waiting_statements import file_approved
@@ -18,6 +19,8 @@ from generator._internal.model.finding import SetupError
 _SECONDS = 300
 # The flags of this many villages are fetched from the server at a time.
 _VILLAGES_AT_ONCE = 10
+# For how many seconds the requests of people may overtake the check of one village.
+_WARM_UP_DELAY = 30
 
 
 def start_clean_up(context: AppContext, seconds: float = _SECONDS) -> threading.Event:
@@ -55,6 +58,9 @@ def start_daily_warm_up(context: AppContext, seconds: float = _SECONDS) -> threa
     """Fill the caches now and on each new date, until the process ends or the returned event is set."""
     stopped = threading.Event()
 
+    def warm_up_again() -> None:
+        start_warm_up(context)
+
     def repeat() -> None:
         warmed_on = None
         while not stopped.is_set():
@@ -65,6 +71,7 @@ def start_daily_warm_up(context: AppContext, seconds: float = _SECONDS) -> threa
                 start_warm_up(context).join()
             stopped.wait(seconds)
 
+    context.warm_up_again = warm_up_again
     threading.Thread(target=repeat, name="daily-warm-up", daemon=True).start()
     return stopped
 
@@ -72,12 +79,11 @@ def start_daily_warm_up(context: AppContext, seconds: float = _SECONDS) -> threa
 def _warm_up(context: AppContext) -> None:
     # The board meets the same problem, and reports it.
     # The caches serve readers of every language, so their messages are lazy.
-    with suppress(SetupError, OSError), lazy_messages():
+    with suppress(SetupError, OSError, ProcessLostError), lazy_messages():
         villages = context.whole_county().county.villages
         for village in villages:
             with _resting_afterwards():
-                snapshot = context.whole_county()
-                context.statuses.of(village, snapshot, context.day(snapshot))
+                context.status_of(village, delay=_WARM_UP_DELAY)
         for start in range(0, len(villages), _VILLAGES_AT_ONCE):
             with _resting_afterwards():
                 snapshot = context.whole_county()

@@ -38,7 +38,9 @@ class CountyDesk:
     server_gate: tuple[str, ...] = ()
 
     @classmethod
-    def open(cls, address: str, home_folder: Path, site: Path | None = None) -> CountyDesk:
+    def open(
+        cls, address: str, home_folder: Path, site: Path | None = None, server_gate: tuple[str, ...] = ()
+    ) -> CountyDesk:
         """Return the desk whose accounts lie in ``home_folder``; raises SetupError."""
         database = AccountDatabase(home_folder)
         return cls(
@@ -48,6 +50,7 @@ class CountyDesk:
             PacketStore(database),
             SettingChanges(database),
             site,
+            server_gate=server_gate,
         )
 
     @property

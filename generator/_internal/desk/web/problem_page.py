@@ -54,14 +54,13 @@ def problem_page(status: int, title: str = "", advice: str = "") -> Response:
     """Return the page for an HTTP status, with its usual words unless others are given."""
     default_title, default_advice = problem_words(status)
     texts = {"title": title or default_title, "advice": advice or default_advice}
-    page = render_template("problem.html.j2", **texts, back=_page_before(status))
+    back = page_before() if status in (409, 413, 422, 507) else ""
+    page = render_template("problem.html.j2", **texts, back=back)
     return Response(page, status, mimetype="text/html")
 
 
-def _page_before(status: int) -> str:
-    """Return the path of the desk's page from which a refused form was sent, "" where there is none."""
+def page_before() -> str:
+    """Return the path of the desk's page from which a form was sent, "" where there is none."""
     referrer = urlsplit(request.referrer or "")
-    is_from_desk = (
-        referrer.netloc == request.host and request.method == "POST" and status in (409, 413, 422, 507)
-    )
+    is_from_desk = referrer.netloc == request.host and request.method == "POST"
     return referrer.path if is_from_desk else ""

@@ -146,11 +146,16 @@ def _item(texts: Sequence[str], documents: CountyIndex) -> str:
     return ""
 
 
+def may_be_document(name: str) -> bool:
+    """Return whether a file is a Word or text file, going by its name."""
+    return PurePath(name).suffix.lower() in (*_WORD, *_PLAIN)
+
+
 def is_document_text(name: str, content: bytes, county_index: CountyIndex, item: str = "") -> bool:
     """Return whether a Word or text file is a document, and not a ledger or list; ``item`` may be ""."""
-    suffix = PurePath(name).suffix.lower()
-    if suffix not in (*_WORD, *_PLAIN):
+    if not may_be_document(name):
         return False
+    suffix = PurePath(name).suffix.lower()
     try:
         blocks = read_source(name, content)
     except SourceError:

@@ -46,7 +46,7 @@ from generator._internal.records.source_file import SourceFile
 # The history scan reads .git object by object. Nothing else is skipped by default: a file that git ignores is
 # still published when it is in the wrong folder.
 _GIT_FOLDER = ".git"
-_PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
+PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
 # The program writes these itself, and they grow with the county. SQLite reads at most 2 GB from memory.
 _DOWNLOADS = ("downloads/county.sqlite", "downloads/county.zip")
 _DOWNLOAD_LIMITS = Limits(file_bytes=2_000_000_000, unpacked_bytes=2_000_000_000)
@@ -100,7 +100,7 @@ def _scanned_pictures(
     limits: Limits | None,
     progress: Callable[[int, int], None],
 ) -> Mapping[str, Sequence[Leak]]:
-    pictures = [entry for entry in entries if not entry.problem and entry.path.lower().endswith(_PICTURES)]
+    pictures = [entry for entry in entries if not entry.problem and entry.path.lower().endswith(PICTURES)]
     if not pictures:
         return {}
     # The picture reader is slow to import.

@@ -201,7 +201,7 @@ class EntryMaker:
 
     def of_village(self, village: Village, work: VillageWork, month: Period) -> list[Entry]:
         """Return the entries of ``month`` and the pressing ones of any other, the most pressing first."""
-        records = self._context.statuses.of(village, self._snapshot, self._today)
+        records = self._context.status_of(village)
         in_progress = self._in_progress(village, work, records)
         entries = [entry for group in in_progress.values() for entry in group]
         busy = {key for key, group in in_progress.items() if any(entry.is_pressing for entry in group)}

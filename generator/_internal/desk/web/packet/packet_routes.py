@@ -84,7 +84,7 @@ def _common_month(context: AppContext, taken: Drop) -> str:
 
 def _with_progress(context: AppContext, files: Sequence[tuple[str, bytes]]) -> Iterator[tuple[str, bytes]]:
     for done, file in enumerate(files):
-        context.drop_progress[context.require_account().number] = (done, len(files))
+        context.drop_progress.update({context.require_account().number: (done, len(files))})
         yield file
 
 
@@ -120,11 +120,12 @@ def progress() -> Response:
     if counts is None:
         return jsonify({})
     done, total = counts
-    return jsonify(
-        done=done,
-        total=total,
-        text=for_user(_("Reading file {number} of {total}").format(number=done + 1, total=total)),
-    )
+    return jsonify(done=done, total=total, text=for_user(progress_text(done, total)))
+
+
+def progress_text(done: int, total: int) -> str:
+    """Return the sentence for a drop of which ``done`` files are read."""
+    return _("Reading file {number} of {total}").format(number=done + 1, total=total)
 
 
 @packet.post("/packet/submit")

@@ -46,8 +46,11 @@ class ErasureWatch:
         self._marker = marker = office.home / _ERASURES
         self._known = set(marker.read_text("ascii", "replace").split() if marker.is_file() else ())
         self._stamp: object = None
-        # A digest of all the county's purges, as of the last look.
-        self.purges = ""
+        self._purges = ""
+
+    def purges(self) -> str:
+        """Return a digest of all the county's purges, as of the last look."""
+        return self._purges
 
     def look(self, config: CountyConfig, moment: datetime, forget_copies: Callable[[], None]) -> None:
         """Delete whatever may hold a value that was erased since the last look; others wait meanwhile."""
@@ -61,7 +64,7 @@ class ErasureWatch:
                 return
             notes = list(county_erasures(root, private))
             purges = sorted(note.digest for note in notes if note.kind is not LogKind.RECEIPT_ERASURE)
-            self.purges = hashlib.sha256(" ".join(purges).encode()).hexdigest()
+            self._purges = hashlib.sha256(" ".join(purges).encode()).hexdigest()
             if new := [note for note in notes if note.digest not in self._known]:
                 self._delete(new, moment)
                 forget_copies()

@@ -312,7 +312,8 @@ def _reopened(context: AppContext, submission: Submission) -> Upload | None:
     draft = context.originals.draft(original) if original else None
     if draft is None or not context.may(Action.PREPARE, draft.places):
         return None
-    return context.uploads.copy_from(context.originals.drafts_of(submission.name), draft, context.clock())
+    contents = context.originals.drafts_of(submission.name).contents(draft)
+    return context.uploads.copy(draft, contents, context.clock())
 
 
 def _from_records(context: AppContext, submission: Submission) -> Upload:

@@ -14,7 +14,6 @@ from generator._internal.config.county_config import load_config, used_threshold
 from generator._internal.config.desk_settings import PAGES
 from generator._internal.config.yaml_edit import values_in, with_values
 from generator._internal.desk.web.app_context import current_context
-from generator._internal.desk.web.background import start_warm_up
 from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.settings.settings_form import Entry, categories_of, read_entry
@@ -122,8 +121,7 @@ def _commit(before: bytes, after: bytes, changed: Sequence[Entry]) -> None:
     moment = context.clock()
     context.office.write_evidence(files, context.role_in({}), moment, subject)
     context.require_county_desk().setting_changes.record(context.require_account(), changes, moment)
-    if context.counties.is_watched:
-        start_warm_up(context)
+    context.warm_up_again()
 
 
 def _page(template: str, page: str, entries: Sequence[Entry], problem: str = "", **more: object) -> Response:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import threading
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -95,13 +95,20 @@ class RecordStatus:
 
 
 @frozen
-class _CachedVillage:
-    inputs: tuple[PackageReader, Village, FileStats]
+class VillageStatus:
+    """The status of a village's records, which holds from ``first_day`` until ``next_change``."""
+
     first_day: date
     next_change: date
     records: Mapping[RecordKey, RecordStatus]
     # The publication log decides what the site shows of a record with an error. None if there is no error.
     log: FileStats | None
+
+
+@frozen
+class _CachedVillage:
+    inputs: tuple[PackageReader, Village, FileStats]
+    status: VillageStatus
 
 
 class StatusCache:
@@ -114,13 +121,26 @@ class StatusCache:
 
     def of(self, village: Village, snapshot: CountySnapshot, day: date) -> Mapping[RecordKey, RecordStatus]:
         """Return the status of a village's records on ``day``, the newest period first."""
+        return self.status(village, snapshot, day).records
+
+    def status(self, village: Village, snapshot: CountySnapshot, day: date) -> VillageStatus:
+        """Return the same, with the days and files for which it holds."""
         if not self._is_current(village, snapshot.config, day):
             self.checked(village, snapshot, day)
-        return self.last(village)
+        return self._villages[village.folder].status
+
+    def refresh(
+        self, village: Village, snapshot: CountySnapshot, day: date, check: Callable[[], VillageStatus]
+    ) -> None:
+        """Unless a village's status is current, take it from another process, which ``check`` asks."""
+        config = snapshot.config
+        if not self._is_current(village, config, day):
+            inputs = self._inputs(village, config)
+            self._villages[village.folder] = _CachedVillage(inputs, _with_own_items(check(), config))
 
     def last(self, village: Village) -> Mapping[RecordKey, RecordStatus]:
         """Return what ``of`` last returned for a village, without looking for changes."""
-        return self._villages[village.folder].records
+        return self._villages[village.folder].status.records
 
     def checked(self, village: Village, snapshot: CountySnapshot, day: date) -> CheckedVillage:
         """Read and check a village as the site does, and cache the status of its records."""
@@ -133,9 +153,8 @@ class StatusCache:
         records = _statuses(checked, config)
         has_error = any(record.error for record in records.values())
         next_change = checked.next_change or date.max
-        self._villages[village.folder] = _CachedVillage(
-            inputs, day, next_change, records, log if has_error else None
-        )
+        status = VillageStatus(day, next_change, records, log if has_error else None)
+        self._villages[village.folder] = _CachedVillage(inputs, status)
         return checked
 
     def _inputs(self, village: Village, config: CountyConfig) -> tuple[PackageReader, Village, FileStats]:
@@ -146,8 +165,8 @@ class StatusCache:
         return (
             cached is not None
             and cached.inputs == self._inputs(village, config)
-            and cached.first_day <= day < cached.next_change
-            and cached.log in (None, file_stats([config.root / LOG]))
+            and cached.status.first_day <= day < cached.status.next_change
+            and cached.status.log in (None, file_stats([config.root / LOG]))
         )
 
     def read(self, village: Village, config: CountyConfig) -> Package:
@@ -165,6 +184,19 @@ class StatusCache:
                 known[1] if known and known[0] == config else PackageReader(config),
             )
         return known[1]
+
+
+def _with_own_items(status: VillageStatus, config: CountyConfig) -> VillageStatus:
+    """Return a status with this process's items, so that not every village keeps a copy of the schemas."""
+    own: dict[int, DisclosureItem] = {}
+    records = {}
+    for key, record in status.records.items():
+        item = record.item
+        if id(item) not in own:
+            versions = config.catalogue.versions.get(item.name, ())
+            own[id(item)] = next((version for version in versions if version == item), item)
+        records[key] = replace(record, item=own[id(item)])
+    return replace(status, records=records)
 
 
 def _statuses(checked: CheckedVillage, config: CountyConfig) -> dict[RecordKey, RecordStatus]:

@@ -187,11 +187,11 @@ class UploadStore:
             raise
         return upload
 
-    def copy_from(self, store: UploadStore, upload: Upload, moment: datetime) -> Upload:
-        """Store a copy of an upload of ``store``, with its edits and answers, as begun at ``moment``."""
+    def copy(self, upload: Upload, contents: Sequence[tuple[str, bytes]], moment: datetime) -> Upload:
+        """Store a copy of another store's upload, with its edits and answers, as begun at ``moment``."""
         copy = replace(upload, key=secrets.token_hex(8), begun=moment)
         (self._folder / copy.key).mkdir(parents=True, mode=0o700)
-        for name, content in store.contents(upload):
+        for name, content in contents:
             (self._folder / copy.key / upload.files[name]).write_bytes(content)
         self._write(copy)
         return copy

@@ -61,7 +61,8 @@ def keep_original(
     source = _Source(imported, village, context.hides(imported.snapshot), _others(imported, village))
     sheets = {} if upload.document is not None else dict(_sheets(source, tables))
     texts = [] if upload.document is None else [_text(context, source, tables[0])]
-    files = [file for file in context.uploads.contents(upload) if _is_all_shown(source, file[0], sheets)]
+    contents = context.uploads.contents(upload)
+    files = [file for file in contents if _is_all_shown(source, file[0], sheets)]
     own = [table for table in imported.report.placed if table.draft.village == village]
     # Of a payee who is erased by hand the desk would never learn.
     is_erasable = context.office.is_all_in_git() or not any(table.parties for table in own)
@@ -82,7 +83,7 @@ def keep_original(
     try:
         store.begin(submission)
         if is_whole and may_be_copied and len(own) == len(imported.report.placed):
-            copy = store.drafts_of(submission).copy_from(context.uploads, upload, upload.begun)
+            copy = store.drafts_of(submission).copy(upload, contents, upload.begun)
             original = replace(original, draft=copy.key)
         store.keep(original, [*sheets.values(), *texts], [content for _name, content in files])
     except OSError:

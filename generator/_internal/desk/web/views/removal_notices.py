@@ -36,7 +36,8 @@ def _sentence(removal: Removal) -> str:
 def _failures(context: AppContext) -> Iterator[str]:
     if context.county_desk is not None and not context.may(Action.MANAGE):
         return
-    if count := context.office.deletions.owed_count:
+    count, has_failed = context.clean_up_failures()
+    if count:
         yield ngettext(
             "{count} draft, original or list that is due for deletion could not be deleted; another "
             "program may have it open. The desk no longer shows it and will try again. If this "
@@ -46,7 +47,7 @@ def _failures(context: AppContext) -> Iterator[str]:
             "this persists, tell the technician.",
             count,
         ).format(count=count)
-    if context.has_clean_up_failed:
+    if has_failed:
         yield _(
             "The last clean-up did not finish, so expired drafts, originals or lists may still be there. "
             "The desk will try again. If this persists, tell the technician: the cause is in the desk's log."

@@ -1,0 +1,1 @@
+"""A bounded pool of processes with a bounded queue. It knows nothing of pages or submissions."""

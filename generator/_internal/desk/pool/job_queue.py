@@ -1,0 +1,113 @@
+"""Decides which waiting job each process of the pool takes next."""
+
+from __future__ import annotations
+
+import threading
+import time
+import zlib
+from concurrent.futures import Future
+from dataclasses import dataclass
+from typing import Any
+
+from generator._internal.model.frozen import frozen
+
+# A job waits this long for the process that has its caches, and then goes to any idle one.
+_LOYAL_SECONDS = 1.5
+_LOOK_SECONDS = 0.1
+
+
+class QueueFullError(Exception):
+    """The pool has as many jobs as it takes. The refused job was not started."""
+
+
+@frozen
+class Job:
+    """A call of a ``method`` in a process of the pool.
+
+    Jobs of one ``group`` go to the same process, whose caches they share. Jobs that arrive up to ``delay``
+    seconds later may go first. ``size`` is the number of uploaded bytes. A job that ``is_repeatable`` changes
+    nothing, and so is started again if its process dies. A job that ``reads_pictures`` always goes to the
+    first process, because OCR needs hundreds of megabytes.
+    """
+
+    method: str
+    arguments: tuple[object, ...]
+    group: str = ""
+    delay: float = 0
+    size: int = 0
+    is_repeatable: bool = False
+    reads_pictures: bool = False
+
+
+@dataclass(slots=True, eq=False)
+class QueuedJob:
+    """A job that the queue has accepted, and the number of the process that should take it."""
+
+    job: Job
+    process: int
+    arrived: float
+    result: Future[Any]
+    lost_processes: int = 0
+
+
+class JobQueue:
+    """Holds at most ``most_jobs`` unfinished jobs, of ``most_bytes`` in total, for so many ``processes``."""
+
+    def __init__(self, processes: int, most_jobs: int, most_bytes: int) -> None:
+        self._processes = processes
+        self._most_jobs = most_jobs
+        self._most_bytes = most_bytes
+        self._changed = threading.Condition()
+        self._waiting: list[QueuedJob] = []
+        self._unfinished: set[QueuedJob] = set()
+        # When each process that is not asking for a job stopped asking.
+        self._busy_since = dict.fromkeys(range(processes), time.monotonic())
+
+    def put(self, job: Job) -> Future[Any]:
+        """Accept a job, and return its future result; raises QueueFullError."""
+        process = 0 if job.reads_pictures else zlib.crc32(job.group.encode()) % self._processes
+        queued = QueuedJob(job, process, time.monotonic(), Future())
+        with self._changed:
+            size = job.size + sum(one.job.size for one in self._unfinished)
+            if len(self._unfinished) >= self._most_jobs or size > self._most_bytes:
+                raise QueueFullError
+            self._unfinished.add(queued)
+            self.put_back(queued)
+        return queued.result
+
+    def put_back(self, queued: QueuedJob) -> None:
+        """Let a job that was taken wait again, in its former place."""
+        with self._changed:
+            self._waiting.append(queued)
+            self._waiting.sort(key=lambda one: one.arrived + one.job.delay)
+            self._changed.notify_all()
+
+    def take(self, process: int, seconds: float) -> QueuedJob | None:
+        """Return the next job for a process, or None if there is none within so many ``seconds``."""
+        until = time.monotonic() + seconds
+        with self._changed:
+            self._busy_since.pop(process, None)
+            while (queued := self._next_for(process)) is None and time.monotonic() < until:
+                # Another process's job becomes free for this one by the mere passing of time.
+                self._changed.wait(_LOOK_SECONDS if self._waiting else until - time.monotonic())
+            if queued is not None:
+                self._waiting.remove(queued)
+            self._busy_since[process] = time.monotonic()
+            return queued
+
+    def finish(self, queued: QueuedJob) -> None:
+        """Free the room of a job that has ended."""
+        with self._changed:
+            self._unfinished.discard(queued)
+
+    def _next_for(self, process: int) -> QueuedJob | None:
+        for queued in self._waiting:
+            if queued.process == process:
+                return queued
+        return next(filter(self._is_free_for_any, self._waiting), None)
+
+    def _is_free_for_any(self, queued: QueuedJob) -> bool:
+        if queued.job.reads_pictures or queued.process not in self._busy_since:
+            return False
+        held_up_since = min(queued.arrived, self._busy_since[queued.process])
+        return time.monotonic() - held_up_since > _LOYAL_SECONDS
