@@ -25,7 +25,7 @@ from tests.support.soak import in_turn
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")]
 
-NAME = "田某甲"
+NAME = "蒲某庚"
 LIST = (
     f"青石村2026年第四季度耕地地力保护补贴发放表\n组,户主,金额\n一组,{NAME},550\n二组,李某乙,330\n合计,,880\n"
 )
