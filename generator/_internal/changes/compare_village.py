@@ -48,8 +48,16 @@ class VillageChanges:
     @cached_property
     def records(self) -> list[RecordChange]:
         """Return the changes as an auditor or a reviewer may see them, with their amounts."""
+        return self._masked(self.counted)
+
+    @cached_property
+    def records_without_new_rows(self) -> list[RecordChange]:
+        """Return ``records`` without the rows of new records, which take most of the time to mask."""
+        return self._masked(map(_without_new_rows, self.counted))
+
+    def _masked(self, changes: Iterable[RecordChange]) -> list[RecordChange]:
         masked = {word for change in self.unmasked for word in change.masked}
-        return [for_auditors(_with_unshown(change), masked) for change in self.counted]
+        return [for_auditors(_with_unshown(change), masked) for change in changes]
 
     @property
     def amount(self) -> Decimal:
@@ -211,6 +219,12 @@ def _balance_step(change: RecordChange) -> BalanceStep:
     rows = change.rows if is_edit else replace(change.rows, tables=(), refusal=None)
     may_follow = change.kind is ChangeKind.CHANGED and not change.meanings
     return BalanceStep(change.subject, rows, may_follow, change.is_by_book)
+
+
+def _without_new_rows(change: RecordChange) -> RecordChange:
+    if change.kind is not ChangeKind.ADDED:
+        return change
+    return replace(change, rows=replace(change.rows, tables=()))
 
 
 def _with_unshown(change: RecordChange) -> RecordChange:

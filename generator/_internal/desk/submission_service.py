@@ -12,7 +12,7 @@ from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from datetime import date, datetime
-from functools import partial, wraps
+from functools import lru_cache, partial, wraps
 from pathlib import Path
 from typing import Any, TypeVar, cast
 
@@ -69,7 +69,7 @@ from generator._internal.desk.sync.publisher_thread import PublisherThread
 from generator._internal.desk.sync.server_clone import ServerError
 from generator._internal.desk.sync.sync import Sync
 from generator._internal.git.ref_stamp import ref_stamp
-from generator._internal.git.repository import CommitAuthor, GitRefusedError
+from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository
 from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.model.finding import SetupError
 from generator._internal.model.resource import MAPPING_FILE, WORDS, WordLine
@@ -102,6 +102,7 @@ _DISK_FULL = N_(
     "The server's disk is full, so the site cannot be updated for now. All that was saved is there; "
     "tell the county's technician."
 )
+_KEPT_FILES = 4
 _Method = TypeVar("_Method", bound=Callable[..., Any])
 
 
@@ -170,6 +171,8 @@ class SubmissionService:
         self.after_write: Callable[[], object] = lambda: None
         self._problem = self._logged_problem = ""
         self._last_versions: tuple[object, Sequence[SubmittedVersions]] | None = None
+        # A review asks several times for the same words and mappings.
+        self._file_versions = lru_cache(_KEPT_FILES)(_before_and_after)
         # The writer, the publisher and the clean-up take turns in the repositories.
         self._lock = threading.RLock()
 
@@ -200,6 +203,7 @@ class SubmissionService:
                     yield
             finally:
                 self._last_versions = None
+                self._file_versions.cache_clear()
                 if self._thread is not None and stamp != ref_stamp(repository.store):
                     self.look_for_changes()
                 with suppress(SetupError, OSError):
@@ -474,7 +478,7 @@ class SubmissionService:
             commit = self._contents_store.commit_in(root, stored.number, stored.commit)
         except GitRefusedError:
             return None, None  # a list of persons has no branch in the public root
-        return root.repository.read([f"{one}:{root.name(path)}" for one in (f"{commit}^1", commit)])
+        return self._file_versions(root.repository, commit, root.name(path))
 
     def bases_of(self, name: str) -> dict[str, bytes | None]:
         """Return the tables of a submission as they were when it was made, by display path."""
@@ -707,3 +711,7 @@ class SubmissionService:
         """Import a bundle, and return a message about its contents."""
         with self._locked(is_atomic=False):
             return self._sync.receive(bundle)
+
+
+def _before_and_after(repository: Repository, commit: str, name: str) -> tuple[bytes | None, ...]:
+    return tuple(repository.read([f"{commit}^1:{name}", f"{commit}:{name}"]))

@@ -20,7 +20,7 @@ _Address = str | int
 
 
 class ProcessLostError(Exception):
-    """The process at the other end has died."""
+    """The process at the other end has died, or can no longer be understood."""
 
 
 class Pipe(Protocol):
@@ -119,7 +119,11 @@ class Channel:
             content = self._pipe.recv_bytes()
         except (EOFError, OSError):
             raise ProcessLostError from None
-        message: _Call | _Answer = _Unpickler(io.BytesIO(content), self).load()
+        try:
+            message: _Call | _Answer = _Unpickler(io.BytesIO(content), self).load()
+        except Exception as error:
+            # After an unread message, the two ends no longer agree on which call an answer belongs to.
+            raise ProcessLostError(repr(error)) from None
         return message
 
 

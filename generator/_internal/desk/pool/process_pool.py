@@ -65,7 +65,7 @@ class ProcessPool:
             while not self._is_closed:
                 try:
                     self._use_new_process(number)
-                except (OSError, ProcessLostError) as failure:
+                except Exception as failure:
                     # The machine may be out of memory. A job must not wait for ever for a process.
                     if queued := self._queue.take(number, 0):
                         self._after_loss(queued, ProcessLostError(failure))

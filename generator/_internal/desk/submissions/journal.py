@@ -22,7 +22,7 @@ from generator._internal.git.repository import GitRefusedError, Repository, busy
 from generator._internal.git.run_git import git_lines
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import remove_leftovers, write_atomic
 from generator._internal.system.file_lock import file_lock
 
 # In the main repository's git directory.
@@ -47,6 +47,8 @@ def journalled(record_roots: RecordRoots, *, is_atomic: bool = True) -> Iterator
     with file_lock(store / _LOCK, lambda _process: None):
         if is_unfinished(record_roots):
             remove_stale_locks(record_roots, since=(store / _JOURNAL).stat().st_mtime_ns)
+            # A kill during ``note_files`` leaves lists of persons in its temporary file.
+            remove_leftovers(store, _FILES)
             _settle(record_roots)
         (store / _FILES).unlink(missing_ok=True)
         refs = {str(repository.repo_root): _refs_of(repository) for repository in record_roots.repositories()}

@@ -209,8 +209,10 @@ def _register_error_handlers(app: Flask) -> None:
         is_plain = current_context().county_desk is not None
         return problem_page(409, _("Not done"), plain_words(error) if is_plain else str(error))
 
-    def process_lost(_error: Exception) -> Response:
+    def process_lost(error: Exception) -> Response:
         log_problem(for_terminal(_("A worker process stopped, possibly because it ran out of memory")))
+        if str(error):
+            log_problem(error)
         return interrupted_page()
 
     def setup_error(error: Exception) -> Response:

@@ -187,6 +187,7 @@ def _submit_upload(context: AppContext, upload: Upload, form: Mapping[str, str])
         flash(message + _("The others are still here."))
         return redirect(url_for("home.show"))
     context.uploads.drop(upload.key)
+    context.reader.forget(upload)
     flash(message)
     if len(submitted.done) == 1:
         # The reviewer often sits beside the clerk.

@@ -45,8 +45,8 @@ from generator._internal.records.find_files import County
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.proposals.propose_mappings import PROPOSED
 
-# A hundred ledgers of 300 rows; the smallest upload counts as one of 100 rows.
-_CACHED_CELLS = 450_000
+# Fifty ledgers of 300 rows in each of the pool's processes; the smallest upload counts as one of 100 rows.
+_CACHED_CELLS = 225_000
 _CELLS_OF_ANY = 1_000
 # Findings that are answered by saying which column a heading is.
 HEADING_QUESTIONS = (
@@ -244,6 +244,10 @@ class ImportCache:
         if imported.upload.version == upload.version:
             return imported
         return self._noted(replace(imported, upload=upload), so_far)
+
+    def forget(self, upload: Upload) -> None:
+        """Free the memory of an upload that is gone."""
+        self._cache.forget(upload.key)
 
     def _noted(self, imported: ImportedUpload, so_far: TableSoFar | None) -> ImportedUpload:
         """Return an import whose digests and summary are stored with its upload."""

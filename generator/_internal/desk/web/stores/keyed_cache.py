@@ -56,6 +56,12 @@ class KeyedCache(Generic[_Value]):
                 if slot.value is None and not slot.users:
                     del self._slots[key]
 
+    def forget(self, key: Hashable) -> None:
+        """Let go of a key's value, unless a thread is using it."""
+        with self._lock:
+            if key in self._slots and not self._slots[key].users:
+                del self._slots[key]
+
     def _trim(self) -> None:
         excess = sum(slot.weight for slot in self._slots.values()) - self._capacity
         for key, slot in list(self._slots.items()):

@@ -57,7 +57,9 @@ class ComparedTables:
         before = _with_files(disk, {path: old for path, (old, _new) in versions.items()})
         after = _with_files(disk, {path: new for path, (_old, new) in versions.items()})
         states = SnapshotStates(before, after, config).of_villages([village], day)
-        self.changes = {one.key: one for old, new in states for one in compare_village(old, new).records}
+        # The rows of a new file are shown as its content, and not as changes.
+        changes = (compare_village(old, new).records_without_new_rows for old, new in states)
+        self.changes = {one.key: one for of_village in changes for one in of_village}
 
     def of(self, location: TablePath) -> TableChanges:
         """Return the changes of one record. Those of a list name persons, and are only for a reviewer."""
