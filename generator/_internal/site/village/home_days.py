@@ -162,7 +162,7 @@ def _reminder_days(
             yield obligation.display.end, resource.table, {}
         return
     table = resource.table_of(reminder.part)
-    if not any(table.column(reminder.column)):
+    if not any(table.values.get(reminder.column, ())):
         return
     named = [name for name in table.values if f"{{{name}}}" in reminder.text]
     for record in table.records():
