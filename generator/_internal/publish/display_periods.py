@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from contextlib import suppress
 from datetime import date
 from typing import TYPE_CHECKING
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.cached_property import cached_property
+from generator._internal.model.manifest import read_manifest
 from generator._internal.model.period import read_stem
 from generator._internal.model.resource import Publication, postings_of
 from generator._internal.model.site import TOTALS_HEADER, file_name
@@ -101,19 +102,15 @@ class PublicationRegisters:
 
 
 def lists_on_display(
-    tree: VillageTree,
-    paths: Iterable[str],
-    items: Collection[str],
-    as_of: date,
-    registers: PublicationRegisters,
+    tree: VillageTree, items: Collection[str], as_of: date, registers: PublicationRegisters
 ) -> tuple[DisplayedList, ...]:
     """Return the lists of persons in a village's files (``tree``, built for ``as_of``) that will expire.
 
-    ``paths`` are all files of the tree, and ``items`` the items that are lists of persons. A list without an
-    end date in publications.csv expires after ``as_of``. A list whose masked names may stay online never
-    expires.
+    ``items`` are the items that are lists of persons. A list without an end date in publications.csv expires
+    after ``as_of``. A list whose masked names may stay online never expires.
     """
-    list_paths = [path for path in paths if is_list_file(path, items)]
+    manifest = read_manifest((tree.files / tree.metadata.part).read_bytes())
+    list_paths = [path for path in manifest.files if is_list_file(path, items)]
     pages: dict[tuple[str, str], list[str]] = {}
     expiring = set[str]()
     for path in list_paths:

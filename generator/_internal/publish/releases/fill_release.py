@@ -23,7 +23,7 @@ from generator._internal.publish.releases.check_release import (
     release_problems,
     tree_tasks,
 )
-from generator._internal.publish.releases.stage_release import StagedRelease, fill_tree, move_tree, names_in
+from generator._internal.publish.releases.stage_release import StagedRelease, fill_tree, move_tree
 from generator._internal.publish.serving_rules import temporary_lists
 from generator._internal.publish.storage.village_trees import VillageTree
 from generator._internal.records.find_files import County
@@ -80,9 +80,7 @@ class _TreeFiller:
             move_tree(self._site, tree)
         elif problems := self._copy_and_check(task):
             return tree, problems
-        # The manifest has been verified, either just now or when the cache was restored.
-        paths = names_in(tree.files / tree.metadata.part)
-        lists = lists_on_display(tree, paths, self._items, rules.as_of, self._registers)
+        lists = lists_on_display(tree, self._items, rules.as_of, self._registers)
         register = self._registers.digest(tree.metadata.part.rpartition("/")[0])
         tree = tree.update_metadata(rules_digest=rules.digest, lists=lists, register=register)
         return tree, ReleaseProblems()
