@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from datetime import date
 from decimal import Decimal
 
 import pytest
 
+from generator._internal.config.county_config import load_config
+from generator._internal.desk.web.views.compared_tables import ComparedTables
+from generator._internal.records.find_files import walk_county
 from tests.support.edits import reports
 from tests.support.edits.county import PUBLISHED, EditedCounty, make_edited_county
 from tests.support.edits.facts import FEE_NOTE
@@ -127,3 +131,18 @@ def test_the_comment_reads_the_published_version_with_the_published_schema(count
     county.commit("The meter was misread")
 
     assert reports.amounts_involved(reports.comment(county)) == [26]
+
+
+def test_the_desk_reads_an_approved_change_with_the_schema_of_its_commit(county: EditedCounty):
+    root = county.public.root
+    before = (root / FEES).read_bytes()
+    approved = county.public.git("rev-parse", "HEAD").strip()
+    edit(county, SCHEMA, "unit: 元", "unit: 万元")
+    county.commit("")
+    config = load_config(root)
+    [village] = (one for one in walk_county(config).villages if FOLDER.endswith(one.folder))
+    versions = {FEES: (before, before.replace(b"614", b"640"))}
+
+    compared = ComparedTables(config, village, versions, date(2025, 12, 10), approved)
+
+    assert compared.changes[FEES].amount == 26
