@@ -105,6 +105,20 @@ def test_an_opening_of_nothing_follows_in_its_place(books: Books):
     assert books.month(2).read_bytes() == FEBRUARY.format(**OLD).encode()
 
 
+def test_an_opening_is_kept_if_its_book_is_missing_from_the_month_before(books: Books):
+    head = "日期,摘要,账户,收入,支出\n"
+    rows = {
+        1: "2026-01-01,上月结转,银行存款,52000,\n2026-01-01,上月结转,现金,900,\n",
+        2: "2026-02-01,上月结转,银行存款,52000,\n",
+        3: "2026-03-01,上月结转,银行存款,52000,\n2026-03-01,上月结转,现金,700,\n",
+    }
+    for number, text in rows.items():
+        books.month(number).write_bytes((head + text).encode())
+
+    assert "2026年2月" in books.carry(code=1)
+    assert books.month(3).read_bytes() == (head + rows[3]).encode()
+
+
 @pytest.mark.soak
 def test_a_committed_correction_is_carried_once(books: Books):
     books.month(2).write_bytes(BALANCES.format(**OLD).encode())

@@ -46,6 +46,7 @@ from generator._internal.subjects.finance.village_balance import VillageBalance
 
 # The periods declared to have nothing to report, each with the file slug it applies to; "" means all.
 Nil = Collection[tuple[Period, str]]
+_SKIPS_A_PERIOD = "skips_a_period"
 
 
 @dataclass(frozen=True)
@@ -178,6 +179,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
                 code = "opening-behind" if follows else "continuity"
                 if not follows and (hint := _skipped_period_hint(last_closing.table, table, nil)):
                     facts["own_hint"] = hint
+                    facts[_SKIPS_A_PERIOD] = "yes"
                 yield _opening_finding(code, table, flow, last_closing, is_short=difference > 0, **facts)
             if table.split:
                 _record_closings([table], latest, behind)
@@ -206,6 +208,11 @@ def left_behind(resource: Resource) -> list[Finding]:
     return [
         one for one in resource.findings if one.code in ("continuity", "opening-behind", "balance-regrouped")
     ]
+
+
+def skips_a_period(finding: Finding) -> bool:
+    """Return whether a finding is about an opening that may be right, since its book is missing before it."""
+    return _SKIPS_A_PERIOD in finding.facts
 
 
 def opens_as_closed(resource: Resource) -> bool:

@@ -8,7 +8,7 @@ from datetime import date
 from functools import cache
 
 from generator._internal.changes.snapshots import state_at_commit
-from generator._internal.checks.arithmetic.continuity import Continuity
+from generator._internal.checks.arithmetic.continuity import Continuity, skips_a_period
 from generator._internal.checks.arithmetic.cross_table import CrossTotal
 from generator._internal.checks.check_village import check_village
 from generator._internal.checks.derived_cells import complete_package
@@ -56,6 +56,8 @@ def catch_up(package: Package, config: CountyConfig, as_of: date) -> tuple[list[
     errors = _errors(package, config, as_of)
     for table in sorted(tables, key=lambda table: table.item.has_check(CrossTotal)):
         if not errors[table.path] or table.is_held_back:
+            continue
+        if any(map(skips_a_period, errors[table.path])):
             continue
         known = _sound_sources(table, package, errors)
         tried = set()
