@@ -174,3 +174,22 @@ def test_each_step_comes_in_its_time(elected, edits: list[tuple[str, str]], foun
 )
 def test_a_candidate_has_left_the_election_committee(elected, edits: list[tuple[str, str]], found: list[str]):
     assert elected(*edits) == found
+
+
+@pytest.mark.parametrize(("votes", "codes"), [(10, []), (25, ["elected-not-top"])])
+def test_groups_that_vote_separately_are_ranked_separately(tmp_path: Path, votes: int, codes: list[str]):
+    root = county_at(tmp_path)
+    path = "content/dong/xi/election/2026-03-01.csv"
+    (root / path).parent.mkdir(exist_ok=True)
+    (root / path).write_text(
+        "组别,职务,姓名,得票,结果\n"
+        "一组,组长,甲氏春苗,40,当选\n"
+        "一组,组长,乙氏夏荷,30,未当选\n"
+        "二组,组长,丙氏秋兰,20,当选\n"
+        f"二组,组长,丁氏冬梅,{votes},未当选\n",
+        encoding="utf-8",
+    )
+
+    found = [one.code for one in verdict_on(root).findings if one.place.file == path]
+
+    assert [code for code in found if code.startswith("elected-")] == codes

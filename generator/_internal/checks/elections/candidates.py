@@ -88,7 +88,8 @@ class Contest(VoteCheck):
             yield from _votes_beyond_winners(election, self, records)
         yield from _too_few_candidates(election, self, context)
         for race in election.races if election.has_votes else ():
-            yield from _ranking_findings(election, self, context, race, records)
+            for ranked in race.by_group.values() or [race]:
+                yield from _ranking_findings(election, self, context, ranked, records)
         yield from _runoff(election, self, context, records)
         yield from _runoff_in_time(election, self, context, records[0])
         yield from _too_few_seats(election, self, context)

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from datetime import date
 
 from generator._internal.config.catalogue.statutes import Statutes
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import STATUTORY_POSTS
 from generator._internal.model.resource import Resource
+from generator._internal.records.elections.election_rows import group_in_name
 from generator._internal.subjects.elections.majority import (
     BY_ELECTION,
     GENERAL_ELECTION,
@@ -145,6 +146,22 @@ class Race:
     def unfilled(self) -> int:
         """Return how many of the stated seats have no winner."""
         return max(0, (self.seats or 0) - len(self.winners))
+
+    @property
+    def by_group(self) -> dict[str, Race]:
+        """Return a race for each village group if the groups voted separately, and otherwise nothing.
+
+        They did if the post is outside the committee, and every group has a winner of its own.
+        """
+        if self.post.standard in STATUTORY_POSTS:
+            return {}
+        members: dict[str, list[Candidate]] = {}
+        for one in self.candidates:
+            members.setdefault(group_in_name(one.name), []).append(one)
+        races = {group: replace(self, seats=None, candidates=tuple(own)) for group, own in members.items()}
+        if "" in races or not all(race.winners for race in races.values()):
+            return {}
+        return races
 
 
 @frozen
