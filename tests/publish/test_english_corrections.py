@@ -23,5 +23,7 @@ def test_a_township_lists_corrections_in_the_language_of_its_page(tmp_path: Path
     site = county.www / "current"
     english = Parsed((site / "en/households/qingxi/index.html").read_text("utf-8")).text
     chinese = Parsed((site / "households/qingxi/index.html").read_text("utf-8")).text
-    assert "Income and expenses, August 2026 (Reason: Typo; 1 row changed" in english
-    assert "2026年8月 财务收支（原因：Typo；改动 1 行" in chinese
+    assert "Corrected after publication" in english
+    assert "was ¥1,000" in english
+    assert "1,000" in chinese
+    assert "was ¥" not in chinese
