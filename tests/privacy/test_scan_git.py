@@ -218,3 +218,21 @@ def test_a_push_of_one_file_into_a_large_history_is_scanned_at_once(repository: 
 
     assert [leak.file for leak in scan_range(repository.root, f"{base}..HEAD")] == ["a.csv"]
     assert time.process_time() - start < 1
+
+
+@pytest.mark.parametrize(
+    ("beside", "is_refused"),
+    [([], True), (["manifest.json"], False), (["manifest.json", "site_config/county.yaml"], True)],
+    ids=["records", "built-site", "county-with-a-manifest"],
+)
+def test_a_maskable_name_stops_a_push_unless_it_is_in_a_built_site(
+    repository: Repository, beside: list[str], is_refused: bool
+):
+    first = repository.commit("2026-01-01", a="公告")
+    for name in beside:
+        repository.write(name, "{}\n")
+    repository.commit("2026-01-02", b="日期,摘要\n2026-01-02,慰问低保户张建国\n")
+
+    leaks = list(scan_range(repository.root, f"{first}..HEAD", is_push=True))
+
+    assert [(leak.file, leak.is_error) for leak in leaks] == [("b.csv", is_refused)]

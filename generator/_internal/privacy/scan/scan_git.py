@@ -34,6 +34,7 @@ from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError, Severity
 from generator._internal.model.frozen import frozen
+from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.size_limits import scan_limit
 from generator._internal.privacy.allowlist import FILE, Allowlist, load_allowances
@@ -105,7 +106,8 @@ def scan_range(
 
     Where the old commit is unknown (a new or rewritten branch), the range is every commit that no other ref
     holds. Where a publication log only grew, only its new lines are read. With ``is_push``, a name that can
-    be masked is an error in the commits that no other ref holds; the first push of a history is stored text.
+    be masked is an error in the commits that no other ref holds. The first push of a history is stored text,
+    and so is a built site, whose pages repeat the records and the program's own words.
     """
     old, separator, new = pushed.rpartition("..")
     if new and not new.strip("0"):
@@ -121,6 +123,8 @@ def scan_range(
 
     @cache
     def coming() -> frozenset[str]:
+        if _is_built_site(root, tip):
+            return frozenset()
         known = {*excluded, *refs_without(root, tip)}
         return list_commits(root, [tip, *(f"^{commit}" for commit in known)]) if known else frozenset()
 
@@ -131,6 +135,13 @@ def scan_range(
     yield from _scan_additions(additions, tip, tally or Tally())
     if is_push:
         yield from _listed_names_in_messages(additions, tip)
+
+
+def _is_built_site(root: Path, commit: str) -> bool:
+    """Return whether ``commit`` has a published site instead of a county's files."""
+    if not any(list_files_at(root, commit, MANIFEST)):
+        return False
+    return not any(list_named_files(root, commit, NAMES))
 
 
 def _listed_names_in_messages(additions: _Additions, tip: str) -> Iterator[Leak]:
