@@ -51,6 +51,13 @@ def test_mixed_edits_have_the_predicted_amount(config: CountyConfig, start: int)
     assert not problems, "\n".join(problems)
 
 
+def test_a_row_that_moves_to_another_account_and_becomes_a_loan_counts_once(config: CountyConfig):
+    seed = 98
+
+    assert mixture(seed)[1:] == [["move_to_other_account"], ["call_spending_a_loan"]]
+    assert list(disagreements(config, seed)) == []
+
+
 def disagreements(config: CountyConfig, seed: int) -> Iterator[str]:
     groups = mixture(seed)
     before = facts.first_village()

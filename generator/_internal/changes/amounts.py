@@ -129,28 +129,35 @@ def _largest(cells: Iterable[CellChange], money: Mapping[str, Decimal]) -> Decim
 
 def rows_amount(table: TableChange, progress: Container[str] = ()) -> Decimal:
     """Return the amount in yuan of the rows that were edited by hand, without growth in ``progress``."""
+    removed = table.entered.counted(table.difference).removed
+    own_money = _entry_sums(table.schema.fields)
+    amounts = [_largest(table.difference.cells_of(row), own_money) for row in removed]
+    amounts += (amount for _line, amount in amounts_at_lines(table, progress))
+    return sum(amounts, ZERO)
+
+
+def amounts_at_lines(table: TableChange, progress: Container[str] = ()) -> Iterator[tuple[int, Decimal]]:
+    """Yield the line in the later file and the amount in yuan of each row that was added or edited."""
     manual = table.entered.counted(table.difference)
-    fields = table.schema.fields
-    money = _sums(fields)
-    # For an added or removed ledger row, count its income or expense and not its running balance.
-    amounts = _sums(field for field in fields if field.role in MONEY_ROLES) or money
-    whole = (_largest(table.difference.cells_of(row), amounts) for row in (*manual.added, *manual.removed))
+    own_money = _entry_sums(table.schema.fields)
+    for added in manual.added:
+        yield added.line, _largest(table.difference.cells_of(added), own_money)
+    money = _sums(table.schema.fields)
     # Skip opening balances that were edited by hand: ``explain_openings`` counts them.
     typed = {balance.cell for balance in manual.effects if balance.is_typed}
-    changed = (
-        [
+    for row in manual.changed:
+        cells = [
             cell
             for cell in row.cells
             if (cell.column, row.after.line) not in typed
             and not (cell.column in progress and has_grown(cell))
         ]
-        for row in manual.changed
-    )
-    of_rows = zip(changed, manual.changed, strict=True)
-    return sum(
-        (max(_largest(cells, money), _rebooked_amount(row, table)) for cells, row in of_rows),
-        sum(whole, ZERO),
-    )
+        yield row.after.line, max(_largest(cells, money), _rebooked_amount(row, table))
+
+
+def _entry_sums(fields: Sequence[Field]) -> dict[str, Decimal]:
+    """Return the factors of the columns with a row's own money, which excludes a running balance."""
+    return _sums(field for field in fields if field.role in MONEY_ROLES) or _sums(fields)
 
 
 def _rebooked_amount(row: RowChange, table: TableChange) -> Decimal:
@@ -176,9 +183,8 @@ def _rebooked_amount(row: RowChange, table: TableChange) -> Decimal:
         # The whole account was renamed. Its opening balance is counted once elsewhere, and its rows not at
         # all.
         return ZERO
-    amounts = _sums(field for field in fields if field.role in MONEY_ROLES) or _sums(fields)
     cells = [CellChange(name, "", text) for version in (before, after) for name, text in version.items()]
-    return _largest(cells, amounts)
+    return _largest(cells, _entry_sums(fields))
 
 
 def _balance_amount(table: TableChange) -> Decimal:

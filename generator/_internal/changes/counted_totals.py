@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
+from generator._internal.changes.amounts import amounts_at_lines
 from generator._internal.changes.meanings import CountedTotals, TotalsChanged
 from generator._internal.changes.record_change import Cause, RecordChange
 from generator._internal.changes.village_state import RecordVersion, VillageState
@@ -37,8 +38,10 @@ def with_totals(change: RecordChange, before: VillageState, after: VillageState)
     new = _classified(files, after.words)
     # The later file with the earlier words separates the effect of the words from that of any edit.
     old = _classified(files, before.words)
-    amount = _reclassified(old, new)
-    if not amount and Cause.MAPPING not in change.causes:
+    reclassified = _reclassified(old, new, {})
+    edited = {line: amount for table in change.rows.tables for line, amount in amounts_at_lines(table)}
+    amount = _reclassified(old, new, edited) if edited else reclassified
+    if not reclassified and Cause.MAPPING not in change.causes:
         return change
     if change.before is not None and not (change.sources or change.successors):
         files = _period_files(change.before, before)
@@ -48,7 +51,7 @@ def with_totals(change: RecordChange, before: VillageState, after: VillageState)
     was = _totals(old, before.words)
     now = _totals(new, after.words)
     is_same = (was.money_in, was.money_out) == (now.money_in, now.money_out)
-    if unit_of(old) != unit_of(new) or (is_same and not amount):
+    if unit_of(old) != unit_of(new) or (is_same and not reclassified):
         return change
     return replace(change, meanings=(*change.meanings, TotalsChanged(was, now, amount)))
 
@@ -75,8 +78,11 @@ def _totals(resource: Resource, words: Sequence[WordLine] = ()) -> CountedTotals
     return CountedTotals(income, expense, is_classified=not totals.categories.unclassified)
 
 
-def _reclassified(old: Resource, new: Resource) -> Decimal:
-    """Return the money in yuan that counts in only one of two readings of the same file."""
+def _reclassified(old: Resource, new: Resource, edited: Mapping[int, Decimal]) -> Decimal:
+    """Return the money in yuan that counts in only one of two readings of the same file.
+
+    A ledger's row counts once, so the amounts that ``edited`` has by line are left out.
+    """
     if not new.item.is_ledger:
         was = _totals(old)
         now = _totals(new)
@@ -85,5 +91,9 @@ def _reclassified(old: Resource, new: Resource) -> Decimal:
         {(entry.row.index, entry.amount) for entry in LedgerFile(one).counted(with_passing=False)}
         for one in (old, new)
     )
-    moved = sum((abs(amount) for _row, amount in old_entries ^ new_entries), ZERO)
-    return (money_factor(unit_of(new)) or ZERO) * moved
+    factor = money_factor(unit_of(new)) or ZERO
+    moved = ZERO
+    for index, amount in old_entries ^ new_entries:
+        counted = edited.get(new.table.lines[index], ZERO)
+        moved += max(ZERO, factor * abs(amount) - counted)
+    return moved
