@@ -51,10 +51,13 @@ def test_mixed_edits_have_the_predicted_amount(config: CountyConfig, start: int)
     assert not problems, "\n".join(problems)
 
 
-def test_a_row_that_moves_to_another_account_and_becomes_a_loan_counts_once(config: CountyConfig):
-    seed = 98
+@pytest.mark.parametrize(("seed", "other_edit"), [(98, "call_spending_a_loan"), (410, "rename_account")])
+def test_a_reworded_row_that_moves_to_another_account_counts_once(
+    config: CountyConfig, seed: int, other_edit: str
+):
+    edits = {edit for group in mixture(seed) for edit in group}
 
-    assert mixture(seed)[1:] == [["move_to_other_account"], ["call_spending_a_loan"]]
+    assert edits == {"change_description", "move_to_other_account", other_edit}
     assert list(disagreements(config, seed)) == []
 
 

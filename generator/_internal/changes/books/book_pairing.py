@@ -95,6 +95,7 @@ class BookPairing:
             ("book", lead, *money),
             ("book", day, *money),
             (day, lead),
+            ("file", day, *money),
             ("book", day),
         ):
             if pairing.old and pairing.new and None not in compared:
