@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reas
 
 
 class Office:
-    """A desk with a pool that takes one job at a time, and its people."""
+    """A desk with a pool that takes two jobs, and its people."""
 
     def __init__(self, desk: Desk) -> None:
         self.desk = desk
@@ -40,7 +40,7 @@ def office(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
     office = Office(desk)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(pool_desk, "_MOST_PROCESSES", 1)
-        patch.setattr(pool_desk, "MOST_JOBS", 1)
+        patch.setattr(pool_desk, "MOST_JOBS", 2)
         patch.setattr(forward, "PATIENCE_SECONDS", 0.05)
         with running_pool(desk.context):
             # The board waits until the process has started.
@@ -80,6 +80,7 @@ def test_a_waiting_submission_shows_progress_and_then_its_result_once(office: Of
 
     with held_up(clerk):
         waiting = clerk.post(f"{work}/submit", {"version": version})
+        second_click = clerk.post(f"{work}/submit", {"version": version})
         assert (waiting.status, "不用重复提交" in waiting.text, "<script" in waiting.html) == (
             202,
             True,
@@ -90,6 +91,7 @@ def test_a_waiting_submission_shows_progress_and_then_its_result_once(office: Of
     review = clerk.follow(result_of(clerk, waiting))
 
     assert "已提交" in review.text
+    assert result_of(clerk, second_click).onward == "/"
     assert "这一步的结果无法显示" in clerk.get(ticket_url(waiting)).text
     decision = {"passphrase": PASSWORD, "act": "return", "reason": "缺凭证号"}
     assert office.supervisor.post(review.onward, decision).status == 302
@@ -101,6 +103,7 @@ def test_a_full_queue_keeps_the_upload_and_the_form(office: Office):
     edit = {"version": sheet.field("version"), "file": "账.csv", "sheet": "账", "cell.D5": "修东渠"}
 
     with held_up(clerk):
+        clerk.get(work_of(sheet))
         waiting = clerk.get(work_of(sheet))
         upload = clerk.post("/works", {"files": (BytesIO(ledger()), "另一份.csv")})
         form = clerk.post(f"{work_of(sheet)}/cells", edit)

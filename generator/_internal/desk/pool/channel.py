@@ -32,9 +32,6 @@ class Pipe(Protocol):
     def recv_bytes(self) -> bytes:
         """Wait for one message."""
 
-    def close(self) -> None:
-        """Close this end."""
-
 
 class _Call(NamedTuple):
     address: _Address

@@ -9,6 +9,7 @@ import signal
 import sys
 from collections.abc import Callable
 from contextlib import suppress
+from multiprocessing.connection import wait
 
 from generator._internal.desk.pool.channel import Channel, Pipe, ProcessLostError, Remote
 from generator._internal.messages.languages import Language
@@ -35,7 +36,18 @@ class PoolProcess:
             self._process.start()
         finally:
             other_end.close()
-        self.channel = Channel(self._pipe, offered)
+        self.channel = Channel(self, offered)
+
+    def send_bytes(self, content: bytes) -> None:
+        """Send a message to the process."""
+        self._pipe.send_bytes(content)
+
+    def recv_bytes(self) -> bytes:
+        """Wait for a message from the process; raises EOFError if it dies."""
+        # On Windows the pipe stays open if the process dies before it has taken over its end.
+        if self._pipe not in wait([self._pipe, self._process.sentinel]):
+            raise EOFError
+        return self._pipe.recv_bytes()
 
     def is_alive(self) -> bool:
         """Return whether the process is still running."""

@@ -41,6 +41,9 @@ def require_account() -> AnyResponse | None:
     context = g.context = replace(context, account=account)
     if request.routing_exception is not None:
         return None
+    if context.owner is not None:
+        # The request process has checked the rights. A double click may since have deleted the draft.
+        return None
     action = requested_action()
     if action is None or not context.may(action):
         advice = _(
