@@ -162,3 +162,15 @@ def test_a_kill_loses_nothing_and_repeating_the_step_commits_nothing_twice(
     assert [path.parent.name for path in files_with_name(desk.root)] == ["subsidy"]
     assert files_with_name(desk.temporary) == []
     assert [path for path in files_with_name(desk.home) if path.name.startswith(".")] == []
+
+
+@pytest.mark.soak
+def test_ctrl_c_ends_the_desk_and_its_pool_without_a_traceback(desk: RunningDesk):
+    processes = own_processes(desk.process.pid)
+
+    for process in processes:
+        os.kill(process, signal.SIGINT)
+
+    desk.process.wait(30)
+    wait_until(lambda: not any(map(is_running, processes)), desk.log, 30)
+    assert "Traceback" not in desk.log.read_text("utf-8")

@@ -33,8 +33,8 @@ from generator._internal.model.village import Village
 MOST_JOBS = 200
 # A job may keep a request thread waiting, so there are threads to spare for the pages that need no pool.
 REQUEST_THREADS = MOST_JOBS + 50
-# Each process needs about 150 MB.
-_MOST_PROCESSES = 4
+# A busy process needs up to 250 MB, and the whole desk should fit in 1 GB.
+_MOST_PROCESSES = 3
 # As in the request process, whose command line sets it.
 _GC_THRESHOLD = 50_000
 

@@ -33,8 +33,6 @@ from generator._internal.desk.web.views.choices import (
 )
 from generator._internal.desk.web.year_end.year_end_list import year_end_list
 from generator._internal.formats.ocr.reader import ocr_problem, use_models
-from generator._internal.importer.excel_output.document_template import document_template_bytes
-from generator._internal.importer.excel_output.workbook_template import template_bytes
 from generator._internal.importer.staging.stored_rows import as_sheet
 from generator._internal.importer.staging.verdict import money
 from generator._internal.messages import _, for_user
@@ -148,6 +146,10 @@ def forms() -> str:
 @home.get("/forms/<item>.xlsx")
 def form(item: str) -> Response:
     """Return the blank form of an item, its village and period filled in where they are given."""
+    # Imported here, because openpyxl would take 17 MB in each of the desk's processes.
+    from generator._internal.importer.excel_output.document_template import document_template_bytes
+    from generator._internal.importer.excel_output.workbook_template import template_bytes
+
     snapshot = current_context().snapshot()
     items = (*table_items(snapshot), *document_items(snapshot))
     chosen = next((candidate for candidate in items if candidate.name == item), None)

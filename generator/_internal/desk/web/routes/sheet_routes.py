@@ -21,7 +21,6 @@ from generator._internal.desk.web.reconcile.sheet_page import sheet_page
 from generator._internal.desk.web.rows.take_up import put_back
 from generator._internal.desk.web.stores.uploads import Upload
 from generator._internal.desk.web.typed_cells import with_typed_cells
-from generator._internal.importer.excel_output.annotated_workbook import marked_copy
 from generator._internal.messages import _
 
 sheet = Blueprint("sheet", __name__)
@@ -105,6 +104,9 @@ def words(key: str) -> AnyResponse:
 @sheet.get("/works/<key>/marked/<int:number>")
 def annotated_copy(key: str, number: int) -> Response:
     """Return a copy of a file with every cell to correct coloured and explained."""
+    # Imported here, because openpyxl would take 17 MB in each of the desk's processes.
+    from generator._internal.importer.excel_output.annotated_workbook import marked_copy
+
     context = current_context()
     upload = context.uploads.load(key)
     contents = context.uploads.contents(upload)
