@@ -39,6 +39,14 @@ def test_an_idle_process_helps_one_that_is_held_up_but_reads_no_pictures(monkeyp
     assert sorted(taken(queue, 1)) == list("abcdef")
 
 
+def test_a_portable_job_goes_to_whichever_process_is_free():
+    for process in range(3):
+        queue = JobQueue(3, 10, 0)
+        queue.put(Job("review", (), group="qingxi/qingshi", is_portable=True))
+
+        assert taken(queue, process) == ["review"]
+
+
 def test_a_running_job_takes_room_until_it_has_ended():
     queue = JobQueue(1, 1, 0)
     queue.put(Job("first", ()))

@@ -24,10 +24,12 @@ class QueueFullError(Exception):
 class Job:
     """A call of a ``method`` in a process of the pool.
 
-    Jobs of one ``group`` go to the same process, whose caches they share. Jobs that arrive up to ``delay``
-    seconds later may go first. ``size`` is the number of uploaded bytes. A job that ``is_repeatable`` changes
-    nothing, and so is started again if its process dies. A job that ``reads_pictures`` always goes to the
-    first process, because OCR needs hundreds of megabytes.
+    Jobs of one ``group`` go to the same process, whose caches they share. A job that gains little from them
+    ``is_portable``: while that process is busy, the next free one takes it. A job that ``reads_pictures``
+    always goes to the first process, because OCR needs hundreds of megabytes.
+
+    Jobs that arrive up to ``delay`` seconds later may go first. ``size`` is the number of uploaded bytes.
+    A job that ``is_repeatable`` changes nothing, and so is started again if its process dies.
     """
 
     method: str
@@ -36,6 +38,7 @@ class Job:
     delay: float = 0
     size: int = 0
     is_repeatable: bool = False
+    is_portable: bool = False
     reads_pictures: bool = False
 
 
@@ -93,6 +96,8 @@ class JobQueue:
             if queued is not None:
                 self._waiting.remove(queued)
             self._busy_since[process] = time.monotonic()
+            # The portable jobs of this process are now free for the others.
+            self._changed.notify_all()
             return queued
 
     def finish(self, queued: QueuedJob) -> None:
@@ -102,7 +107,8 @@ class JobQueue:
 
     def _next_for(self, process: int) -> QueuedJob | None:
         for queued in self._waiting:
-            if queued.process == process:
+            is_passed_on = queued.job.is_portable and queued.process in self._busy_since
+            if queued.process == process or is_passed_on:
                 return queued
         return next(filter(self._is_free_for_any, self._waiting), None)
 

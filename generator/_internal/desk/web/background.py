@@ -20,7 +20,7 @@ _SECONDS = 300
 # The flags of this many villages are fetched from the server at a time.
 _VILLAGES_AT_ONCE = 10
 # For how many seconds the requests of people may overtake the check of one village.
-_WARM_UP_DELAY = 30
+_WARM_UP_DELAY = 120
 
 
 def start_clean_up(context: AppContext, seconds: float = _SECONDS) -> threading.Event:

@@ -33,9 +33,11 @@ _ANSWERED_HERE = frozenset(
 _DOWNLOADS = frozenset(
     {"home.form", "sheet.annotated_copy", "done.poster", "handouts.posters", "handouts.archive"}
 )
+# These blueprints import no draft, so they need no particular process.
+_WITHOUT_DRAFTS = ("review", "done")
 # For how many seconds later requests may overtake a request. A page is overtaken by none.
-_FORM_DELAY = 1
-_IMPORT_DELAY = 8
+_FORM_DELAY = 20
+_IMPORT_DELAY = 60
 
 
 def is_for_pool(context: AppContext) -> bool:
@@ -63,6 +65,7 @@ def request_job(context: AppContext) -> Job:
         delay=_delay(),
         size=len(forwarded.body),
         is_repeatable=request.method in ("GET", "HEAD"),
+        is_portable=request.blueprint in _WITHOUT_DRAFTS,
         reads_pictures=any(PurePath(name).suffix.lower() in PICTURES for name in _file_names(context)),
     )
 
