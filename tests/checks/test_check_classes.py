@@ -82,6 +82,7 @@ def test_only_a_few_modules_read_checks_as_they_are_written():
         "checks/newer_checks.py",  # compares them with what 0.1 made of them
         "config/catalogue/row_rules.py",  # tells the reader, below the checks, of totals and accounts
         "config/county_config.py",  # lies below the checks; looks up articles and thresholds
+        "records/record_path.py",  # only compares them, to see whether a schema was edited
         "subjects/finance/balances.py",  # is below the checks, and reads how a table keeps its balances
         "site/village/shown_aspects.py",  # the publication log holds a digest of the YAML
         "site/portal/dictionary_pages.py",  # lists a rule's columns in the written order
