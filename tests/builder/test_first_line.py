@@ -44,9 +44,12 @@ def committing_on(day: str) -> AbstractContextManager[object]:
 
 def begin(folder: Path) -> None:
     county = ShownCounty(folder)
-    with committing_on("2026-09-19"):
-        county.begin()
+    county.begin()
     (county.root / LOG).unlink()
+    # No commit counts as older than its parents, so the history starts again on an earlier date.
+    with committing_on("2026-09-19"):
+        first = county.git("commit-tree", "HEAD^{tree}", "-m", "Start")
+    county.git("reset", "--soft", first)
     shutil.rmtree(county.www)
 
 
