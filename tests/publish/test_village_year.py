@@ -94,10 +94,10 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
         refiled = {path: content for refiling in refilings for path, content in refiling.files.items()}
         for path, content in refiled.items():
             stem = path.removesuffix(".csv")
-            # A month that is split into several files keeps a page for the whole.
+            # A month whose file is renamed or split keeps its address.
             parts = [other for other in refiled if other.startswith(f"{stem}--") and refiled[other]]
             page = county.site / stem.removeprefix("content/qingxi/")
-            assert page.exists() == (content is not None or len(parts) > 1), path
+            assert page.exists() == (content is not None or bool(parts)), path
         reader.assert_finds_every_amount()
         assert served.files_naming(county.site, removed) == []
     assert_proved(county)
