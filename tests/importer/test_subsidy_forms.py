@@ -204,6 +204,7 @@ def test_an_end_mark_is_not_a_recipient():
         "Zhang Jia,100;Li Yi,100;Wu Bing,200;Ma Ding,100;Lu Wu,200;He Ji,300;Xu Geng,150",
         "扎西卓玛,100;阿依古丽·买买提,100",
         "田某甲,100;李某乙,120;丰收家庭农场,5000",
+        "田某甲,100;李某乙,100;扎西卓玛,500",
     ],
 )
 def test_an_unknown_name_does_not_make_a_total(rows: str):
@@ -214,6 +215,8 @@ def test_an_unknown_name_does_not_make_a_total(rows: str):
     ("sheet", "cell"),
     [
         ("姓名,金额;田某甲,100;李某乙,120;全部,220", "B5"),
+        ("姓名,金额;田某甲,100;李某乙,120;归齐,1220", "B5"),
+        ("姓名,金额;通算,430;田某甲,110;李某乙,220", "B3"),
         ("name,amount;Zhang Jia,100;Li Yi,120;Altogether,220", "B5"),
         ("name,amount;Zhang Jia,100;Li Yi,100;Amount Paid,200", "B5"),
         ("name,amount;Whole Village,220;Zhang Jia,100;Li Yi,120", "B3"),

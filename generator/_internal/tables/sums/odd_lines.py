@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from decimal import Decimal
+from itertools import zip_longest
 
 from generator._internal.formats.cells.row_words import (
     Role,
@@ -108,7 +109,21 @@ def _is_odd_edge(search: LineSearch, line: FigureLine, column: _Column, is_balan
         is_close = 30 * abs(column.largest - others) <= others or search.has_one_column
         is_close = is_close or (search.facts.has_waived_cells and not line.label)
         return is_balance or (is_large and is_close and column.largest <= _MAX_SHARE * others)
+    if is_balance or not is_large:
+        return is_balance
+    if 6 * abs(column.largest - others) <= others:
+        return True
     # In a short list, one person is often paid as much as all the others, so size alone is weak evidence.
-    is_alike = not (search.facts.sides or line.lacks_mark or any(other.likeness for other in search.edges))
-    is_alike = is_alike or search.facts.is_of_payments
-    return is_balance or (is_large and (not is_alike or 6 * abs(column.largest - others) <= others))
+    stands_out = bool(search.facts.sides or line.lacks_mark or any(other.likeness for other in search.edges))
+    return stands_out and (not search.facts.is_of_payments or _has_one_wrong_digit(column.largest, others))
+
+
+def _has_one_wrong_digit(amount: Decimal, total: Decimal) -> bool:
+    """Return whether ``amount`` is ``total`` with one digit mistyped, such as 2188 for 1188.
+
+    Another digit that is not zero must agree, because round amounts such as 500 and 200 always look alike.
+    """
+    digits = (reversed(f"{abs(figure) * 100:.0f}") for figure in (amount, total))
+    pairs = list(zip_longest(*digits, fillvalue="0"))
+    agreeing = [first for first, second in pairs if first == second]
+    return len(agreeing) == len(pairs) - 1 and any(digit != "0" for digit in agreeing)
