@@ -6,6 +6,7 @@ back or missing. In an *empty* month no money moved, so its sums are zero and it
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Container, Iterable, Sequence
 from datetime import date, timedelta
 
@@ -120,15 +121,26 @@ class Coverage:
 
     def _empty_periods(self, declared: Collection[tuple[Period, str]]) -> list[Period]:
         """Return the periods in which every book had nothing to report. No two of them overlap."""
+        if not declared:
+            return []
+        # The periods that have a file or are empty, by year. No period crosses the end of a year.
+        covered: defaultdict[int, set[Period]] = defaultdict(set)
+        for file in (*self.published, *self.held):
+            covered[file.period.end.year].add(file.period)
         empty: list[Period] = []
-        filed = {file.period for file in (*self.published, *self.held)} if declared else ()
         for period in sorted({period for period, _slug in declared}, key=lambda one: one.start - one.end):
-            if any(map(period.overlaps, (*filed, *empty))):
-                continue
-            books = self.listing_files(period.start.year, period.start.month)
-            if (period, "") in declared or all((period, file.slug) in declared for file in books):
+            same_year = covered[period.end.year]
+            if not any(map(period.overlaps, same_year)) and self._is_declared_for_all(period, declared):
+                same_year.add(period)
                 empty.append(period)
         return sorted(empty)
+
+    def _is_declared_for_all(self, period: Period, declared: Collection[tuple[Period, str]]) -> bool:
+        """Return whether every book of a period is declared to have nothing to report."""
+        if (period, "") in declared:
+            return True
+        books = self.listing_files(period.start.year, period.start.month)
+        return all((period, file.slug) in declared for file in books)
 
 
 def month_of(entry: LedgerEntry) -> int:
