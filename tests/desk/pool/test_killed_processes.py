@@ -53,6 +53,8 @@ class RunningDesk:
         command += ["--root", str(self.root), "--home", str(self.home)]
         with self.log.open("wb") as log:
             variables = os.environ | {"TMPDIR": str(self.temporary)}
+            # A shell that runs the tests in the background ignores Ctrl+C, and the desk would inherit that.
+            command = ["env", "--default-signal=INT", *command]
             self.process = subprocess.Popen(command, stdout=log, stderr=log, env=variables)
         wait_until(self._addresses, self.log)
         self.browser = Visitor(self._addresses()[0])
