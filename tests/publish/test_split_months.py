@@ -56,6 +56,22 @@ def test_a_month_keeps_its_address_when_its_only_file_gets_a_slug(county: ShownC
     assert "9,250" in county.served("finance/2026-03--main/index.html")
 
 
+def test_former_figures_stay_when_a_withheld_month_returns_under_another_name(county: ShownCounty):
+    month = f"{FINANCE}/2026-03.csv"
+    county.write(month, HEAD + EARLY + LATE.replace("400", "437"))
+    county.publish()
+    county.edit(month, "437", "400")
+    county.publish()
+    county.write(month, HEAD + EARLY + LATE.replace("付电费,,400", "付路灯电费,,4O0"))
+    county.publish()
+
+    (county.root / month).unlink()
+    county.write(f"{FINANCE}/2026-03--2.csv", HEAD + EARLY + LATE.replace("付电费", "付路灯电费"))
+    county.publish()
+
+    assert "437元 → 400元" in county.served("corrections/index.html")
+
+
 def test_a_part_keeps_its_address_when_it_is_joined_to_the_month(county: ShownCounty):
     county.write(f"{FINANCE}/2026-03.csv", HEAD + EARLY)
     county.write(f"{FINANCE}/2026-03--2.csv", HEAD + LATE)

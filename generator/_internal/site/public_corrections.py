@@ -28,6 +28,8 @@ def public_correction(village_data: VillageData, correction: Correction) -> Corr
     own = village_data.corrections.of(correction.path)
     removals = [one for one in own if one.kind == CorrectionKind.REMOVED]
     removals += (one for one in village_data.corrections.rearranged if one.path == correction.path)
+    # A removal that was undone is not the reason why the record is off the site now.
+    removals.sort(key=lambda one: one.is_undone)
     latest = removals[0].withdrawal if removals else None
     return replace(
         correction, gone=gone, changes=_former_rows(village_data, correction.changes, item, latest)
