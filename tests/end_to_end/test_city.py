@@ -138,7 +138,7 @@ def test_the_home_finds_townships_at_once_and_leads_on_to_villages(phone: Page, 
     assert phone.get_by_role("heading", level=1).inner_text().startswith("凤高村")
 
 
-@pytest.mark.parametrize("way", [["单家镇"], ["搜索", re.compile("^F ")]])
+@pytest.mark.parametrize("way", [["单家镇"], ["问一句", re.compile("^F ")]])
 def test_without_scripts_a_village_is_reached_tap_by_tap(
     browser: Browser, address: str, way: list[str | re.Pattern[str]]
 ):
@@ -146,7 +146,7 @@ def test_without_scripts_a_village_is_reached_tap_by_tap(
         page = context.new_page()
         page.goto(address)
         for step in [*way, "凤高村"]:
-            page.locator("article").get_by_role("link", name=step).first.click()
+            page.get_by_role("link", name=step).first.click()
 
         assert page.get_by_role("heading", level=1).inner_text().startswith("凤高村")
 

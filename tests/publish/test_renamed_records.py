@@ -283,10 +283,11 @@ def test_a_further_book_has_its_own_history_and_leaves_the_first_alone(county: S
     book = "日期,摘要,收入,支出,余额\n2026-08-01,期初,,,3000\n2026-08-03,付维修款,,80,\n"
     county.write(path, book)
     county.publish()
-    assert county.told() == []
+    # A book that is added to a published month counts with its closing balance.
+    assert [money for _title, _kind, money in county.told()] == ["2920.00"]
 
     county.write(path, book.replace(",80,", ",90,"))
     county.publish()
 
-    assert [money for _title, _kind, money in county.told()] == ["10.00"]
+    assert sorted(money for _title, _kind, money in county.told()) == ["10.00", "2920.00"]
     assert_proved(county)

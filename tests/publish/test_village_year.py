@@ -84,6 +84,7 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
         assert_proved(county)
 
     # The model knows only months. After refiling, the site is compared with what it published before.
+    shown = {month.file for month, page in model.pages.items() if page.rows}
     for refilings in plan_refilings(seed, files):
         for refiling in refilings:
             print(refiling.name, *refiling.files)
@@ -94,10 +95,13 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
         refiled = {path: content for refiling in refilings for path, content in refiling.files.items()}
         for path, content in refiled.items():
             stem = path.removesuffix(".csv")
-            # A month whose file is renamed or split keeps its address.
             parts = [other for other in refiled if other.startswith(f"{stem}--") and refiled[other]]
             page = county.site / stem.removeprefix("content/qingxi/")
-            assert page.exists() == (content is not None or bool(parts)), path
+            if not parts:
+                assert page.exists() == (content is not None), path
+            elif path in shown:
+                # A published month whose file is renamed or split keeps its address.
+                assert page.exists(), path
         reader.assert_finds_every_amount()
         assert served.files_naming(county.site, removed) == []
     assert_proved(county)

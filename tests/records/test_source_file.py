@@ -72,7 +72,9 @@ def test_each_record_of_a_village_is_opened_once(root: Path, verb: str, listings
     if verb == "build":
         # The first salt in the folders of lists is also the key of the cached flags.
         salts = [path for path in paths if path.suffix == ".salt"]
-        for path in {min(salts), *(salt.parent for salt in salts)}:
+        # A list's commitment is also read for the publication log, where it stands for the list.
+        commitments = [path for path in paths if path.name.endswith(".sealed.yaml")]
+        for path in {min(salts), *(salt.parent for salt in salts), *commitments}:
             expected[path] += 1
     assert {path: opens[str(path)] for path in paths} == expected
 

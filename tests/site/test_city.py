@@ -111,8 +111,10 @@ def test_no_page_and_no_file_of_the_search_is_more_than_a_phone_should_load(city
 @pytest.mark.soak
 def test_every_village_is_four_taps_away_without_scripts(city: City):
     known = {page.url for page in city.portal.pages}
-    reached, edge = {""}, {""}
-    for _tap in range(4):
+    # The first tap is on the home page, or in the menu that every page has.
+    edge = targets(city.portal, "") | {entry.url for entry in city.portal.nav}
+    reached = {"", *edge}
+    for _tap in range(3):
         edge = {target for url in edge if url in known for target in targets(city.portal, url)} - reached
         reached |= edge
 

@@ -54,7 +54,11 @@ def elements(page: Page, kind: str) -> list[str]:
         "s": page.content.split('<ol class="stages">')[1:],
     }[kind]
     if kind == "r":
-        return [text for table in piece for text in in_file_order(Parsed(table.split("</tbody>")[0]))]
+        bodies = [table.split("</tbody>")[0] for table in piece]
+        if "row-lists" in page.content:
+            # One table of the file is divided into several lists.
+            bodies = ["".join(bodies)]
+        return [text for body in bodies for text in in_file_order(Parsed(body))]
     if kind == "a":
         return [Parsed(text.split("</section>")[0]).text for text in piece]
     return [text for steps in piece for text in Parsed(steps.split("</ol>")[0]).texts("li")]

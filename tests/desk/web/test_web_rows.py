@@ -87,7 +87,8 @@ def test_villagers_are_told_of_an_update_and_not_of_a_correction(clerk, county):
     home, table = (previewed(clerk, later, address).text for address in ("", "petitions/2026/"))
 
     assert "2026年11月22日更新" in home
-    assert "更正" not in home.replace("更正记录", "")
+    # Every page links to the corrections and to their feed.
+    assert "更正" not in home.replace("更正记录", "").replace("订阅更正", "")
     assert "更新（2026年11月22日） 新增 1 条" in table
     assert (county / VILLAGE / "publications.csv").read_text("utf-8").splitlines() == lines
 

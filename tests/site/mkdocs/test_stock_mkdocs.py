@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -33,8 +34,11 @@ def exported(root: Path, settings: Settings, village: Site, tmp_path: Path) -> P
 
 @pytest.mark.soak
 def test_an_exported_site_reads_the_same_under_stock_mkdocs(
-    exported: Path, shell: PageRenderer, village: Site
+    exported: Path, root: Path, settings: Settings, village: Site
 ):
+    shell = PageRenderer(root, settings)
+    # An exported village has none of the county's pages, so its footer does not link to them.
+    shell.config.extra["has_portal"] = False
     for page in village.pages:
         theirs = (exported / page.path).read_text("utf-8")
         ours = shell.render(village, page)
@@ -63,5 +67,5 @@ def test_the_hook_for_one_village_gives_the_pages_of_the_page_frame(
 
 
 def links_of(html: str, page: Page) -> list[str]:
-    """Return where the page's links lead; its style sheets differ, for only the shell trims Material's."""
-    return links_in(html, page.url, "body")
+    """Return where the links of the body lead, without the hash that only cunwu puts in an asset's name."""
+    return [re.sub(r"\.[0-9a-f]{8}\.", ".", link) for link in links_in(html, page.url, "body")]
