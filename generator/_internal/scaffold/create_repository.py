@@ -88,8 +88,8 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     engine = replace(engine, uses_built_in=answers is not None)
     files = engine_files(engine)
     files[LOCK] = engine.lock(files).content()
-    catalogue = shipped_catalogue()
-    files |= editor_files(item for item in catalogue.latest() if answers is None or item.name in FIRST_ITEMS)
+    catalogue = shipped_catalogue(() if answers is None else FIRST_ITEMS)
+    files |= editor_files(catalogue.latest())
     values = {"engine": engine.version, "private": private}
     if answers is None:
         files |= sample_files()

@@ -16,8 +16,8 @@ from generator._internal.scaffold.engine_lock import requirement_for, requiremen
 from generator._internal.system.program_files import program_files
 
 _FOLDER = "ci"
-# The default level takes 40% longer and saves only 2%.
-_ZIP_LEVEL = 4
+# The default level takes over twice as long and saves only 7%.
+_ZIP_LEVEL = 2
 _WHEEL = b"Wheel-Version: 1.0\nGenerator: cunwu\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
 
 

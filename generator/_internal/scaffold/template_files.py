@@ -75,11 +75,12 @@ def shipped_folder() -> Path:
     )
 
 
-def shipped_catalogue() -> Catalogue:
-    """Return the items with which a new county begins."""
+def shipped_catalogue(only: tuple[str, ...] = ()) -> Catalogue:
+    """Return the built-in items: all of them, or those that ``only`` names."""
     settings = section_of("county.yaml", template_text("county.yaml").replace("@", ""))
     categories = settings.section("categories")
-    return load_catalogue(shipped_folder(), {key: categories.text(key) for key in categories.names()})
+    titles = {key: categories.text(key) for key in categories.names()}
+    return load_catalogue(shipped_folder(), titles, only=only)
 
 
 def built_in_rules(names: tuple[str, ...] = RULE_FOLDERS) -> dict[str, bytes]:

@@ -137,8 +137,13 @@ class Catalogue:
         return [item for item in self.latest() if item.is_private]
 
 
-def load_catalogue(root: Path, categories: Mapping[str, str], words: CountyWords = NO_WORDS) -> Catalogue:
-    """Return the county's items with ``words`` added; raises SetupError naming file and key."""
+def load_catalogue(
+    root: Path, categories: Mapping[str, str], words: CountyWords = NO_WORDS, only: Collection[str] = ()
+) -> Catalogue:
+    """Return the county's items with ``words`` added; raises SetupError naming file and key.
+
+    If ``only`` names any items, the others are not read.
+    """
     by_name: dict[str, list[DisclosureItem]] = {}
     files = RuleFiles(root)
     names = schema_names(files)
@@ -148,6 +153,8 @@ def load_catalogue(root: Path, categories: Mapping[str, str], words: CountyWords
             "restore {lock} from the version history"
         )
         raise SetupError(problem.format(lock=LOCK), file="schemas/publications.yaml")
+    if only:
+        names = [name for name in names if item_name(name) in only or item_name(name) == REGISTER]
     with collecting_errors() as errors:
         for name in names:
             with noting(errors):
