@@ -24,9 +24,9 @@ _TEXTS = frozenset(
 _SMALLEST = 1024
 # The highest gzip level takes 50% longer and saves only 1% more.
 _GZIP_LEVEL = 7
-# The highest Brotli level takes 30 times as long and saves 10%. That pays only for assets, which browsers
-# cache permanently.
-_BROTLI_ASSET_LEVEL = 11
+# A high Brotli level is slow, and pays only for assets, which browsers cache permanently. Level 11 would take
+# twice as long again, and save only 4% more.
+_BROTLI_ASSET_LEVEL = 10
 _BROTLI_LEVEL = 5
 ASSETS = "assets/"
 # Brotli window sizes, in bits. A window larger than the text takes 25% longer and saves nothing.
