@@ -1,7 +1,7 @@
 """The hooks that earlier releases installed still pass clean work, and still refuse personal data.
 
 ``tests/released/hooks/`` holds what each release's ``privacy install-hook`` wrote, with and without
-``--server``. Only the path of Python is replaced, by @python@.
+``--server``. Only the path of Python is replaced, by @python@. 29364e62a wrote the same hooks as 359aa3a77.
 """
 
 from __future__ import annotations

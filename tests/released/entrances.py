@@ -1,7 +1,7 @@
 """The package's verbs, options and desk routes.
 
-``entrances-3.txt`` to ``entrances-7.txt`` are those of 88cd3edd, ca2d3983, 0f269dcc, 1522c920f and
-359aa3a77.
+``entrances-3.txt`` to ``entrances-8.txt`` are those of 88cd3edd, ca2d3983, 0f269dcc, 1522c920f,
+359aa3a77 and 29364e62a.
 """
 
 from __future__ import annotations

@@ -129,7 +129,9 @@ def test_the_release_s_pipeline_script_publishes_and_pushes_its_log_with_today_s
     assert git(tmp_path / "host.git", "show", f"main:{LOG}").count("\n") == 3
 
 
-@pytest.mark.parametrize("release", ["88cd3edd", "ca2d3983", "0f269dcc", "1522c920f", "359aa3a77"])
+@pytest.mark.parametrize(
+    "release", ["88cd3edd", "ca2d3983", "0f269dcc", "1522c920f", "359aa3a77", "29364e62a"]
+)
 def test_a_later_release_s_server_publishes_before_and_after_it_is_installed_again(
     tmp_path: Path, release: str
 ):

@@ -35,6 +35,8 @@ LOG_ENTRIES = {
     "1522c920f": 3,
     "359aa3a77": 4,
     "359aa3a77-english": 4,
+    "29364e62a": 3,
+    "29364e62a-english": 5,
 }
 
 
@@ -157,7 +159,15 @@ def test_pages_keep_their_addresses_the_list_its_names_and_the_month_the_bank_s_
 
 @pytest.mark.parametrize(
     ("release", "count"),
-    [("ca2d3983", 16), ("0f269dcc", 17), ("1522c920f", 21), ("359aa3a77", 22), ("359aa3a77-english", 3)],
+    [
+        ("ca2d3983", 16),
+        ("0f269dcc", 17),
+        ("1522c920f", 21),
+        ("359aa3a77", 22),
+        ("359aa3a77-english", 3),
+        ("29364e62a", 10),
+        ("29364e62a-english", 16),
+    ],
 )
 def test_files_as_saved_keep_their_pages_and_their_bytes(
     county: Path, release: str, count: int, tmp_path: Path
@@ -198,7 +208,9 @@ def desk(release: str, tmp_path: Path) -> Desk:
     return Desk(unpack_county(release, tmp_path).root, tmp_path / "desk")
 
 
-@pytest.mark.parametrize("release", ["88cd3edd", "ca2d3983", "0f269dcc", "1522c920f", "359aa3a77"])
+@pytest.mark.parametrize(
+    "release", ["88cd3edd", "ca2d3983", "0f269dcc", "1522c920f", "359aa3a77", "29364e62a"]
+)
 def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     clerk, auditor = desk.browser(), desk.browser()
 
@@ -208,7 +220,7 @@ def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     assert (clerk.get("/bank").status, auditor.get("/bank").status) == (403, 200)
 
 
-@pytest.mark.parametrize("release", ["ca2d3983", "0f269dcc", "1522c920f", "359aa3a77"])
+@pytest.mark.parametrize("release", ["ca2d3983", "0f269dcc", "1522c920f", "359aa3a77", "29364e62a"])
 def test_a_posting_that_waited_is_signed_with_the_stored_key(desk: Desk):
     supervisor = desk.browser()
     supervisor.sign_in("supervisor")
@@ -242,7 +254,7 @@ def test_settings_changed_at_the_desk_are_in_its_forms_after_the_upgrade(desk: D
 
 @pytest.mark.parametrize(
     ("release", "number"),
-    [("88cd3edd", 3), ("ca2d3983", 4), ("0f269dcc", 5), ("1522c920f", 6), ("359aa3a77", 7)],
+    [("88cd3edd", 3), ("ca2d3983", 4), ("0f269dcc", 5), ("1522c920f", 6), ("359aa3a77", 7), ("29364e62a", 8)],
 )
 def test_every_released_verb_option_and_route_is_still_there(desk: Desk, number: int):
     released = set((RELEASED / f"entrances-{number}.txt").read_text("utf-8").splitlines())

@@ -1,6 +1,6 @@
 """A released desk opens with all the work that waited in it.
 
-``counties/make-4-waiting.sh`` and ``counties/make-5.sh`` to ``counties/make-7.sh`` show what that work is.
+``counties/make-4-waiting.sh`` and ``counties/make-5.sh`` to ``counties/make-8.sh`` show what that work is.
 """
 
 from __future__ import annotations
@@ -26,6 +26,7 @@ WAITING = {
     "0f269dcc": RELEASED / "counties/0f269dcc-waiting",
     "1522c920f": RELEASED / "counties/1522c920f-waiting",
     "359aa3a77": RELEASED / "counties/359aa3a77-waiting",
+    "29364e62a": RELEASED / "counties/29364e62a-waiting",
 }
 
 
@@ -71,7 +72,7 @@ def test_draft_table_posting_and_revert_are_finished_after_the_upgrade(work: Pat
     assert not (village / "debts/2026Q2.csv").exists() and "拿错了表" in clerk.get("/done").text
 
 
-@pytest.mark.parametrize("release", ["0f269dcc", "1522c920f", "359aa3a77"])
+@pytest.mark.parametrize("release", ["0f269dcc", "1522c920f", "359aa3a77", "29364e62a"])
 def test_the_townships_packet_shows_the_work_that_waited(work: Path):
     accountant = Desk(work / "county", work / "desk").person("township", "dong")
     (draft,) = (work / "desk/works").iterdir()

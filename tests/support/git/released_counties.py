@@ -19,6 +19,8 @@ COUNTIES = {
     "1522c920f": RELEASED / "counties/1522c920f",
     "359aa3a77": RELEASED / "counties/359aa3a77",
     "359aa3a77-english": RELEASED / "counties/359aa3a77-english",
+    "29364e62a": RELEASED / "counties/29364e62a",
+    "29364e62a-english": RELEASED / "counties/29364e62a-english",
 }
 
 

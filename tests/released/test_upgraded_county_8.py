@@ -1,0 +1,212 @@
+"""The counties of 29364e62a keep what they published and customised; see ``counties/make-8*.sh``."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from pathlib import Path
+
+import pytest
+
+from tests.support.cli import cunwu
+from tests.support.git.released_counties import COUNTIES, unpack_county
+from tests.support.git.upgraded_counties import (
+    built_aspects,
+    corrections,
+    log_entries,
+    publish,
+    released_aspects,
+    text,
+    upgraded_county,
+)
+from tests.support.new_counties import QINGXI, init_county
+
+CHINESE = "29364e62a"
+ENGLISH = "29364e62a-english"
+DEMO_COUNTY = ("--english", "--code", "999900", "--name", "Demo County", "--township", "East=999901000000")
+PIPELINES = (
+    ".github/workflows/cunwu.yml",
+    ".github/workflows/cunwu-nightly.yml",
+    ".gitlab-ci.yml",
+    ".gitea/workflows/cunwu.yml",
+)
+ENGLISH_LEDGERS = {
+    "ash": ["2026-09", "2026-10"],
+    "elm": ["2026-08", "2026-09", "2026-10", "2026-10--2"],
+    "oak": ["2026-08", "2026-09", "2026-10"],
+    "willow": ["2026-08", "2026-09", "2026-10"],
+}
+# The release logged the site's new title for each village, the new threshold for the one ledger that has a
+# payment above it, and the edited template for every ledger.
+CHANGED_TITLE = [("site_config", "规则改了")] * 4
+CHANGED_THRESHOLD = [("content/east/elm/finance/2026-08.csv", "规则改了")]
+CHANGED_TEMPLATE = [
+    (f"content/east/{village}/finance/{stem}.csv", "外观改了")
+    for village, stems in ENGLISH_LEDGERS.items()
+    for stem in stems
+]
+CORRECTIONS = {
+    CHINESE: [("content/dong/bei/finance/2026-08.csv", "改动")],
+    ENGLISH: sorted(CHANGED_TITLE + CHANGED_THRESHOLD + CHANGED_TEMPLATE),
+}
+
+
+@pytest.fixture
+def county(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return upgraded_county(CHINESE, tmp_path_factory)
+
+
+@pytest.fixture
+def english_county(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return upgraded_county(ENGLISH, tmp_path_factory)
+
+
+def missing(words: list[str], shown: str) -> list[str]:
+    return [word for word in words if word not in shown]
+
+
+@pytest.mark.parametrize(("release", "count"), [(CHINESE, 10), (ENGLISH, 16)])
+def test_every_record_has_the_totals_and_digests_that_the_release_logged(
+    tmp_path_factory: pytest.TempPathFactory, release: str, count: int
+):
+    county = upgraded_county(release, tmp_path_factory)
+
+    logged = released_aspects(county)
+
+    assert len(logged) == count
+    assert built_aspects(county) == logged
+    assert log_entries(county)[-1]["changes"] == {}
+
+
+@pytest.mark.parametrize("release", CORRECTIONS)
+def test_the_logged_corrections_stay_and_the_upgrade_adds_none(
+    tmp_path_factory: pytest.TempPathFactory, release: str
+):
+    county = upgraded_county(release, tmp_path_factory)
+
+    assert corrections(county) == CORRECTIONS[release]
+
+
+@pytest.mark.parametrize("release", CORRECTIONS)
+def test_nothing_changes_when_the_server_publishes_before_the_upgrade(tmp_path: Path, release: str):
+    repo = unpack_county(release, tmp_path)
+
+    publish(repo)
+
+    assert built_aspects(repo.root) == released_aspects(repo.root)
+    assert corrections(repo.root) == CORRECTIONS[release]
+
+
+@pytest.mark.parametrize(
+    ("village", "address", "words"),
+    [
+        pytest.param(
+            "willow", "finance/2026-08", ["Café rent", "Children’s playground", "¥60,000"], id="GBK"
+        ),
+        pytest.param("willow", "finance/2026-09", ["Day labour", "¥300", "¥59,500"], id="unshown names"),
+        pytest.param("willow", "finance/2026-10", ["¥2,000", "¥450", "¥57,950"], id="home address"),
+        pytest.param("willow", "subsidy/2026Q3--hiv-support", ["¥850"], id="hand-placed list"),
+        pytest.param("willow", "village_rules/2026-08-20", ["Do not burn straw"], id="rules"),
+        pytest.param("willow", "village_rules/2026-10-18", ["sort glass separately"], id="amendment"),
+        pytest.param("oak", "finance/2026-08", ["Culvert pipes", "¥36,600"], id="imported ledger"),
+        pytest.param("oak", "subsidy/2026Q3--farmland", ["Tilda Fenwright", "¥650"], id="imported list"),
+        pytest.param("oak", "finance/2026-09", ["Street lamps", "¥1,200"], id="budget"),
+        pytest.param("oak", "finance/2026-10", ["Chess sets", "¥90"], id="club"),
+        pytest.param("elm", "finance/2026-09", ["Roof repair (VOID)", "¥52,000"], id="void payment"),
+        pytest.param("elm", "finance/2026-10", ["Canal repair", "¥108,950"], id="first unnamed book"),
+        pytest.param("elm", "finance/2026-10--2", ["Stall fees"], id="second unnamed book"),
+        pytest.param("ash", "finance/2026-10", ["Stamps", "¥61,900"], id="numbered accounts"),
+    ],
+)
+def test_an_english_record_stays_at_its_address(
+    english_county: Path, village: str, address: str, words: list[str]
+):
+    assert missing(words, text(english_county, f"en/{village}", address)) == []
+
+
+@pytest.mark.parametrize(
+    ("village", "address", "words"),
+    [
+        pytest.param("bei", "finance/2026-08", ["借款", "29,210"], id="name cut from a cell"),
+        pytest.param("bei", "finance/2026-09", ["大病慰问", "28,710"], id="name in a comment"),
+        pytest.param("bei", "finance/2026-10", ["100.00", "28,610"], id="date of birth"),
+        pytest.param("bei", "subsidy/2026Q3--farmland", ["田某甲", "893.75 元"], id="imported list"),
+        pytest.param("bei", "subsidy/2026Q3--longzhou", ["390 元"], id="hand-placed list"),
+        pytest.param("xi", "village_rules/2026-08-08", ["不在田里烧秸秆"], id="rules"),
+        pytest.param("xi", "village_rules/2026-09-25", ["婚宴不超过20桌"], id="amendment"),
+    ],
+)
+def test_a_chinese_record_stays_at_its_address(county: Path, village: str, address: str, words: list[str]):
+    assert missing(words, text(county, village, address)) == []
+
+
+def test_a_correction_keeps_its_figures_and_its_reason(county: Path):
+    assert missing(["230", "320", "260", "170", "两笔金额抄错了"], text(county, "bei", "corrections")) == []
+
+
+@pytest.mark.parametrize(
+    ("release", "private"),
+    [(ENGLISH, "Nora Quill"), (ENGLISH, "Bank 5678"), (CHINESE, "何秀英"), (CHINESE, "吴春梅")],
+    ids=["unshown column", "account number", "cut from a cell", "comment"],
+)
+def test_what_the_release_did_not_show_is_in_no_file_of_the_site(
+    tmp_path_factory: pytest.TempPathFactory, release: str, private: str
+):
+    county = upgraded_county(release, tmp_path_factory)
+
+    files = [path for path in (county / "site").rglob("*") if path.is_file()]
+
+    assert files
+    assert [path for path in files if private.encode() in path.read_bytes()] == []
+
+
+def test_stored_files_that_are_no_longer_accepted_block_no_change_to_another_file(tmp_path: Path):
+    repo = unpack_county(ENGLISH, tmp_path)
+    assert repo.git("ls-files", "prices.csv") == "prices.csv"
+    assert cunwu("privacy", "install-hook", cwd=repo.root).returncode == 0
+    repo.write(
+        "content/east/willow/finance/2026-11.csv",
+        "date,description,income,expense,balance\n"
+        "2026-11-01,Opening balance,,,57950\n"
+        "2026-11-02,Hall hire,50,,58000\n",
+    )
+    repo.git("add", "--all")
+
+    done = repo.attempt("commit", "--message", "Add November")
+
+    assert done.returncode == 0, done.stderr
+
+
+def test_answered_flags_keep_their_identifiers_states_and_answers(county: Path):
+    released = json.loads((COUNTIES[CHINESE] / "flags.json").read_bytes())
+
+    flags = json.loads(cunwu("flags", "--format", "json", cwd=county).stdout)
+
+    assert {flag["id"]: flag["state"] for flag in flags} == {flag["id"]: flag["state"] for flag in released}
+    assert ["村民代表会议通过，记录在村里" in str(flag) for flag in flags] == [True, True]
+
+
+def test_an_edited_template_is_still_used(english_county: Path):
+    assert "Ask the clerk to see the vouchers." in text(english_county, "en/oak", "finance/2026-08")
+
+
+def test_a_build_with_the_release_s_cache_reports_the_cached_error_again(tmp_path: Path):
+    root = unpack_county(ENGLISH, tmp_path).root
+    shutil.copytree(COUNTIES[ENGLISH] / "failed-build", root, dirs_exist_ok=True)
+
+    done = cunwu("build", "--workers", "1", cwd=root)
+
+    assert done.returncode == 1
+    assert "8OOO" in done.stderr
+
+
+@pytest.mark.parametrize(("release", "options"), [(CHINESE, QINGXI), (ENGLISH, DEMO_COUNTY)])
+def test_unedited_pipelines_become_those_of_a_new_county(
+    tmp_path_factory: pytest.TempPathFactory, tmp_path: Path, release: str, options: tuple[str, ...]
+):
+    upgraded = upgraded_county(release, tmp_path_factory)
+
+    new = init_county(tmp_path / "county", *options)
+
+    for pipeline in PIPELINES:
+        assert (upgraded / pipeline).read_text("utf-8") == (new / pipeline).read_text("utf-8")
