@@ -18,7 +18,7 @@ def _ours() -> Callable[[Path, Path], int]:
     from generator._internal.changes.rows.manual_changes import find_manual_changes
     from generator._internal.changes.rows.table_diff import TableDiff, compare_tables
     from generator._internal.changes.rows.text_table import TextTable, parse_text_table
-    from generator._internal.formats.cells.text_file import detect_and_decode
+    from generator._internal.formats.decode_text import decode_or_none
     from generator._internal.model.item import Field, TableSchema
 
     fields = tuple(
@@ -33,9 +33,9 @@ def _ours() -> Callable[[Path, Path], int]:
     schema = TableSchema(fields, ("编号",))
 
     def compare(before: Path, after: Path) -> int:
-        old = parse_text_table(detect_and_decode(before.read_bytes())[1])
+        old = parse_text_table(decode_or_none(before.read_bytes()))
         assert isinstance(old, TextTable)
-        new = parse_text_table(detect_and_decode(after.read_bytes())[1], old)
+        new = parse_text_table(decode_or_none(after.read_bytes()), old)
         assert isinstance(new, TextTable)
         difference = compare_tables(old, new, schema)
         assert isinstance(difference, TableDiff)

@@ -10,7 +10,7 @@ from generator._internal.importer.read.cell_edits import parse_cell_name, with_e
 
 
 def book(text: str) -> Workbook:
-    _encoding, grid = read_text_grid(text.encode(), "账")
+    grid = read_text_grid(text, "账")
     return Workbook("账.csv", "utf-8", (grid,))
 
 

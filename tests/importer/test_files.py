@@ -32,7 +32,7 @@ def test_two_encodings_are_reported_at_the_line_where_the_second_begins():
     _workbook, (finding,) = open_workbook(mixed(), "表.csv")
 
     assert finding.finding.place.line == 4
-    assert "UTF-8" in finding.finding.message
+    assert "CSV UTF-8" in finding.finding.hint
     assert "GB18030" in finding.finding.message
 
 

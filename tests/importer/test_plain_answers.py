@@ -6,7 +6,7 @@ import pytest
 
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import BLANK, Grid, formatted_cell, text_cell
-from generator._internal.formats.cells.text_file import TextProblem, read_text_grid
+from generator._internal.formats.cells.text_file import TextProblem, new_text
 from generator._internal.importer.account.hidden_cells import hidden_parts
 from generator._internal.importer.recognise.value_aliases import spellings_for
 from generator._internal.importer.staging.table_csv import csv_content
@@ -107,8 +107,8 @@ def test_two_encodings_in_one_file_are_reported_at_the_line_where_the_second_beg
     content = "摘要,金额\n".encode() + b"a,1\n" + "水费,2\n".encode("gb18030")
 
     with pytest.raises(TextProblem) as caught:
-        read_text_grid(content, "")
-    assert (caught.value.code, caught.value.line) == ("sheet-encoding-mixed", 3)
+        new_text(content)
+    assert (caught.value.code, caught.value.line) == ("sheet-encoding", 3)
 
 
 def test_a_format_s_own_words_are_part_of_a_text():

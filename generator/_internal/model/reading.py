@@ -27,6 +27,8 @@ class Reading:
     warnings: tuple[Finding, ...] = ()
     # Whether to remind the author that no part of the table will be masked or expire.
     stays_public: bool = False
+    # A sentence on the file's encoding, if the author must check it.
+    encoding_note: str = ""
 
     @property
     def sentence(self) -> str:

@@ -10,7 +10,7 @@ import unicodedata
 from collections import Counter
 from collections.abc import Iterator
 
-from generator._internal.formats.decode_text import decode_damaged, decode_or_none
+from generator._internal.formats.decode_text import decode_or_none, searchable_texts
 from generator._internal.model.resource import Resource
 
 # A text with fewer letters and fewer digits than this, such as the voucher number 记-012, cannot identify a
@@ -44,7 +44,7 @@ def drops_a_text(earlier: Resource, content: bytes) -> bool:
 
 
 def _decoded(content: bytes) -> str:
-    return decode_or_none(content) or decode_damaged(content) or ""
+    return decode_or_none(content) or "\n".join(searchable_texts(content))
 
 
 def _lines(text: str) -> list[str]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
+from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.yaml_table import as_csv
 from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
@@ -31,10 +31,7 @@ def is_guest(content: bytes, host: DisclosureItem, guest: DisclosureItem) -> boo
     # Imported late, so that a file with the host item's usual header does not pay for loading it.
     from generator._internal.formats.csv_layout import SEPARATORS, early_rows
 
-    try:
-        head = as_csv(detect_and_decode(content)[1])[:_HEAD_CHARACTERS]
-    except TextProblem:
-        return False
+    head = as_csv(decode_or_none(content) or "")[:_HEAD_CHARACTERS]
     tables = ([cells for _index, cells in early_rows(head, one)] for one in SEPARATORS if one in head)
     return any(has_guest_shape(rows, host, guest) for rows in tables)
 

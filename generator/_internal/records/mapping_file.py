@@ -24,7 +24,6 @@ from generator._internal.formats.cells.header_names import (
     Vocabulary,
     heading_set,
 )
-from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.messages import _
 from generator._internal.model.column_mapping import (
     DECIMAL_COMMA,
@@ -36,6 +35,7 @@ from generator._internal.model.column_mapping import (
 from generator._internal.model.english_names import english_name
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.item import DisclosureItem
+from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.find_files import LEDGER
 from generator._internal.records.party_file import HEADER
 
@@ -93,11 +93,12 @@ def read_mappings(
     content: bytes, file: str, items: Mapping[str, tuple[DisclosureItem, ...]]
 ) -> ItemMappings | Finding:
     """Return the mappings in a village's mappings.yaml, or its first error."""
+    text = decode_csv(content, file)
+    if isinstance(text, Finding):
+        return text
     try:
-        section = section_of(file, detect_and_decode(content)[1])
+        section = section_of(file, text)
         return {name: _read_item(section, name, items.get(name, ())) for name in section.names()}
-    except TextProblem as problem:
-        return Finding.of("file-encoding", Place(file, problem.line))
     except SetupError as error:
         return Finding.of("mapping-invalid", Place(file, error.line), problem=error.problem)
 

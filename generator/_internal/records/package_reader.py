@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import cast
 
 from generator._internal.config.county_config import CountyConfig, mask_digits
+from generator._internal.formats.decode_text import GB18030, decode
 from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.messages import _, translate_message
 from generator._internal.model.column_mapping import ColumnMapping
@@ -47,6 +48,7 @@ from generator._internal.records.source_file import SourceFile
 from generator._internal.records.stated_books import was_published_without_titles, with_stated_books
 from generator._internal.records.stored_files import PARTIES_SUFFIX, format_of, precedence, record_key
 from generator._internal.records.table_reader import TableReader
+from generator._internal.records.tied_files import without_new_tie
 from generator._internal.records.unnamed_books import with_books
 from generator._internal.system.verbose import log_step
 
@@ -106,7 +108,8 @@ class PackageReader:
             findings += copies
         resources, overlaps = without_overlaps(resources, self._shown.online)
         findings += overlaps
-        resources = [self._with_meaning(one) for one in self._as_shown(resources, listing.files)]
+        resources = self._without_new_ties(self._as_shown(resources, listing.files), listing.files)
+        resources = [self._with_meaning(one) for one in resources]
         resources = [self._with_questions(one, resources, mapping_errors) for one in resources]
         publications, wrong, register = self._read_register(listing)
         findings.extend(wrong)
@@ -265,6 +268,14 @@ class PackageReader:
                 resources[index] = replace(one, table=found[0], findings=tuple(found[1]))
         return resources
 
+    def _without_new_ties(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:
+        """Return ``resources``, with an error for each new file whose encoding is ambiguous."""
+        for index, resource in enumerate(resources):
+            if resource.encoding == GB18030:
+                content = _content(next(file for file in files if file.display_path == resource.path))
+                resources[index] = without_new_tie(resource, content, self._shown)
+        return resources
+
     def _read_register(self, listing: VillageFiles) -> tuple[tuple[Publication, ...], list[Finding], bytes]:
         if listing.publications is None:
             return (), [], b""
@@ -386,8 +397,10 @@ class PackageReader:
             from generator._internal.records.village_mappings import own_mappings
 
             found = replace(found, mappings=own_mappings(content, file.mappings))
+        decoded = decode(content)
         resource = replace(
             found,
+            encoding=decoded.encoding if decoded else "",
             sha256=hashlib.sha256(content).hexdigest(),
             table=table,
             parts=parts,

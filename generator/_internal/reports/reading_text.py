@@ -49,6 +49,8 @@ def reading_lines(reading: Reading) -> Iterator[str]:
     yield _("{title}: {text}").format(title=reading.title, text=reading.sentence)
     for detail in (*reading.earnings, *reading.accounts):
         yield "  " + detail
+    if reading.encoding_note:
+        yield "  " + reading.encoding_note
     if reading.stays_public:
         yield "  " + _("The whole table stays public, both on the site and in the git history.")
     if reading.unmapped:

@@ -8,6 +8,7 @@ from generator._internal.model.item import STATUTORY_POSTS
 from generator._internal.model.reading import Reading
 from generator._internal.model.resource import Resource
 from generator._internal.review.quoted_rows import is_quotable
+from generator._internal.site.readings.encoding_note import encoding_note
 from generator._internal.site.readings.money_reading import money_reading
 from generator._internal.site.village_data import VillageData
 from generator._internal.subjects.elections.election import Post
@@ -15,6 +16,11 @@ from generator._internal.subjects.elections.election import Post
 
 def quoted_reading(village: VillageData, resource: Resource) -> Reading:
     """Return a reading without a title. It has no figures if the usual reading may quote free text."""
+    note = encoding_note(resource, quotes_word=False)
+    return replace(_quoted_figures(village, resource), encoding_note=note)
+
+
+def _quoted_figures(village: VillageData, resource: Resource) -> Reading:
     summary = village.summaries.get(resource.path)
     if not (summary and summary.accounts) or resource.item.is_private:
         return Reading(resource.path, "", _fixed_figures(village, resource))

@@ -94,7 +94,8 @@ class RequestReview:
         subject = change.subject
         reading = readings.get(self.readings.identity(change.key))
         if reading and reading.figures:
-            return Entry(self._title(subject), (reading.sentence, *reading.earnings))
+            lines = (reading.sentence, *reading.earnings, reading.encoding_note)
+            return Entry(self._title(subject), tuple(filter(None, lines)))
         if reading is None and not (subject.item and subject.item.is_private):
             return self._unchecked(subject)
         rows = change.first_rows or change.rows

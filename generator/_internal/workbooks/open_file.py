@@ -18,12 +18,12 @@ from generator._internal.formats.cells.grid import (
     cell_name,
     number_cell,
 )
-from generator._internal.formats.cells.text_file import TextProblem, is_plausible, read_text_grid
-from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.cells.text_file import TextProblem, new_text, read_text_grid
+from generator._internal.formats.decode_text import has_common_characters
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.sheets.stale_formulas import without_stale_results
 from generator._internal.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
-from generator._internal.formats.yaml_table import yaml_table
+from generator._internal.formats.yaml_table import as_csv
 from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.model.finding import Finding, FindingError, Place
 from generator._internal.model.size_limits import LIMITS
@@ -219,12 +219,11 @@ def holds_anything(grid: Grid) -> bool:
 def _open_text(content: bytes, file: str) -> Workbook:
     if _FLAT_DOCUMENT in content[:_SNIFFED_BYTES]:
         return _open_ods((content,), file)
-    if table := yaml_table(decode_or_none(content) or ""):
-        content = table.csv_text().encode()
     kind = kind_of_text(content)
     if kind:
         raise FindingError("sheet-other", what=translate_message(kind))
-    encoding, grid = read_text_grid(content, PurePath(file).stem)
+    encoding, text = new_text(content)
+    grid = read_text_grid(as_csv(text), PurePath(file).stem)
     return _require_sheets(Workbook(file, encoding, (with_doubtful_months(grid),)))
 
 
@@ -275,7 +274,7 @@ def _repair_text(text: str) -> str:
             found = content.decode(encoding)
         except UnicodeDecodeError:
             continue
-        if any("\u3400" <= character <= "\u9fff" for character in found) and is_plausible(found):
+        if any("\u3400" <= character <= "\u9fff" for character in found) and has_common_characters(found):
             return found
     return ""
 

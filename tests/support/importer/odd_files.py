@@ -107,10 +107,6 @@ def mixed() -> bytes:
     return text(PLAIN[:3]) + text(PLAIN[3:], encoding="gb18030")
 
 
-def big5() -> bytes:
-    return "日期,摘要,收入,支出\r\n財務收支,繳納費用,鄉鎮辦公處,魚塘承包\r\n".encode("big5")
-
-
 FILES: dict[str, tuple[str, Callable[[], bytes], str]] = {
     "an enciphered workbook": (
         "表.xlsx",
@@ -155,8 +151,7 @@ FILES: dict[str, tuple[str, Callable[[], bytes], str]] = {
     ),
     "a PDF": ("表.xlsx", lambda: b"%PDF-1.7\n", ":sheet-other"),
     "a photograph": ("表.xlsx", lambda: b"\xff\xd8\xff\xe0 JFIF", ":sheet-other"),
-    "two encodings": ("表.csv", mixed, "4:sheet-encoding-mixed"),
-    "Big5": ("表.csv", big5, "1:sheet-encoding"),
+    "two encodings": ("表.csv", mixed, "4:sheet-encoding"),
     "bytes of no encoding": ("表.csv", lambda: b"a,b\r\n\xff\xff,1\r\n", "2:sheet-encoding"),
     "half of a UTF-16 character": ("表.txt", lambda: "青石村".encode("utf-16") + b"\x01", "1:sheet-encoding"),
     "a null byte in a text": ("表.csv", lambda: b"a,b\n1,2\n3,\0" + b"4\n5,6" * 20, "3:file-nul"),

@@ -24,7 +24,6 @@ from generator._internal.changes.rows.text_table import (
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlProblem
 from generator._internal.formats.cells.header_names import Vocabulary
-from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.formats.yaml_table import YamlTable, read_yaml_table, yaml_table
 from generator._internal.messages import N_, WORDING, _, translate_message, translate_term
 from generator._internal.model.column_mapping import ColumnMapping
@@ -37,7 +36,7 @@ from generator._internal.model.size_limits import oversized_finding
 from generator._internal.privacy.extractors.titles import table_titles
 from generator._internal.records.canonical_form import looks_canonical
 from generator._internal.records.commitment_file import read_commitment
-from generator._internal.records.csv_file import saved_table
+from generator._internal.records.csv_file import decode_csv, saved_table
 from generator._internal.records.document_file import known_values, typed_document
 from generator._internal.records.document_keys import leaves
 from generator._internal.records.mapping_versions import (
@@ -244,12 +243,9 @@ def tables_by_part(
         if isinstance(commitment, Finding):
             return CompareProblem(commitment.message, commitment.place.line)
         return {"": _facts_table(_list_facts(commitment.rows, commitment.totals, commitment.root))}
-    try:
-        text = detect_and_decode(content)[1]
-    except TextProblem as problem:
-        return CompareProblem(
-            translate_message(WORDING[problem.code].message).format_map(problem.facts), problem.line
-        )
+    text = decode_csv(content, subject.path)
+    if isinstance(text, Finding):
+        return CompareProblem(text.message, text.place.line)
     is_list = subject.item is not None and subject.item.is_private
     if not is_table(subject):
         return {} if is_list else _document(text, subject.path, subject.item)

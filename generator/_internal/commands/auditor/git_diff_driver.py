@@ -14,7 +14,7 @@ from generator._internal.commands.terminal import say, write
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff
 from generator._internal.diff.diff_text import file_heading, file_lines
-from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
+from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _, in_user_language
 from generator._internal.records.mapping_versions import as_in_blobs
@@ -82,10 +82,7 @@ def _lines(content: bytes | None, *, is_table: bool = True) -> Iterator[str]:
     """Yield the rows of a table as text, or the raw lines if the content is not a table."""
     if content is None:
         return
-    try:
-        text = detect_and_decode(content)[1]
-    except TextProblem:
-        text = content.decode("utf-8", "replace")
+    text = decode_or_none(content) or content.decode("utf-8", "replace")
     table = parse_text_table(text) if is_table else None
     if table is None or isinstance(table, CompareProblem):
         yield from text.splitlines()

@@ -8,11 +8,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from functools import partial
 
-from generator._internal.formats.decode_text import decode_or_none, raw_runs
+from generator._internal.formats.decode_text import searchable_texts
 from generator._internal.formats.office.word_text import read_word
 from generator._internal.formats.office.xlsx_text import read_workbook
 from generator._internal.formats.office.xml_parts import parse_xml, read_xml
 from generator._internal.formats.office.zip_reader import Member, UnpackError, ZipMembers
+from generator._internal.formats.raw_runs import raw_runs
 from generator._internal.formats.text_piece import Extracted, Limits, Piece, unreadable, with_location
 
 # Extracts the text of a member, given its name and bytes.
@@ -42,7 +43,7 @@ def read_package(
         yield from raw_runs(content)
         return
     if package.comment:
-        yield Piece(decode_or_none(package.comment) or "", where="comment")
+        yield from (Piece(text, where="comment") for text in searchable_texts(package.comment))
     if any(name in package for name in _OFFICE):
         yield from _read_office(package, read_member)
     else:

@@ -8,8 +8,8 @@ from typing import Any
 
 import olefile
 
-from generator._internal.formats.decode_text import raw_runs
 from generator._internal.formats.office.xls_text import read_biff
+from generator._internal.formats.raw_runs import raw_runs
 from generator._internal.formats.text_piece import (
     DAMAGED,
     ENCRYPTED,

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from functools import cache
 from itertools import takewhile
 
+from generator._internal.formats.decode_text import UTF_8, encoded_like, readings
 from generator._internal.model.cached_property import cached_property
 from generator._internal.model.table import ERASED
 
@@ -77,7 +78,9 @@ class ValuePatterns:
 
     def occur_in(self, content: bytes) -> bool:
         """Return whether a value occurs in ``content``, in any spelling and any encoding."""
-        return any(True for encoding in _ENCODINGS for _match in self._matches(content, encoding))
+        if any(True for encoding in _ENCODINGS for _match in self._matches(content, encoding)):
+            return True
+        return any(map(self.occur_in_text, _code_page_texts(content)))
 
     def occur_in_text(self, text: str) -> bool:
         """Return whether a value occurs in ``text``, in any spelling."""
@@ -93,7 +96,12 @@ class ValuePatterns:
         return any(value in plain for value in self.values)
 
     def removed_from(self, content: bytes) -> bytes:
-        """Return ``content``, which must be a text, with every value replaced, in the text's own encoding."""
+        """Return ``content``, which must be a text, with every value replaced.
+
+        The text keeps its encoding, unless that cannot hold the replacement.
+        """
+        if text := next(filter(self.occur_in_text, _code_page_texts(content)), None):
+            content = encoded_like(self.removed_from_text(text), content)
         for encoding in _encodings_of(content):
             chunks = []
             end = 0
@@ -143,6 +151,13 @@ def is_text(content: bytes) -> bool:
         and not content.startswith(_BINARY_SIGNATURES)
         and _PDF not in content[:_PDF_WINDOW]
     )
+
+
+def _code_page_texts(content: bytes) -> list[str]:
+    """Return the readings of a text that is neither UTF-8 nor UTF-16, such as one in Big5."""
+    if b"\0" in content:
+        return []
+    return [text for encoding, text in readings(content) if encoding not in (UTF_8, *_BOMS)]
 
 
 def _unmarked_utf16(content: bytes) -> str | None:

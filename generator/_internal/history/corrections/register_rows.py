@@ -9,8 +9,8 @@ from collections.abc import Mapping, Sequence
 from itertools import islice
 
 from generator._internal.changes.rows.text_table import CompareProblem, parse_text_table
-from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.formats.csv_layout import SEPARATORS
+from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import TableSchema
 from generator._internal.records.canonical_form import plain_columns, read_canonical
@@ -62,9 +62,8 @@ class RegisterRows:
         # The full table reader is slow to load, and a register in the canonical form may not need it.
         from generator._internal.records.committed_grid import committed_lines
 
-        try:
-            text = detect_and_decode(content)[1]
-        except TextProblem:
+        text = decode_or_none(content)
+        if text is None:
             return None
         lines = committed_lines(text, self._reader.vocabulary)
         for head, known in self._layouts.items():

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from generator._internal.config.county_config import CountyConfig, printable
 from generator._internal.formats.cells.grid import Grid, Workbook
+from generator._internal.formats.decode_text import decode_or_none, encoded_like
 from generator._internal.importer.import_options import ImportOptions
 from generator._internal.importer.import_run import ImportRun
 from generator._internal.importer.read.balance_formulas import with_balance_formulas
@@ -56,6 +57,9 @@ def read_sources(sources: Iterable[tuple[str, bytes | Finding]], run: ImportRun)
 
 def _open(file: str, content: bytes, run: ImportRun) -> Workbook:
     """Return a file's workbook, and record it in the report."""
+    if run.options.has_own_files and (text := decode_or_none(content)):
+        # A published record keeps its reading, even if a new file with the same bytes would be a tie.
+        content = encoded_like(text, content)
     workbook, findings = open_workbook(content, file)
     if run.options.has_own_files:
         workbook = _with_following_balances(workbook, run.options, run.config)

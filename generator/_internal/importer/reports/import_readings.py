@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 
@@ -12,6 +13,7 @@ from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.preview_checks import with_staged
 from generator._internal.importer.staging.verdict import Witness
 from generator._internal.model.reading import Reading
+from generator._internal.model.resource import Package
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.readings.record_readings import Readings
@@ -27,10 +29,21 @@ def add_readings(report: ImportReport, config: CountyConfig, as_of: date) -> Non
     for village, tables in by_village.items():
         staged = (replace(table.staged, words=table.words) for table in tables.values())
         stored = report.packages.get(village) or PackageReader(config).read_package(village)
-        checked = check_village(with_staged(stored, staged, ()), config, as_of)
+        encodings = {path: report.forms.get(table.file, "") for path, table in tables.items()}
+        package = _with_encodings(with_staged(stored, staged, ()), encodings)
+        checked = check_village(package, config, as_of)
         for reading in Readings(tables, config).of_village(checked):
             table = tables[reading.path]
             table.reading = _for_report(reading, table)
+
+
+def _with_encodings(package: Package, encodings: Mapping[str, str]) -> Package:
+    """Give the imported records, which are written in UTF-8, the encodings of the clerk's files."""
+    resources = (
+        replace(resource, encoding=encodings[resource.path]) if resource.path in encodings else resource
+        for resource in package.resources
+    )
+    return replace(package, resources=tuple(resources))
 
 
 def _for_report(reading: Reading, table: ImportedTable) -> Reading:

@@ -16,6 +16,7 @@ from decimal import Decimal
 from string import ascii_uppercase
 from typing import Any
 
+from generator._internal.formats.decode_text import NAMES
 from generator._internal.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator._internal.importer.reports.document_report import (
@@ -45,7 +46,7 @@ from generator._internal.reports.reading_text import reading_lines
 from generator._internal.tables.cell_findings import CellFinding, without_answered
 
 _MAX_ROWS_LISTED = 10
-_FORMS = {"picture": N_("picture")}
+_FORMS = {"picture": N_("picture"), **NAMES}
 
 
 def report_facts(report: ImportReport) -> dict[str, object]:

@@ -12,8 +12,8 @@ from itertools import combinations, islice
 from generator._internal.checks.arithmetic.balances import RunningBalance, flows_of
 from generator._internal.checks.arithmetic.derived_amounts import derivable_columns
 from generator._internal.config.yaml_reader import read_spans
-from generator._internal.formats.cells.text_file import detect_and_decode
 from generator._internal.formats.csv_text import rows_as_written, split_table
+from generator._internal.formats.decode_text import decode_or_none, encoded_like
 from generator._internal.formats.yaml_table import YamlTable, yaml_table
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
@@ -41,15 +41,14 @@ def in_own_layout(table: Resource, canonical: bytes) -> bytes | None:
     wanted = read_csv(canonical, table.path, reader)[0]
     if len(wanted) != len(table.table):
         return None
-    encoding, text = detect_and_decode(saved)
-    mark = saved.removesuffix(text.encode(encoding))
+    text = decode_or_none(saved) or ""
     edits = list(_edits(text, table, replace(table, table=wanted)))
     # An amount or a total may equal a balance by chance, but hardly the only match in a run of balances.
     counts = Counter(edit.line for edit in edits if edit.line in table.table.lines[1:-1])
     doubtful = [edit for edit in edits if counts[edit.line] != 1]
     choices = (spared for size in range(len(doubtful) + 1) for spared in combinations(doubtful, size))
     for spared in islice(choices, _READINGS):
-        content = mark + _edited(text, [edit for edit in edits if edit not in spared]).encode(encoding)
+        content = encoded_like(_edited(text, [edit for edit in edits if edit not in spared]), saved)
         read, findings = read_csv(content, table.path, reader)
         # Empty cells count as zero: an opening of 0 under 收入 is also read as an income of 0.
         is_same = all(read.amounts(name) == wanted.amounts(name) for name in wanted.values)

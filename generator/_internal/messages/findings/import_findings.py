@@ -833,16 +833,11 @@ SHEETS: dict[str, Wording] = {
         example="表.xlsx | count=61 | limit=60",
     ),
     "sheet-encoding": Wording(
-        N_("The text encoding of this row is not recognised"),
-        N_("Open and check it in WPS or Excel, save as xlsx, then import"),
-        example="表.csv 第 1 行",
-    ),
-    "sheet-encoding-mixed": Wording(
-        N_("The encoding changes from this row on: {first} before, {other} here"),
+        N_("The text encoding cannot be determined: {why}"),
         N_(
-            "This is probably two files joined together; open each part separately in WPS or Excel and paste them into a new table"
+            "Open and check it in WPS or Excel, save it as “CSV UTF-8 (Comma delimited)” or xlsx, then import"
         ),
-        example="表.csv 第 4 行 | first=UTF-8 | other=GB18030",
+        example="表.csv 第 1 行 | why=文件已损坏、混用了几种编码，或者用了不支持的编码",
     ),
     "sheet-macro": Wording(
         N_("The workbook's macros were ignored"),

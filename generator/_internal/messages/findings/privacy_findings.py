@@ -176,7 +176,9 @@ KINDS: dict[str, Wording] = {
 # Why a file, or a part of it, could not be checked.
 REASONS: dict[str, str] = {
     "damaged": N_("the file is damaged or cannot be opened"),
-    "encoding": N_("unreadable characters; the encoding is broken"),
+    "encoding": N_(
+        "the text encoding cannot be determined (save the file as “CSV UTF-8”, or as text in UTF-8)"
+    ),
     "encrypted": N_("the file is password-protected"),
     "format": N_("file format not recognised"),
     "symlink": N_("is a link, which was not followed"),

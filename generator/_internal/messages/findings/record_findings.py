@@ -24,13 +24,11 @@ RECORDS: dict[str, Wording] = {
         example="content/qingxi/he/village.yaml",
     ),
     "file-encoding": Wording(
-        N_(
-            "The text encoding cannot be detected from this line onwards: it is not UTF-8, GB18030 or UTF-16, or it mixes several encodings"
-        ),
+        N_("The text encoding cannot be determined: {why}"),
         N_(
             "In WPS or Excel, save tables as “CSV UTF-8 (Comma delimited)”; in Notepad, save text with the encoding UTF-8"
         ),
-        example="finance/2026-02.csv 第 1 行",
+        example="finance/2026-02.csv 第 1 行 | why=文件已损坏、混用了几种编码，或者用了不支持的编码",
     ),
     "file-nul": Wording(
         N_("The file contains NUL bytes and is not text"),

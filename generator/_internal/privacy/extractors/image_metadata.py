@@ -11,9 +11,10 @@ from typing import Any
 
 from PIL import ExifTags, Image, ImageFile, IptcImagePlugin
 
-from generator._internal.formats.decode_text import decode_or_none, raw_runs
+from generator._internal.formats.decode_text import decode_or_none, searchable_texts
 from generator._internal.formats.office.xml_parts import read_xml
 from generator._internal.formats.office.zip_reader import UnpackError
+from generator._internal.formats.raw_runs import raw_runs
 from generator._internal.formats.text_piece import (
     DAMAGED,
     TOO_LARGE,
@@ -94,7 +95,8 @@ def read_packet(packet: bytes) -> Iterator[Extracted]:
     try:
         yield from with_location("property:XMP", read_xml(packet.strip(b"\0 \r\n\t")))
     except UnpackError:
-        yield Piece(decode_or_none(packet) or packet.decode("utf-8", "replace"), where="property:XMP")
+        for text in searchable_texts(packet) or [packet.decode("utf-8", "replace")]:
+            yield Piece(text, where="property:XMP")
 
 
 def _tags(tags: Iterable[tuple[int, Any]], names: dict[int, str]) -> Iterator[Extracted]:
@@ -125,9 +127,9 @@ def _value(value: Any, location: str) -> Iterator[Extracted]:
             yield Piece(value, where=location)
             return
     if isinstance(value, bytes):
-        text = decode_or_none(value.rstrip(b"\0")) or ""
-        if text.strip():
-            yield Piece(text, where=location)
+        for text in searchable_texts(value.rstrip(b"\0")):
+            if text.strip():
+                yield Piece(text, where=location)
 
 
 def _png_texts(content: bytes, limits: Limits) -> Iterator[Extracted]:
@@ -161,4 +163,4 @@ def _png_texts(content: bytes, limits: Limits) -> Iterator[Extracted]:
         if location.startswith("XML:com.adobe"):
             yield from read_packet(rest)
         else:
-            yield Piece(decode_or_none(rest) or "", where=f"property:{location}")
+            yield from (Piece(text, where=f"property:{location}") for text in searchable_texts(rest))

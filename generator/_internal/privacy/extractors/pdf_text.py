@@ -14,10 +14,10 @@ from pypdf import PageObject, PdfReader
 from pypdf.generic import DictionaryObject, IndirectObject, StreamObject
 
 from generator._internal.formats.cells.look_alikes import without_look_alikes
-from generator._internal.formats.decode_text import raw_runs
 from generator._internal.formats.invoices.invoice_text import PlacedText
 from generator._internal.formats.ocr.reader import codes_drawn, ocr_problem, qr_texts, reads_codes
 from generator._internal.formats.ocr.text_lines import Box, Corner, Shape
+from generator._internal.formats.raw_runs import raw_runs
 from generator._internal.formats.text_piece import (
     DAMAGED,
     ENCRYPTED,

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.csv_text import named_cells
-from generator._internal.formats.decode_text import decode_damaged, decode_or_none
+from generator._internal.formats.decode_text import searchable_texts
 from generator._internal.model.english_names import english_name
 from generator._internal.model.finding import Severity
 from generator._internal.model.item import TableSchema
@@ -42,7 +42,7 @@ def names_listed(text: str, content: bytes, schema: TableSchema) -> bool:
     elif without_any_name(text) != text:
         return True
     else:
-        words = re.findall(r"\w+", decode_or_none(content) or decode_damaged(content) or "")
+        words = re.findall(r"\w+", "\n".join(searchable_texts(content)))
         names = list(filter(names_person, words))
     said = normalise_label(text)
     return any(len(name) > 1 and name in said for name in names)

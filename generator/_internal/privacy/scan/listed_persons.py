@@ -10,7 +10,7 @@ from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.config.settings import load_settings
 from generator._internal.config.staff_language import SETTINGS
 from generator._internal.formats.cells.normalise_label import readable_label
-from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.decode_text import searchable_texts
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.run_git import git_lines, git_output
 from generator._internal.model.cached_property import cached_property
@@ -48,7 +48,7 @@ class ListedPersons:
             return
         wanted = [name.replace(" ", "") for name in likely]
         for path, content in _versions(private, None if likely else changed):
-            cells = (decode_or_none(content) or "").replace(" ", "").replace("\u3000", "")
+            cells = "\n".join(searchable_texts(content)).replace(" ", "").replace("\u3000", "")
             if _without_suffix(path) not in changed and not any(name in cells for name in wanted):
                 continue
             items = self._config.catalogue.versions.get(Path(path).parent.name)

@@ -17,6 +17,7 @@ from generator._internal.privacy.redact.mask_records import masked_village
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.reports.sub_accounts import sub_account_findings
 from generator._internal.site.ledger_summary import LedgerSummary, is_money_table, summarise_all
+from generator._internal.site.readings.encoding_note import encoding_note
 from generator._internal.site.readings.money_reading import money_reading
 
 if TYPE_CHECKING:
@@ -134,7 +135,8 @@ def _has_equation(summary: LedgerSummary) -> bool:
 
 def _equation(summary: LedgerSummary) -> Reading:
     resource = summary.resource
-    return money_reading(join_texts(" ", (resource.village.name, resource.title)), summary)
+    reading = money_reading(join_texts(" ", (resource.village.name, resource.title)), summary)
+    return replace(reading, encoding_note=encoding_note(resource))
 
 
 def reading_of(village: VillageData, resource: Resource) -> Reading:
@@ -149,4 +151,6 @@ def reading_of(village: VillageData, resource: Resource) -> Reading:
     name = record_name(resource) if vote_kind(resource) else resource.title
     title = join_texts(" ", (resource.village.name, name))
     stays_public = resource.item.is_plain and not resource.item.is_private
-    return Reading(resource.path, title, main_figures(village, resource), stays_public=stays_public)
+    figures = main_figures(village, resource)
+    note = encoding_note(resource)
+    return Reading(resource.path, title, figures, stays_public=stays_public, encoding_note=note)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator._internal.formats.cells.grid import Cell, Grid, Kind
-from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.decode_text import readings, searchable_texts
 from generator._internal.formats.office.text_blocks import (
     Block,
     DocumentTable,
@@ -16,6 +16,7 @@ from generator._internal.formats.office.word_body import BODY, read_word_body
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.text_piece import Limits
 from generator._internal.messages import N_, WordedError, _, join_texts
+from generator._internal.records.csv_file import encoding_finding
 from generator._internal.records.prose.wrapped_lines import join_wrapped
 from generator._internal.workbooks.open_file import open_workbook
 
@@ -43,13 +44,17 @@ def read_source(name: str, content: bytes, sheet: str = "") -> tuple[Block, ...]
                 "Open it and save it as .docx, or copy its text and paste that."
             ).format(name=name)
         )
-    text = decode_or_none(content)
-    if text is None or content.startswith(b"%PDF"):
+    if content.startswith(b"%PDF") or not searchable_texts(content):
         raise SourceError(
             _(
                 "No text can be read in “{name}”. Copy the text and paste it, or fill in field by field."
             ).format(name=name)
         )
+    possible = readings(content)
+    if len(possible) != 1:
+        finding = encoding_finding(content, name)
+        raise SourceError(join_texts(N_(". "), (finding.message, finding.hint)))
+    text = possible[0].text
     if suffix == ".md":
         from generator._internal.records.prose.markdown_lines import markdown_lines
 
