@@ -1,7 +1,6 @@
-# Base configuration of every site. `mkdocs build` and `mkdocs serve` run `cunwu build` through the hook below and
+# Base configuration of every site. `mkdocs build` and `mkdocs serve` run `cunwu build` through the plugin and
 # give the whole county, in build/mkdocs; with CUNWU_VILLAGE=<slug or name>, one village.
 site_name: 村务公开
-docs_dir: generator/engine/stub # empty: raw content is never copied out
 site_dir: build/mkdocs
 use_directory_urls: true
 theme:
@@ -10,7 +9,7 @@ theme:
   language: zh-CN
   font: false # no request leaves the site
   favicon: assets/cunwu.svg
-plugins: [] # search is our own: MkDocs' finds no word in the middle of a Chinese line
+plugins: [cunwu] # search is our own: MkDocs' finds no word in the middle of a Chinese line
 extra:
   generator: false
 extra_css:
@@ -18,7 +17,5 @@ extra_css:
 extra_javascript:
   - assets/cunwu.js
   - assets/reader.js
-hooks:
-  - generator/engine/mkdocs_hook.py
 validation: # pages come finished; their links are checked by our own tests
   nav: {omitted_files: ignore, not_found: ignore, absolute_links: ignore}

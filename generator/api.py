@@ -20,7 +20,6 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from generator._compat.former_members import add_former_members
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
@@ -58,9 +57,6 @@ __all__ = [
     "flags",
     "open_county",
 ]
-
-# What these classes return has the members that it had in released versions, too.
-add_former_members()
 
 
 class RecordsWarning(UserWarning):

@@ -34,7 +34,6 @@ try:
     from generator._internal.commands.command_language import command_language
     from generator._internal.commands.terminal import say, warn
     from generator._internal.messages import N_, _, for_user, in_user_language, translate_message
-    from generator._internal.messages.languages import ASKED  # noqa: F401 (a released name)
     from generator._internal.model.finding import SetupError
     from generator._internal.system.disk_errors import disk_problem, problem_text
 except Exception:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import shutil
 import subprocess
 from datetime import UTC, datetime
@@ -10,8 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._compat.former_keys import unlocked
-from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository
+from generator._internal.git.repository import CommitAuthor, Repository
 from generator._internal.programs.locked_keys import (
     DamagedKeyError,
     WrongPassphraseError,
@@ -135,18 +133,3 @@ def test_a_wrong_passphrase_is_told_from_a_damaged_or_unlocked_key(tmp_path):
     for name in ("open", "cut", "missing"):
         with pytest.raises(DamagedKeyError):
             unlock(tmp_path / name, PASSPHRASE)
-
-
-def test_a_program_of_the_releases_unlocks_a_key_as_before(tmp_path):
-    repository, public = repository_in(tmp_path), new_key(tmp_path / "a")
-    head = repository.tip("HEAD")
-
-    with unlocked(tmp_path / "a", PASSPHRASE) as key:
-        command = ["ssh-keygen", "-y", "-f", str(key.path)]
-        assert (
-            subprocess.check_output(command, env={**os.environ, **key.variables}).strip() == public.encode()
-        )
-    with unlocked(tmp_path / "a", "wrong") as key, pytest.raises(WrongPassphraseError):
-        repository.commit(head, {}, "x", AUTHOR, parents=(head,), key=key)
-    with unlocked(tmp_path / "none", "wrong") as key, pytest.raises(GitRefusedError, match="用不了"):
-        repository.commit(head, {}, "x", AUTHOR, parents=(head,), key=key)

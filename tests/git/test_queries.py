@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._compat.former_caches import read_versions
 from generator._internal.git.queries import NO_VERSIONS, LastCommit
+from tests.support.git.last_commits import read_versions
 from tests.support.git.plain_repository import Repository
 
 

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from generator._compat.former_caches import read_versions
 from generator._internal.changes.snapshots import renamed_between
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.commit_messages import list_notes, list_ref_commits
@@ -26,6 +25,7 @@ from generator._internal.git.repository import Repository
 from generator._internal.git.repository_health import head_commit
 from generator._internal.git.run_git import git_output, run_git
 from generator._internal.model.finding import HaltError, SetupError
+from tests.support.git.last_commits import read_versions
 from tests.support.git.recording import Records
 
 pytestmark = pytest.mark.slow

@@ -11,7 +11,6 @@ from random import Random
 
 import pytest
 
-from generator._compat.former_caches import read_versions
 from generator._internal.git.git_log import Commit, FileChange, GitLogItem, list_commits, stream_commits
 from generator._internal.git.queries import read_head_state
 from generator._internal.git.trailers import NO_TRAILERS
@@ -19,6 +18,7 @@ from generator._internal.history.history_cache import HistoryCache, PackedHistor
 from generator._internal.history.history_index import HistoryIndex, read_timeline
 from generator._internal.history.timeline import FileVersion, Timeline, add_version, main_line, passed_by
 from generator._internal.system.cache_database import open_database
+from tests.support.git.last_commits import read_versions
 from tests.support.git.recording import Records
 
 pytestmark = pytest.mark.slow

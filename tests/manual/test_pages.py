@@ -48,34 +48,6 @@ def test_the_two_indexes_lead_to_every_chapter():
     assert {FOLDER / link for link in _LINK.findall(text)} == set(map(source_of, CHAPTERS))
 
 
-def test_every_released_address_still_has_a_page(pages: dict[str, Parsed]):
-    released = (
-        "tutorial villagers clerks desk importing invoices findings auditors bank flags operators new-county "
-        "backup troubleshooting installing hosting pictures settings schemas commands overview installation "
-        "performance python developers"
-    )
-    flags = Path(__file__).with_name("released_flags.txt").read_text("utf-8").split()
-
-    names = (*released.split(), *(f"red-flags/{name}" for name in flags))
-    assert {f"{name}/index.html" for name in names} <= set(pages)
-    assert pages["installing/index.html"].values("content") == ["0; url=../operators/index.html"]
-
-
-def test_every_released_anchor_is_still_on_its_page(pages: dict[str, Parsed]):
-    missing = []
-    for line in Path(__file__).with_name("released_anchors.txt").read_text("utf-8").splitlines():
-        name, *anchors = line.split()
-        present = pages[f"{url_of(name)}index.html"].values("id")
-        missing += [f"{name}#{anchor}" for anchor in anchors if anchor not in present]
-
-    assert missing == []
-
-
-def test_the_chapters_that_released_messages_name_keep_their_titles(pages: dict[str, Parsed]):
-    assert pages["pictures/index.html"].texts("h1") == ["图片上的字"]
-    assert pages["backup/index.html"].texts("h1") == ["备份、恢复、体检"]
-
-
 def test_no_paragraph_of_a_guide_is_long():
     long = []
     for path in (*FOLDER.glob("guides/*.md"), *FOLDER.glob("start/*.md"), *FOLDER.glob("subjects/*.md")):
@@ -160,7 +132,6 @@ def test_every_link_between_the_files_leads_to_one():
 
 
 def test_every_page_has_one_heading_and_its_language(pages: dict[str, Parsed]):
-    pages = {path: page for path, page in pages.items() if path != "installing/index.html"}
     assert set(pages) == {
         f"{url_of(name)}index.html" for name in (*CHAPTERS, *in_both_languages(red_flag_pages))
     }

@@ -386,13 +386,11 @@ def test_a_kill_leaves_a_whole_site_and_the_script_tells_which(county, tmp_path,
     [
         ([f"{STATUS}started", "没有发布，网站保持原样", f"remote: {STATUS}published  "], Outcome.PUBLISHED),
         ([f"{STATUS}started", "== 登记"], Outcome.STARTED),
-        ([f"「{STATUS}published」不是金额", "没有发布，网站保持原样：没有生成"], Outcome.NOT_PUBLISHED),
-        (["== 登记", "没有发布，网站保持原样：已经发布，但公开日志没有登记进仓库"], Outcome.UNLOGGED),
-        (["== 生成", "xi 的新改动都没有发布", "== 登记"], Outcome.PUBLISHED),
+        ([f"「{STATUS}published」不是金额", "== 登记"], None),
         (["Resolving deltas: 100%"], None),
     ],
 )
-def test_the_last_status_line_decides_and_sentences_only_without_one(lines, outcome):
+def test_the_last_status_line_decides(lines, outcome):
     assert read_outcome(lines) is outcome
 
 
@@ -410,7 +408,7 @@ def test_a_pipeline_names_the_rules_that_it_cannot_enforce(county, capsys):
 
 @pytest.mark.parametrize(
     ("line", "has_failed"),
-    [(f"{STATUS}not-backed-up", True), ("没有备份好：磁盘满了", True), ("「没有备份好：」不是金额", False)],
+    [(f"{STATUS}not-backed-up", True), (f"「{STATUS}not-backed-up」不是金额", False)],
 )
 def test_a_failed_backup_is_read_beside_the_outcome(line: str, has_failed: bool):
     output = [f"remote: {STATUS}published", f"remote: {line}  "]

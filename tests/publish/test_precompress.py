@@ -9,14 +9,13 @@ from pathlib import Path
 import brotli
 import pytest
 
-from generator._compat.former_releases import precompress_release
 from generator._internal.model.manifest import Manifest, manifest_of
 from generator._internal.model.site import File
 from generator._internal.publish.releases.stage_release import change_between
 from generator._internal.publish.storage.precompress import original_of, without_copies
 from generator._internal.publish.storage.release_folders import current_release, files_below
 from generator._internal.publish.verify.verify_site import verify_site
-from tests.support.publish.putting import put_out
+from tests.support.publish.putting import precompress_release, put_out
 
 LONG = "村务公开，收支清楚。\n".encode() * 200
 FILES = {

@@ -10,12 +10,11 @@ from typing import ClassVar
 
 import pytest
 
-from generator._compat.former_releases import gzip_copy
 from generator._internal.builder.reproduce_site import MismatchKind, compare_sites
 from generator._internal.commands.county.comment import MergeRequest, put_comment
 from generator._internal.publish.http_client import HttpResponse, ResponseTooLargeError, http_request
 from generator._internal.publish.private_pages import is_list_file
-from generator._internal.publish.storage.precompress import original_of, without_copies
+from generator._internal.publish.storage.precompress import is_worth_compressing, original_of, without_copies
 from generator._internal.publish.verify.verify_folder import reader_of
 from tests.support.web import SHUTDOWN_POLL
 
@@ -90,8 +89,8 @@ def test_a_host_is_shown_the_token_in_its_own_way_and_asked_without_a_body(
     ("path", "size", "is_packed"),
     [("a.html", 1024, False), ("a.html", 1025, True), ("a.png", 4096, False), ("data/a.csv", 4096, True)],
 )
-def test_only_a_text_that_gets_smaller_has_a_packed_copy(path: str, size: int, is_packed: bool):
-    assert (gzip_copy(path, b"a" * size) is not None) is is_packed
+def test_only_a_long_text_is_worth_compressing(path: str, size: int, is_packed: bool):
+    assert is_worth_compressing(path, size) is is_packed
 
 
 def test_a_packed_copy_is_one_only_beside_its_original():

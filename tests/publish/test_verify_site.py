@@ -5,12 +5,12 @@ from __future__ import annotations
 import hashlib
 import os
 import time
+from collections.abc import Callable
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
 import pytest
 
-from generator._compat.former_verification import verify_history
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.manifest import Manifest, manifest_of
@@ -29,6 +29,7 @@ from generator._internal.publish.verify.verify_site import (
     verify_head,
     verify_log,
     verify_site,
+    verify_versions,
 )
 from generator._internal.system.file_stats import RACY_NS
 from tests.support.publish.log_entries import next_entry
@@ -177,8 +178,10 @@ def test_the_head_on_a_poster_is_found_by_its_first_digits():
     assert [f.code for f in verify_head(entries, "0" * 12)] == ["log-head-unknown"]
 
 
-def history(*contents: bytes) -> dict[str, frozenset[str]]:
-    return {RECORD: frozenset(hashlib.sha256(content).hexdigest() for content in contents)}
+def history(*contents: bytes) -> Callable[[str, str], bool]:
+    """Return a function that says whether a path and a digest are those of one of the record's versions."""
+    versions = {(RECORD, hashlib.sha256(content).hexdigest()) for content in contents}
+    return lambda path, digest: (path, digest) in versions
 
 
 def entries_of(*contents: bytes) -> list[LogEntry]:
@@ -189,8 +192,8 @@ def entries_of(*contents: bytes) -> list[LogEntry]:
 def test_a_version_that_was_published_and_is_in_no_history_is_a_rewrite():
     entries = entries_of(b"1", b"2")
 
-    assert list(verify_history(entries, history(b"1", b"2", b"3"), {})) == []
-    found = list(verify_history(entries, history(b"2"), {}))
+    assert list(verify_versions(entries, history(b"1", b"2", b"3"), {})) == []
+    found = list(verify_versions(entries, history(b"2"), {}))
     assert [(f.place.file, f.code) for f in found] == [(RECORD, "history-rewritten")]
     assert "第 1 条" in found[0].message
 
@@ -202,14 +205,14 @@ def purge(record: str) -> LogEntry:
 def test_a_purge_whose_signed_record_names_the_file_explains_what_is_missing():
     entries = [*entries_of(b"1", b"2"), purge("c" * 64)]
 
-    assert list(verify_history(entries, history(b"2"), {"c" * 64: frozenset([RECORD])})) == []
+    assert list(verify_versions(entries, history(b"2"), {"c" * 64: frozenset([RECORD])})) == []
 
 
 @pytest.mark.parametrize("known", [{}, {"c" * 64: None}])
 def test_a_purge_without_a_record_that_holds_explains_nothing(known):
     entries = [*entries_of(b"1", b"2"), purge("c" * 64)]
 
-    codes = [f.code for f in verify_history(entries, history(b"2"), known)]
+    codes = [f.code for f in verify_versions(entries, history(b"2"), known)]
 
     assert codes == ["purge-unproved", "history-rewritten"]
 
@@ -217,7 +220,7 @@ def test_a_purge_without_a_record_that_holds_explains_nothing(known):
 def test_a_purge_explains_no_other_file():
     entries = [*entries_of(b"1"), purge("c" * 64)]
 
-    codes = [f.code for f in verify_history(entries, {}, {"c" * 64: frozenset(["other.csv"])})]
+    codes = [f.code for f in verify_versions(entries, history(), {"c" * 64: frozenset(["other.csv"])})]
 
     assert codes == ["history-rewritten"]
 

@@ -1,4 +1,4 @@
-"""What small files beside the tables say: seals, salts, names of files, and tables in another form."""
+"""What small files beside the tables say: seals, salts and names of files."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from decimal import Decimal
 
 import pytest
 
-from generator._compat.former_readers import read_saved_again
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.list_commitment import ListCommitment
@@ -90,28 +89,3 @@ def test_a_repeated_key_is_found_in_a_table_without_the_optional_column():
     rows = [("1", "2026-03-01"), ("2", "2026-03-01"), ("1", "2026-03-02")]
 
     assert FrictionlessValidator(LEDGER).key_errors(["编号", "日期"], rows) == [(2, "")]
-
-
-@pytest.mark.parametrize(
-    ("text", "encoding", "has_canonical_form"),
-    [
-        ("编号,日期\n1,2026/3/1\n", "utf-8", True),
-        ("编号,日期\n1,2026/3/1\n", "gb18030", False),
-        ("编号\t日期\n1\t2026/3/1\n", "utf-8", False),
-        ("编号,日期,,\n1,2026/3/1,,\n,,,\n", "utf-8", True),
-    ],
-)
-def test_a_table_that_a_spreadsheet_saved_is_what_it_was(text: str, encoding: str, has_canonical_form: bool):
-    found = read_saved_again(text.encode(encoding), LEDGER)
-
-    assert found is not None
-    assert found.content == "编号,日期\n1,2026-03-01\n".encode()
-    assert found.changed == ((2, "日期"),)
-    assert (found.encoding, found.has_canonical_form) == (encoding, has_canonical_form)
-
-
-@pytest.mark.parametrize(
-    "text", ["编号,日期,\n1,2026/3/1,丢了\n", "编号,经手\n1,甲\n", "日期,编号\n2026/3/1,1\n"]
-)
-def test_a_table_with_a_cell_that_would_be_lost_is_not_taken_for_one_of_ours(text: str):
-    assert read_saved_again(text.encode(), LEDGER) is None

@@ -2,8 +2,8 @@
 
 The first release wrote all the data here; never write them anew. ``county.fast-export`` is the county's
 repository, whose commits its log names: schemas, settings, register, seal, pipeline and its own template.
-``private/`` holds its list of persons. ``printed/`` and ``addresses.txt`` are what ``verbs.sh`` and
-``program.py`` gave then.
+``private/`` holds its list of persons. ``printed/`` and ``addresses.txt`` are what ``verbs.sh`` gave
+then.
 """
 
 from __future__ import annotations
@@ -71,21 +71,3 @@ def test_the_log_goes_on_and_site_seal_and_history_verify(work: Path):
 
     assert done.returncode == 0, done.stdout
     assert "日志 2 条" in done.stdout
-
-
-def test_a_program_written_for_the_first_release_prints_what_it_printed_then(work: Path, tmp_path: Path):
-    command = [sys.executable, HERE / "program.py", work / "county", tmp_path]
-
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-
-    assert (done.stdout, done.stderr) == ((HERE / "printed/program.txt").read_text(encoding="utf-8"), "")
-
-
-def test_the_wheel_has_the_script_where_the_released_server_hook_calls_it(installed: Path, tmp_path: Path):
-    (package,) = installed.parents[1].glob("lib/python*/site-packages/generator")
-    command = ["sh", package / "starting/files/publish.sh", "www"]
-    environment = os.environ | {"CUNWU": str(installed)}
-
-    done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
-
-    assert "这里不是县的仓库" in done.stderr

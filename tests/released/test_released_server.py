@@ -9,9 +9,9 @@ import sys
 from pathlib import Path
 
 import pytest
-from generator.model.publication_log import NAME as LOG
 
 from generator._internal.git.remote.push_outcome import Outcome
+from generator._internal.model.publication_log import NAME as LOG
 from tests.support.git.repositories import left_alone
 from tests.support.publish.office import LISTED, MONTH, Office, append, commit, git
 from tests.support.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER

@@ -12,11 +12,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.cli import verbs
-from tests.released.entrances import route_lines, verb_lines
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
-from tests.support.git.released_counties import COUNTIES, RELEASED, unpack_county
+from tests.support.git.released_counties import COUNTIES, unpack_county
 from tests.support.git.upgraded_counties import VILLAGE, corrections, page, publish, upgraded_county
 from tests.support.privacy import purging
 
@@ -250,16 +248,6 @@ def test_settings_changed_at_the_desk_are_in_its_forms_after_the_upgrade(desk: D
         assert {field: form.field(field) for field in fields} == fields
     ticked = re.findall(r'value="(\w+)" checked', administrator.get("/settings/items").html)
     assert sorted(ticked) == ["debts", "finance"]
-
-
-@pytest.mark.parametrize(
-    ("release", "number"),
-    [("88cd3edd", 3), ("ca2d3983", 4), ("0f269dcc", 5), ("1522c920f", 6), ("359aa3a77", 7), ("29364e62a", 8)],
-)
-def test_every_released_verb_option_and_route_is_still_there(desk: Desk, number: int):
-    released = set((RELEASED / f"entrances-{number}.txt").read_text("utf-8").splitlines())
-
-    assert released - {*verb_lines(verbs), *route_lines(desk.app)} == set()
 
 
 @pytest.mark.parametrize("release", ["172c05c"])

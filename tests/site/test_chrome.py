@@ -6,7 +6,6 @@ import re
 
 import pytest
 
-from generator._compat.former_bodies import render_uncached
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.site import Page, Site
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
@@ -14,6 +13,7 @@ from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village_data import VillageData
 from tests.support.pages.summaries import summary_of
+from tests.support.pages.uncached import render_uncached
 from tests.support.sample import ROOT
 
 pytestmark = pytest.mark.slow

@@ -37,14 +37,11 @@ _UNTIL = b' data-until="'
 class PublicationRegisters:
     """Reads each village's publications.csv, by the village's slug.
 
-    Passing ``county`` saves reading the villages again. ``logged`` exists only for backward compatibility.
+    Passing ``county`` saves reading the villages again.
     """
 
-    def __init__(
-        self, config: CountyConfig, logged: frozenset[str] = frozenset(), county: County | None = None
-    ) -> None:
+    def __init__(self, config: CountyConfig, county: County | None = None) -> None:
         self.config = config
-        self.logged = logged
         self._villages = {village.slug: village for village in (county or walk_county(config)).villages}
         self._digests: dict[str, str] = {}
 

@@ -21,7 +21,6 @@ from generator._internal.checks.registry import (
 from generator._internal.checks.succession import successions
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
 from generator._internal.formats.cells.text_file import ROW_LIMIT
-from generator._internal.messages.languages import Language
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.per_village import forget_village
@@ -52,7 +51,6 @@ class CheckJob:
     config: CountyConfig
     townships: tuple[Township, ...]
     as_of: date
-    language: Language | None = None  # released, but not needed: ``parallel_map`` hands the language on
     # Only findings in files below these paths are wanted; () means all.
     below: Sequence[str] = ()
     read: ReadRecords | None = None
@@ -65,7 +63,6 @@ class CheckWorker:
     def __init__(self, job: CheckJob) -> None:
         self.config = job.config
         self.as_of = job.as_of
-        self.language = job.language
         self.below = job.below
         self.read = job.read
         self.scans_long_tables = job.scans_long_tables

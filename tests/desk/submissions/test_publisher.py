@@ -168,7 +168,9 @@ def test_a_server_that_cannot_judge_is_tried_again_and_nothing_is_taken_back(cou
 @pytest.mark.soak
 def test_a_publication_that_failed_is_said_and_asked_for_again_after_a_restart(county: Publishing):
     asked = county.folder / "asked"
-    county.hook("post-receive", "echo '没有发布，网站保持原样：/srv/county.git' >&2")
+    county.hook(
+        "post-receive", "echo '没有发布，网站保持原样：/srv/county.git\ncunwu-status: not-published' >&2"
+    )
     county.hook("post-receive", f'echo "${{GIT_PUSH_OPTION_0:-}}" >>"{asked}"', of_lists=True)
     approved(county)
 

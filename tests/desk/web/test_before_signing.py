@@ -150,7 +150,7 @@ def test_wrong_days_are_pointed_out_and_entered_again_and_a_revert_says_who_retu
         f"撤回以后.*显示姓名，到 2026-12-27 为止.*加 1 行.*{person}", supervisor.get(revert).text
     )
     assert person not in clerk.get(revert).html
-    clerk.post(f"{address}/dismiss", {"kind": "revert"})
+    clerk.post(f"/done/{revert[-16:]}/undo", {"reason": "不撤了"})
 
     right = {"posted_from": "2026-10-18", "posted_to": "2026-12-08", "place": ""}
     clerk.post(f"{address}/ask-posting", right | {"again": clerk.get(address).field("again")})

@@ -112,11 +112,9 @@ def test_a_month_that_followed_a_revert_can_be_posted(desk: Desk, county: Path):
         hand_in(clerk, clerk.put_in("账.csv", sheet), reason="抄错")
         pages.append(supervisor.post(waiting(supervisor), APPROVE).onward)
         desk.wait(minutes=3)
-    clerk.post(f"{pages[1]}/undo", {"reason": "改错了"})
+    asked = clerk.post(f"{pages[1]}/undo", {"reason": "改错了"}).onward
     assert re.search("2026年11月.*614,793.18.*撤回以后.*614,703.18", supervisor.get(waiting(supervisor)).text)
-    supervisor.follow(
-        supervisor.post(f"{pages[1]}/sign-undo", APPROVE | {"reason": "改错了", "following": "1"})
-    )
+    supervisor.follow(supervisor.post(asked, APPROVE | {"following": "1"}))
     assert rows_of(county, "finance", "2026-11")[0]["结余"] == "614703.18"
 
     assert re.search("又变过.*下载张贴稿.*贴好了.*去更正", clerk.get(pages[2]).text)
@@ -179,7 +177,7 @@ def test_lapsed_days_of_posting_stay_lapsed_when_the_correction_is_reverted(desk
         desk.wait(minutes=3)
         clerk.follow(clerk.post(f"{page}/ask-posting", DAYS))
 
-    clerk.post(f"{page}/undo", {"reason": "改错了"})
-    supervisor.follow(supervisor.post(f"{page}/sign-undo", APPROVE | {"reason": "改错了"}))
+    asked = clerk.post(f"{page}/undo", {"reason": "改错了"}).onward
+    supervisor.follow(supervisor.post(asked, APPROVE))
 
     assert "现在没有等审核的" in supervisor.get("/review").text

@@ -133,7 +133,7 @@ def test_a_returned_table_stays_on_the_board_until_it_is_dismissed(desk: Desk):
 
     assert "被退回 退回的原因：「请附合同」" in banner(clerk, "/?month=2026-03")
     assert "请附合同" not in desk.person("administrator").get("/").text
-    clerk.post(f"/done/{address[-16:]}/dismiss", {"kind": "dismissal"})
+    clerk.post(f"/done/{address[-16:]}/dismiss", {})
     assert "被退回" not in clerk.get("/").text
     assert "拿出来接着改" in clerk.get(f"/done/{address[-16:]}").text
 
@@ -227,8 +227,8 @@ def test_a_reverted_table_is_called_gone_only_while_it_is_not_served(county: Pat
         is_on_board = "村民的网页上还看得到" in clerk.get("/?month=2026-03").text
         return heading(clerk.get(address)), is_on_board, ">已撤回<" in clerk.get("/done").html
 
-    clerk.post(f"{address}/undo", form)
-    supervisor.post(f"{address}/sign-undo", form)
+    asked = clerk.post(f"{address}/undo", form).onward
+    supervisor.post(asked, SIGNED)
     assert said() == ("正在撤下", True, False)
     publish(county, site)
     assert said() == ("已撤回", False, True)
@@ -339,7 +339,7 @@ def test_a_clerk_s_days_of_posting_count_once_the_supervisor_signs_them(desk: De
 
     assert clerk.post(f"{address}/ask-posting", DAYS | {"posted_to": "2026-10-01"}).status == 422
     clerk.follow(clerk.post(f"{address}/ask-posting", DAYS))
-    supervisor.post(f"{address}/decline", {"kind": "posting"})
+    supervisor.post(waiting(supervisor), SIGNED | {"act": "return", "reason": "日子不对"})
     assert "张贴登记被退回" in banner(clerk)
     clerk.post(f"{address}/ask-posting", DAYS)
     assert "2026-11-05" not in register.read_text("utf-8")
@@ -354,13 +354,11 @@ def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: 
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     address, form = approved(clerk, supervisor), {"reason": "交早了", **SIGNED}
 
-    assert supervisor.post(f"{address}/sign-undo", form).status == 409
-    clerk.follow(clerk.post(f"{address}/undo", form))
+    asked = clerk.post(f"{address}/undo", form).onward
     assert "撤回等签字" in banner(supervisor)
-    assert supervisor.post(f"{address}/sign-undo", form | {"reason": "别的"}).status == 409
-    assert supervisor.post(f"{address}/sign-undo", form | {"passphrase": "wrong"}).status == 409
+    assert supervisor.post(asked, {"passphrase": "wrong"}).status == 409
     assert (county / TARGET).exists()
-    supervisor.follow(supervisor.post(f"{address}/sign-undo", form))
+    supervisor.follow(supervisor.post(asked, SIGNED))
 
     assert not (county / TARGET).exists()
     message = git(county, "log", "-1", "--format=%B")

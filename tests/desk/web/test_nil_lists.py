@@ -66,7 +66,7 @@ def test_a_nil_list_is_returned_approved_posted_reverted_and_replaced(
     revert = signed | {"reason": "登记错了", "role": CLERK}
     clerk.follow(clerk.post(f"{page}/undo", revert))
     if is_county_desk:
-        supervisor.follow(supervisor.post(f"{page}/sign-undo", revert))
+        supervisor.follow(supervisor.post(waiting(supervisor), signed))
     assert "补贴发放,2026Q4" not in register()
 
     page = declare("pass")

@@ -90,8 +90,8 @@ def test_a_corrected_list_keeps_its_earlier_posting_and_a_revert_takes_the_new_o
 
     supervisor.follow(supervisor.post(f"{address}/posting", DAYS))
     assert 'data-until="2026-11-05"' in village.publish()
-    clerk.follow(clerk.post(f"{address}/undo", {"reason": "改错了"}))
-    supervisor.follow(supervisor.post(f"{address}/sign-undo", {"reason": "改错了", **SIGNED}))
+    asked = clerk.post(f"{address}/undo", {"reason": "改错了"}).onward
+    supervisor.follow(supervisor.post(asked, SIGNED))
 
     page = village.publish()
     assert village.register.read_bytes() == before

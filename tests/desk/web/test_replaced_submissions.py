@@ -53,8 +53,8 @@ def passed(clerk: Person, supervisor: Person, sheet: bytes, **form: str) -> str:
 
 
 def revert(clerk: Person, supervisor: Person, address: str) -> None:
-    clerk.post(f"{address}/undo", {"reason": "交错了"})
-    supervisor.follow(supervisor.post(f"{address}/sign-undo", {"reason": "交错了", **SIGNED}))
+    asked = clerk.post(f"{address}/undo", {"reason": "交错了"}).onward
+    supervisor.follow(supervisor.post(asked, SIGNED))
     clerk.desk.wait(minutes=3)
 
 

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import re
-from datetime import date
-from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -97,7 +95,7 @@ def test_a_returned_revert_stays_on_the_board_with_its_reason_until_it_is_dismis
 
     assert asked in clerk.get("/").html and "已退回：&lt;b&gt;账没有错" in clerk.get(asked).html
     assert village.supervisor.post(asked, SIGNED).status == 409 and (county / TARGET).exists()
-    clerk.post(f"/done/{asked[-16:]}/dismiss", {"kind": "dismissal"})
+    clerk.post(f"/done/{asked[-16:]}/dismiss", {})
     assert asked not in clerk.get("/").html
 
 
@@ -139,14 +137,3 @@ def test_without_a_register_published_is_done_and_a_village_without_tables_is_no
 
     assert re.search("1 个村这个月没有表.*办完了 ?1 个村.*青石村.*没有表 ?1 个村.*新田村", board)
     assert "可以不登记" in village.clerk.get(village.october).text
-
-
-def test_the_released_service_still_lists_and_signs_a_posting(village: Village, desk: Desk):
-    released = import_module("generator.submissions.submission_service")
-    office = released.SubmissionService(desk.context.root, desk.context.home)
-    posting = released.Posting(date(2026, 11, 22), date(2026, 12, 8), "村口")
-    assert office.unposted() == {TARGET}
-
-    office.add_posting(office.submissions()[0].name, posting, office.reviewers()[0].name, PASSWORD, desk.now)
-
-    assert (office.unposted(), village.posted()) == (frozenset(), ["2026-10"])

@@ -41,7 +41,7 @@ EXPECTED = (
     (r"\w+ /questions/", PREPARERS),
     (r"\w+ /(works|documents|nil|rows|contacts|links|submissions|preview/work)|\w+ /receipts$", PREPARERS),
     (r"POST /done/.*/(undo|ask-posting|dismiss)", PREPARERS),
-    (r"POST /review/|GET /review/.*/return|POST /done/.*/(posting|sign-undo|decline)", ("supervisor",)),
+    (r"POST /review/|GET /review/.*/return|POST /done/.*/posting", ("supervisor",)),
     (r"GET /(review|done|receipts/|preview/submission)", READERS),
     (r"\w+ /handouts/", READERS),
 )

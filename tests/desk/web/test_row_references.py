@@ -100,7 +100,7 @@ def test_a_ledger_that_returns_after_a_revert_needs_a_reason_and_leaves_the_ques
     address = passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
     clerk.post(f"{address}/undo", {"reason": "交错了"})
     assert "第 3 号没有了，而村民问的「付给了谁」还指着这一行" in supervisor.get(waiting(supervisor)).text
-    supervisor.post(f"{address}/sign-undo", {"reason": "交错了", **SIGNED})
+    supervisor.post(waiting(supervisor), SIGNED)
 
     draft = clerk.put_in("账.csv", ledger(OPENING, INCOME, OTHER))
     page = clerk.get(f"{work_of(draft)}/submit")

@@ -134,7 +134,7 @@ def test_the_desk_corrects_one_cell_posts_it_and_takes_it_back(
     assert "东墙" in register.read_text("utf-8")
 
     save_again(county, register)
-    clerk.follow(clerk.post(f"{done}/undo", {"reason": "改错了"}))
-    supervisor.follow(supervisor.post(f"{done}/sign-undo", {"reason": "改错了", "passphrase": PASSWORD}))
+    asked = clerk.post(f"{done}/undo", {"reason": "改错了"}).onward
+    supervisor.follow(supervisor.post(asked, {"passphrase": PASSWORD}))
 
     assert (folder / "2026-01.CSV").read_bytes() == JANUARY.encode("gb18030")

@@ -73,7 +73,7 @@ def test_returned_rows_stay_on_their_authors_board_whatever_the_other_does(desk:
     name = asked(township, "水管漏水")
     desk.person("supervisor").post(f"/review/{name}", RETURN)
 
-    township.post(f"/done/{name}/dismiss", {"kind": "dismissal"})
+    township.post(f"/done/{name}/dismiss", {})
     asked(township, "垃圾没人收")
     assert ["请写清楚" in one.board().text for one in (clerk, township)] == [True, False]
 

@@ -82,7 +82,7 @@ def test_a_month_waits_for_one_returned_earlier_until_that_is_given_up(clerk, oc
 
     assert "那一份却没有公开" in reviewed(clerk, later).text
 
-    clerk.post(f"/done/{october[-16:]}/dismiss", {"kind": "dismissal"})
+    clerk.post(f"/done/{october[-16:]}/dismiss", {})
     assert reviewed(clerk, later).status == 302
 
 

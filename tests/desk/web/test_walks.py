@@ -174,14 +174,12 @@ class Walk:
 
     def revert(self, submission: Submission) -> None:
         address, form = f"/done/{submission_slug(submission.name)}", {"reason": "交错了"}
-        if self.post(self.clerk, f"{address}/undo", form).status != 302:
+        asked = self.post(self.clerk, f"{address}/undo", form)
+        if asked.status != 302:
             return
         self.check()
-        if (
-            self.post(self.supervisor, f"{address}/sign-undo", form | SIGNED | {"following": "1"}).status
-            != 302
-        ):
-            self.post(self.clerk, f"{address}/dismiss", {"kind": "revert"})
+        if self.post(self.supervisor, asked.onward, SIGNED | {"following": "1"}).status != 302:
+            self.post(self.clerk, f"/done/{asked.onward[-16:]}/undo", {"reason": "不撤了"})
             return
         for path in submission.paths:
             gone = self.approved[path].pop() or b""

@@ -312,7 +312,7 @@ def test_an_unpublished_submission_says_why_until_it_is(clerk: Clerk, county: Pa
     assert "有 1 份审核通过了，还没有送出" in clerk.get("/done").text
     hook = far / "hooks/post-receive"
     said = "没有发布，网站保持原样：有不该公开的个人信息"
-    hook.write_text(f"#!/bin/sh\necho '{said}' >&2\nexit 1\n", encoding="utf-8")
+    hook.write_text(f"#!/bin/sh\necho '{said}\ncunwu-status: not-published' >&2\nexit 1\n", encoding="utf-8")
     hook.chmod(0o755)
 
     sent = clerk.follow(clerk.post("/send")).text

@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from generator._compat.former_bodies import render_uncached
 from generator._internal.config.settings import Settings
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import NavEntry, Page, Site
@@ -17,6 +16,7 @@ from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.portal.dictionary_pages import DICTIONARY, READING
 from tests.support.pages.handmade import NASTY, village_named
 from tests.support.pages.reading import links_in, words_in
+from tests.support.pages.uncached import render_uncached
 
 
 @pytest.mark.parametrize("site_url", ["", "https://cunwu.example.cn/gongkai/"])

@@ -18,7 +18,7 @@ import pytest
 
 from tests.support.cli import cunwu
 from tests.support.privacy.planted import number
-from tests.support.sample import ROOT, lean_sample, since_august, tree
+from tests.support.sample import lean_sample, since_august, tree
 from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
@@ -30,9 +30,9 @@ SUMMARY = "购印泥和档案袋"
 
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
-    """Return a small county that lies around the package, as the sample does in a checkout."""
+    """Return a small county with the checkout's mkdocs.yml."""
     root = since_august(lean_sample(tmp_path / "county", "finance", "projects", "tenders"))
-    (root / "generator").symlink_to(ROOT / "generator")
+    (root / "docs").mkdir()
     return root
 
 
@@ -52,7 +52,7 @@ def mkdocs(county: Path, *words: str, village: str = "") -> subprocess.Completed
 
 
 @pytest.mark.soak
-def test_the_hook_gives_the_pages_of_cunwu_build(county: Path, tmp_path: Path):
+def test_the_plugin_gives_the_pages_of_cunwu_build(county: Path, tmp_path: Path):
     other = since_august(lean_sample(tmp_path / "other", "finance", "projects", "tenders"))
     assert cunwu("build", "--root", other, "--workers", "1").returncode == 0
     expected = {name: content for name, content in tree(other / "site").items() if name[0] != "."}
@@ -74,7 +74,7 @@ def test_cunwu_village_gives_that_village_and_the_portal_without_a_dead_link(tmp
     for folder in county.glob("content/_county/*/"):
         shutil.rmtree(folder)
     (county / "content/_county/publications.csv").unlink()
-    (county / "generator").symlink_to(ROOT / "generator")
+    (county / "docs").mkdir()
 
     done = mkdocs(county, "build", village="青石村")
 

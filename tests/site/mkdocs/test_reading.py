@@ -10,12 +10,12 @@ from pathlib import Path
 
 import pytest
 
-from generator._compat.former_bodies import render_uncached
 from generator._internal.config.settings import Settings
 from generator._internal.model.site import File, Page, Site
 from generator._internal.site.mkdocs.assets import public_files, theme_files
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from tests.support.pages.handmade import NASTY
+from tests.support.pages.uncached import render_uncached
 
 _FEED = re.compile(r'<link rel="alternate" type="application/atom\+xml" title="([^"]*)" href="([^"]*)">')
 _META = re.compile(r'<meta property="(og:\w+)" content="([^"]*)">')

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator._compat.former_releases import stage
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, manifest_of
 from generator._internal.model.site import File
 from generator._internal.publish.releases.stage_release import place_staged
 from generator._internal.publish.storage.release_folders import name_of, open_target
+from tests.support.publish.putting import stage_filled
 
 PAGE = "<!doctype html><title>公开</title>" + "<p>收入 120.00 元</p>" * 200
 VILLAGES = ("hekou", "qingshi", "shiqiao")
@@ -46,7 +46,7 @@ class County:
         put(site, {MANIFEST: manifest.content().decode()})
         open_target(self.target)
         name = name_of(self.number, manifest.root)
-        staged = stage(site, manifest, self.target, name)
+        staged = stage_filled(site, manifest, self.target, name)
         for tree in staged.fresh:
             tree.update_metadata(rules_digest="", lists=(), register="")
         return place_staged(staged, "")

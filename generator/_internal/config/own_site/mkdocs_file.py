@@ -38,6 +38,7 @@ FILE = "mkdocs.yml"
 PLUGIN = "cunwu"
 THEME = "site_config/theme"
 STYLE = "assets/cunwu.css"
+# A county that began as a copy of the sample may name this hook, which means the same as the plug-in.
 _HOOK = "generator/engine/mkdocs_hook.py"
 # MkDocs requires a site_name, so a new county gets one of these.
 _SHIPPED_NAMES = (stored_word("村务公开", "Village affairs disclosure"), "Village affairs")

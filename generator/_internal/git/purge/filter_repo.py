@@ -177,6 +177,4 @@ if __name__ == "__main__":
         arguments.get("citable", {}),
     )
     edited = history_filter.run()
-    # Earlier releases ran this module with only the values and the files.
-    if "edits" in arguments:
-        Path(arguments["edits"]).write_text(json.dumps(edited), encoding="ascii")
+    Path(arguments["edits"]).write_text(json.dumps(edited), encoding="ascii")

@@ -39,18 +39,6 @@ class Outcome(StrEnum):
 
 
 _BY_LINE = {outcome.line: outcome for outcome in Outcome}
-# How the lines of a server without status lines begin; the first that is found decides.
-FORMER_SENTENCES = {
-    "程序自己出了错，没有检查完": Outcome.NOT_JUDGED,
-    "个人信息检查没有做完": Outcome.NOT_JUDGED,
-    "没有发布，网站保持原样：已经发布": Outcome.UNLOGGED,
-    "没有发布，网站保持原样": Outcome.NOT_PUBLISHED,
-    "已经发布，但公开日志": Outcome.UNLOGGED,
-    "已经发布，但有的网页还是以前的样子": Outcome.KEPT,
-    "== 登记": Outcome.PUBLISHED,
-    "== 生成": Outcome.STARTED,
-}
-FORMER_NOT_BACKED_UP = "没有备份好："
 
 
 def read_outcome(output: Iterable[str]) -> Outcome | None:
@@ -59,9 +47,6 @@ def read_outcome(output: Iterable[str]) -> Outcome | None:
     for line in reversed(lines):
         if line in _BY_LINE:
             return _BY_LINE[line]
-    for sentence, outcome in FORMER_SENTENCES.items():
-        if any(line.startswith(sentence) for line in lines):
-            return outcome
     # Git and the shell name a hook that they cannot run.
     return Outcome.NOT_PUBLISHED if any(PUBLISHING_HOOK in line for line in lines) else None
 
@@ -75,7 +60,7 @@ def is_unpublished(output: Iterable[str]) -> bool:
 def lacks_backup(output: Iterable[str]) -> bool:
     """Return whether the lines of a push show that the server's backup after an erasure failed."""
     lines = (line.removeprefix("remote:").strip() for line in output)
-    return any(line.startswith((NOT_BACKED_UP, FORMER_NOT_BACKED_UP)) for line in lines)
+    return any(line.startswith(NOT_BACKED_UP) for line in lines)
 
 
 def without_status(output: Iterable[str]) -> list[str]:

@@ -10,7 +10,7 @@ if its sums agree with a total, a balance or a bank figure. The register is publ
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from string import ascii_uppercase
@@ -396,13 +396,11 @@ def _span_json(file: str, span: CellSpan) -> dict[str, object]:
 
 def verdict_facts(table: ImportedTable) -> dict[str, object]:
     """Return whether a table is proved, by what, and its sums."""
-    # Scripts may rely on the released lines of "read_back", so these do not use the table's reading.
-    lines = (line for sums in table.verdict.tallies for line in (sums.sentence(), sums.transfers_note()))
     return {
         "proved": table.is_proved,
         "proved_by": [witness.value for witness in table.verdict.witnesses if table.is_proved],
         "sums": [_sums_json(sums) for sums in table.verdict.tallies],
-        "read_back": list(_with_verdict(filter(None, lines), table)),
+        "read_back": list(read_back_lines(table)),
     }
 
 
@@ -445,15 +443,12 @@ def account_lines(report: ImportReport, file: str) -> Iterator[str]:
 
 def read_back_lines(table: ImportedTable) -> Iterator[str]:
     """Yield a table's reading and whether it is proved; nothing for a document or a table held back."""
-    return _with_verdict(reading_lines(table.reading) if table.reading else (), table)
-
-
-def _with_verdict(figures: Iterable[str], table: ImportedTable) -> Iterator[str]:
     if table.state == ImportState.HELD or table.draft.item.is_document:
         return
     if table.verdict.is_proved and not table.is_proved:
         return
-    yield from figures
+    if table.reading:
+        yield from reading_lines(table.reading)
     if not table.verdict.tallies and table.reading and table.reading.is_closing_written:
         # A ledger that is not in yuan has no tallies, but its reading reports the comparison of its balance.
         return

@@ -80,24 +80,6 @@ class TableSums:
         """Return whether the figure from outside is another than the table's."""
         return self.given is not None and self.given.amount != self.result
 
-    def sentence(self) -> str:
-        """Return the sheet's own sums, in the released wording of the JSON report."""
-        if self.opening is None:
-            text = _("{counts}: {count}, total {total} yuan")
-            return self.prefix + text.format(count=self.incomes, counts=self.counts, total=money(self.result))
-        return _(
-            "{account}opening {opening} + receipts ({incomes}) {income} − payments ({expenses}) {expense} = "
-            "closing {closing}"
-        ).format(
-            account=self.prefix,
-            opening=money(self.opening),
-            incomes=self.incomes,
-            income=money(self.income),
-            expenses=self.expenses,
-            expense=money(self.expense),
-            closing=money(self.result),
-        )
-
     def transfers_note(self) -> str:
         """Return by how much the page's income and expense will differ from these, or ""."""
         if not any(self.transfers):

@@ -94,8 +94,6 @@ SECTIONS = {
     "internals": ("architecture", "developers", "threat-model", "performance"),
 }
 CHAPTERS = ("index", "index.en", *(name for names in SECTIONS.values() for name in names))
-# Released chapters that are now part of another.
-_MERGED = {"installing": "operators"}
 _ENGLISH = Edition("en", "English")
 _STYLE = "assets/manual.css"
 _GENERATED = re.compile(
@@ -136,7 +134,7 @@ def manual_files(
     below = red_flags or {}
     chapters = {name: _chapter(name, _text_of(name, references), below) for name in CHAPTERS}
     chapters |= {name: _chapter(name, text, ()) for name, text in below.items()}
-    files = [*_render_site(root, settings, _site("index", chapters)), *_redirects(), *_pictures()]
+    files = [*_render_site(root, settings, _site("index", chapters)), *_pictures()]
     with use_language(load_language(root, _ENGLISH.code)):
         files += _render_site(root, settings, replace(_site("index.en", chapters), edition=_ENGLISH))
     # The two languages share the theme's files.
@@ -200,14 +198,6 @@ def _menu_url(name: str) -> str:
     if name.startswith("red-flags/"):
         return url_of(f"flags{Path(name).suffix}")
     return url_of(name)
-
-
-def _redirects() -> Iterator[File]:
-    for former, name in _MERGED.items():
-        target = f"../{url_of(name)}index.html"
-        page = f'<!doctype html><meta http-equiv="refresh" content="0; url={target}">'
-        page += f'<a href="{target}">{name}</a>'
-        yield File(f"{url_of(former)}index.html", page.encode())
 
 
 def reading_pages() -> Mapping[str, Page]:
@@ -274,7 +264,6 @@ def with_references(text: str, references: Mapping[str, str]) -> str:
 
 def source_of(name: str) -> Path:
     """Return the Markdown file of a chapter, of its translation, or of a red flag's page."""
-    name = _MERGED.get(name, name)
     chapter = "flags" if name.startswith("red-flags/") else name.partition(".")[0]
     section = next((folder for folder, names in SECTIONS.items() if chapter in names), "")
     return FOLDER / section / f"{name}.md"

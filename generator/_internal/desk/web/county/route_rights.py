@@ -117,8 +117,6 @@ ROUTE_ACTIONS = {
     "done.undo": Action.PREPARE,
     "done.ask_posting": Action.PREPARE,
     "done.dismiss": Action.PREPARE,
-    "done.sign_undo": Action.APPROVE,
-    "done.decline": Action.APPROVE,
     "done.post": Action.APPROVE,
     "handouts.posters": Action.READ,
     "handouts.messages": Action.READ,
