@@ -9,6 +9,9 @@ import pytest
 
 from generator._internal.git.remote.copy_to_branch import copy_to_branch
 from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import manifest_of
+from generator._internal.model.site import File
 from generator._internal.publish.storage.release_folders import files_below
 from tests.support.git.repositories import Repo
 
@@ -36,7 +39,24 @@ def site(tmp_path: Path) -> Path:
     (folder / "xi").mkdir(parents=True)
     (folder / "index.html").write_bytes(b"<p>1</p>\r\n")
     (folder / "xi" / "index.html").write_bytes(b"<p>2</p>\n")
+    pages = [File(path, (folder / path).read_bytes()) for path in files_below(folder)]
+    (folder / MANIFEST).write_bytes(manifest_of(pages).content())
     return folder
+
+
+def publish(root: Path, site: Path, *, forgets: bool = False) -> None:
+    copy_to_branch(root, site, partial(files_below, site), "pages", "", "Publication", forgets=forgets)
+
+
+def paths_on_branch(repo: Repo) -> set[str]:
+    return set(repo.git("ls-tree", "-r", "--name-only", "pages").splitlines())
+
+
+def start_branch_with(repo: Repo, path: str) -> None:
+    repo.git("switch", "--quiet", "--orphan", "pages")
+    repo.write(path, "theirs")
+    repo.commit("By hand")
+    repo.git("switch", "--quiet", "main")
 
 
 def test_the_branch_holds_the_site_to_the_byte_and_nothing_else(repo: Repo, site: Path):
@@ -47,6 +67,7 @@ def test_the_branch_holds_the_site_to_the_byte_and_nothing_else(repo: Repo, site
     assert repo.git("ls-tree", "-r", "--name-only", "pages").split() == [
         ".nojekyll",
         "index.html",
+        "manifest.json",
         "xi/index.html",
     ]
     assert repo.attempt("cat-file", "-s", "pages:index.html").stdout.strip() == "10"
@@ -81,6 +102,44 @@ def test_forgetting_history_leaves_one_publication(repo: Repo, far: Repo, site: 
     )
 
     assert far.git("log", "--format=%s", "pages") == "第 2 次公开"
+
+
+@pytest.mark.parametrize("path", ["index.html", "manifest.json", "scans/minutes.pdf"])
+def test_a_branch_with_other_files_is_refused(repo: Repo, site: Path, path: str):
+    start_branch_with(repo, path)
+
+    with pytest.raises(SetupError, match=path):
+        publish(repo.root, site, forgets=True)
+
+    assert repo.git("log", "--format=%s", "pages") == "By hand"
+
+
+def test_a_branch_with_only_the_host_s_domain_file_is_used(repo: Repo, site: Path):
+    start_branch_with(repo, "CNAME")
+
+    publish(repo.root, site)
+
+    assert {"CNAME", "index.html"} <= paths_on_branch(repo)
+
+
+@pytest.mark.parametrize(("forgets", "folder"), [(False, "."), (True, "site_config")])
+def test_only_our_own_files_are_dropped_even_if_the_manifest_was_deleted(
+    repo: Repo, site: Path, forgets: bool, folder: str
+):
+    (site / "xi/index.html.gz").write_bytes(b"compressed")
+    publish(repo.root / folder, site)
+    repo.git("switch", "--quiet", "pages")
+    repo.write("xi/minutes.pdf", "theirs")
+    (repo.root / MANIFEST).unlink()
+    repo.commit("By hand")
+    repo.git("switch", "--quiet", "main")
+    (site / "xi/index.html").unlink()
+    (site / "xi/index.html.gz").unlink()
+
+    publish(repo.root / folder, site, forgets=forgets)
+
+    assert paths_on_branch(repo) == {".nojekyll", "index.html", MANIFEST, "xi/minutes.pdf"}
+    assert repo.git("show", "pages:xi/minutes.pdf") == "theirs"
 
 
 @pytest.mark.parametrize("branch", ["main", "records", "a..b", "-x", ""])

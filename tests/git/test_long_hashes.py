@@ -17,6 +17,8 @@ from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns
 from generator._internal.git.remote.copy_to_branch import copy_to_branch
 from generator._internal.git.remote.remote_sync import create_bundle, holds_bundle, read_bundle
 from generator._internal.git.repository import CommitAuthor, Repository
+from generator._internal.model.manifest import manifest_of
+from generator._internal.model.site import File
 from generator._internal.privacy.scan.embedded_texts import embedded_texts
 from generator._internal.publish.storage.release_folders import files_below
 from tests.support.git.repositories import Repo
@@ -55,6 +57,7 @@ def test_a_site_begins_a_branch_and_goes_on_there(repo: Repo, tmp_path: Path):
     site.mkdir()
     for text in ("1", "2"):
         (site / "index.html").write_text(text, encoding="utf-8")
+        (site / "manifest.json").write_bytes(manifest_of([File("index.html", text.encode())]).content())
         copy_to_branch(repo.root, site, partial(files_below, site), "pages", "", text, forgets=False)
 
     assert repo.git("log", "--format=%s", "pages").split() == ["2", "1"]

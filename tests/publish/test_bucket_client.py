@@ -102,13 +102,15 @@ def test_a_folder_of_a_bucket_is_all_that_is_touched(release: Path, store: Store
 
 
 def test_a_bucket_whose_index_is_lost_is_made_right_again(release: Path, store: Store):
+    write_manifest(release)
     put(release, store)
-    store.client.put_object(Bucket=store.name, Key="left/over.html", Body=b"old")
+    (release / "qingshi/data/finance.csv").unlink()
+    write_manifest(release)
     store.client.put_object(Bucket=store.name, Key=INDEX, Body=b"{broken")
 
     done = put(release, store)
 
-    assert (done.put, done.gone) == (7, 1)
+    assert (done.put, done.gone) == (6, 1)
     assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
 
 

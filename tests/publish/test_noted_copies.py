@@ -99,6 +99,29 @@ def test_a_refused_commit_with_broken_settings_does_not_stop_a_copy(county, stor
     assert store.site() == release_files(county.www)
 
 
+def test_a_refused_bucket_is_not_noted(county, store):
+    store.client.put_object(Bucket=store.name, Key="budget.xlsx", Body=b"theirs")
+
+    (warning,) = update(county, bucket_of(store))
+
+    assert "budget.xlsx" in warning and not known_mirrors(county.www)
+
+
+def test_a_bucket_that_began_to_keep_versions_loses_expired_lists_and_gets_no_new_ones(county, store):
+    update(county, bucket_of(store))
+    store.client.put_bucket_versioning(Bucket=store.name, VersioningConfiguration={"Status": "Enabled"})
+    county.edit(COUNTY, "2026-09-25", "2026-10-06")
+
+    expired = deploy(county, CUNWU_NIGHT="1")
+
+    assert expired.returncode == 1 and "旧版本" in expired.stderr
+    assert store.site() == release_files(county.www) and not store.has_text(LISTED[0])
+    county.edit(COUNTY, "2026-10-06", "2026-09-25")
+    deploy(county)
+    assert any(LISTED[0].encode() in content for content in release_files(county.www).values())
+    assert not store.has_text(LISTED[0])
+
+
 def test_a_branch_that_held_a_list_before_the_note_knew_of_forgetting_loses_it(county):
     update(county, KnownMirror(branch="pages", forgets=True))
     (county.www / NOTE).write_text('{"line": 2, "mirror": {"branch": "pages"}}\n', "utf-8")

@@ -8,7 +8,6 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.model.finding import SetupError
 from generator._internal.programs.rfc3161 import query_for, verify_timestamp
 from generator._internal.programs.server_version import installed_version
 from generator._internal.publish.mirrors.bucket_client import Bucket
@@ -73,13 +72,12 @@ def test_suspended_versioning_will_do_once_no_numbered_version_is_left(store: St
     store.client.put_bucket_versioning(Bucket=store.name, VersioningConfiguration={"Status": "Enabled"})
     version = store.client.put_object(Bucket=store.name, Key="list.html", Body=b"a")["VersionId"]
     store.client.put_bucket_versioning(Bucket=store.name, VersioningConfiguration={"Status": "Suspended"})
-    with pytest.raises(SetupError, match="彻底删除"):
-        bucket.require_no_versions()
+    assert bucket.keeps_versions()
 
     store.client.delete_object(Bucket=store.name, Key="list.html", VersionId=version)
     bucket.put("list.html", b"b", "text/html", "no-store")
 
-    bucket.require_no_versions()
+    assert not bucket.keeps_versions()
 
 
 @pytest.mark.parametrize(

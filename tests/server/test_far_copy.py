@@ -134,6 +134,19 @@ def test_a_folder_that_holds_something_else_is_not_touched(work: Path, server: t
     assert [path.name for path in (work / "far").iterdir()] == ["letter.txt"]
 
 
+def test_only_releases_are_removed_from_the_folder_of_releases(work: Path, server: tuple[str, str]):
+    who, ssh = server
+    rsync_release(work / "county/site", f"{who}:{work}/far", "000001-0123456789ab", ssh)
+    (work / "far/releases/202610-notes").write_text("theirs", encoding="ascii")
+
+    rsync_release(work / "county/site", f"{who}:{work}/far", "000002-0123456789ab", ssh)
+
+    assert {path.name for path in (work / "far/releases").iterdir()} == {
+        "000002-0123456789ab",
+        "202610-notes",
+    }
+
+
 @pytest.mark.soak
 def test_a_path_with_blanks_and_quotes_is_one_path(work: Path, server: tuple[str, str]):
     who, ssh = server

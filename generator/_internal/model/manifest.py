@@ -84,6 +84,22 @@ def manifest_of(files: Iterable[File]) -> Manifest:
 
 def read_manifest(content: bytes) -> Manifest:
     """Return the manifest in ``content``; raises ManifestError where it is none or its root is wrong."""
+    manifest, stated_root = _parse(content)
+    if manifest.root != stated_root:
+        raise ManifestError
+    return manifest
+
+
+def unverified_manifest(content: bytes) -> Manifest | None:
+    """Return the manifest in ``content`` even if it was edited, as by a purge; None if it is not one."""
+    try:
+        return _parse(content)[0]
+    except ManifestError:
+        return None
+
+
+def _parse(content: bytes) -> tuple[Manifest, object]:
+    """Return the manifest in ``content`` and the root that it states; raises ManifestError."""
     try:
         fields = json.loads(content)
         form, stated = fields["form"], fields["root"]
@@ -95,9 +111,7 @@ def read_manifest(content: bytes) -> Manifest:
         isinstance(table, dict) and _has_only_text(table) for table in tables
     ):
         raise ManifestError
-    if manifest.root != stated:
-        raise ManifestError
-    return manifest
+    return manifest, stated
 
 
 def sound_manifest(content: bytes | None) -> Manifest | None:

@@ -36,6 +36,7 @@ find releases -maxdepth 1 -name '.part-*' -mtime +0 -exec rm -rf {{}} +
 rm -rf releases/.part-{name}
 """
 # One rename serves the new site; only then is the old one removed, including its lists of persons.
+# A release is recognised by its name: the number of a log entry, a hyphen and twelve hex digits.
 _SWITCH_SCRIPT = """\
 set -e
 cd {path}
@@ -46,7 +47,7 @@ rm -f .current.part
 ln -s releases/{name} .current.part
 mv -T .current.part current
 cd releases
-for other in *; do
+for other in replaced [0-9][0-9][0-9][0-9][0-9][0-9]*-{digits}; do
     [ "$other" = {name} ] || rm -rf "$other"
 done
 """
@@ -98,7 +99,7 @@ def rsync_release(folder: Path, address: str, name: str, ssh: str) -> RsyncResul
     result = run_program(command)
     if result.returncode:
         raise SetupError(_problem(host, result))
-    _run_remotely(ssh_command, host, _SWITCH_SCRIPT.format(**quoted))
+    _run_remotely(ssh_command, host, _SWITCH_SCRIPT.format(**quoted, digits="[0-9a-f]" * 12))
     return RsyncResult(_number(_SENT, result.stdout), _number(_BYTES, result.stdout))
 
 

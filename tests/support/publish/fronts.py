@@ -65,7 +65,7 @@ def start_front(service: str, judge: Callable[[str, str, int], int]) -> Failing:
             self.end_headers()
             self.wfile.write(answer)
 
-        do_GET = do_PUT = do_POST = do_DELETE = handle_one
+        do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = handle_one
 
         def log_message(self, *arguments: Any) -> None:
             pass

@@ -194,14 +194,15 @@ def build_quietly(root: Path, executor: BuildExecutor) -> BuildReport:
 
 
 def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
-    """Return the uploader that stages built villages in a bucket; raises SetupError if it is versioned."""
+    """Return the uploader that stages built villages in a bucket; raises SetupError if it is unusable."""
     from generator._internal.config.county_config import load_config
     from generator._internal.publish.mirrors.bucket_client import Bucket
+    from generator._internal.publish.mirrors.bucket_ownership import require_usable
     from generator._internal.publish.mirrors.upload_staging import StagingUploader
     from generator._internal.publish.serving_rules import temporary_lists, temporary_pages_pattern
     from generator._internal.server.web_server import languages_below
 
-    Bucket(address, endpoint).require_no_versions()
+    require_usable(Bucket(address, endpoint))
     config = load_config(root)
     return StagingUploader(
         address, endpoint, temporary_pages_pattern(temporary_lists(config), languages_below(config))

@@ -8,6 +8,7 @@ from itertools import groupby
 from pathlib import Path
 
 from generator._internal.git.init_repository import author_options
+from generator._internal.git.remote.branch_ownership import NO_JEKYLL, require_usable_branch, with_other_files
 from generator._internal.git.remote.watched_transfer import http_timeout_options, run_transfer
 from generator._internal.git.run_git import git_lines, git_output, git_text, require_readable, try_git
 from generator._internal.messages import _
@@ -18,8 +19,6 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.programs.run_program import run_program
 
 _BRANCH = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]{0,99}")
-# This file stops hosts from running Jekyll over the site.
-_NO_JEKYLL = ".nojekyll"
 # The next publication waits for this one, so a remote that hangs is given up.
 _PROBE_SECONDS = 30
 _SILENT_SECONDS = 120
@@ -54,7 +53,7 @@ def copy_to_branch(
     there, and it is complete, the folder is not read; ``files`` lists the files outside such
     folders. Each publication adds a commit. With ``forgets`` the new commit replaces the branch's
     history, provided that the remote has not moved meanwhile; so does the first commit after a purge.
-    The working tree and the index are not touched.
+    Files that others added to the branch stay. The working tree and the index are not touched.
     Raises SetupError if git or the remote refuses.
     """
     ref = f"refs/heads/{branch}"
@@ -67,12 +66,14 @@ def copy_to_branch(
     before = branch_head(root, branch, remote)
     if before and git_output(root, "cat-file", "-e", f"{before}:site_config/county.yaml") is not None:
         raise SetupError(_("“{branch}” contains the records, not a site").format(branch=branch))
-    forgets = forgets or (bool(before) and _is_purged_since(root, before, folder))
+    if before:
+        require_usable_branch(root, branch, before)
+        forgets = forgets or _is_purged_since(root, before, folder)
     same = complete_trees(root, before, known) if before and known else {}
     blobs = hash_files(root, folder, files(same))
-    blobs[_NO_JEKYLL] = git_text(root, "hash-object", "-w", "--stdin")
+    blobs[NO_JEKYLL] = git_text(root, "hash-object", "-w", "--stdin")
     folders = write_trees(root, blobs, same)
-    tree = folders[""]
+    tree = with_other_files(root, folders[""], before) if before else folders[""]
     if before and git_output(root, "log", "-1", "--format=%T %s", before) == f"{tree} {message}":
         # The branch has this publication already.
         has_history = bool(git_output(root, "rev-parse", f"{before}^@"))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any
 from urllib.parse import urlsplit
@@ -13,7 +13,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.publish.http_client import LARGEST
 from generator._internal.publish.mirrors.bucket_keys import BucketKeys, environment_keys
-from generator._internal.publish.mirrors.bucket_objects import STAGED, BucketObject
+from generator._internal.publish.mirrors.bucket_objects import BOOKKEEPING, STAGED, BucketObject
 from generator._internal.publish.storage.precompress import gunzip
 
 _CONNECT = 10
@@ -44,6 +44,10 @@ _BAD_KEYS = ("ExpiredToken", "InvalidToken", "AuthorizationHeaderMalformed")
 # botocore's sources of keys that ask a cloud's metadata service. Missing keys are an error instead.
 _METADATA_PROVIDERS = ("container-role", "iam-role")
 _DEFAULT_REGION = "us-east-1"
+# The statuses of a request that the service does not support, or that the keys may not make.
+_NOT_ALLOWED = (400, 403, 405, 501)
+_NO_SUCH_KEY = ("NoSuchKey", "404")
+_PROBE = f"{BOOKKEEPING}probe"
 
 
 class Bucket:
@@ -102,39 +106,29 @@ class Bucket:
         parts = urlsplit(request.url)
         request.url = parts._replace(path=parts.path.removeprefix(f"/{self._name}") or "/").geturl()
 
-    def require_no_versions(self) -> None:
-        """Raise SetupError where the bucket keeps old versions: lists of persons would stay readable.
-
-        The bucket is accepted if the service refuses to report its versioning setting.
-        """
+    def keeps_versions(self) -> bool:
+        """Return whether the bucket keeps old versions of its files; raises SetupError."""
         from botocore.exceptions import ClientError
 
         with self._errors_as_messages():
             try:
-                response = self._client.get_bucket_versioning(Bucket=self._name)
+                status = self._client.get_bucket_versioning(Bucket=self._name).get("Status")
+                # Versioning cannot be switched off, only suspended. Objects that already have a version id
+                # are still kept when they are replaced.
+                return status == "Enabled" or (bool(status) and self._has_versions())
             except ClientError as error:
-                status = error.response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0)
-                # Not every service supports this request, and not every key may make it.
-                if status in (400, 403, 405, 501) and error.response["Error"]["Code"] != "NoSuchBucket":
-                    return
-                raise
-        # Versioning cannot be switched off, only suspended. Objects that already have a version id are still
-        # kept when they are replaced.
-        if response.get("Status") == "Enabled" or (response.get("Status") and self._has_versions()):
-            message = _(
-                "This bucket keeps old versions, so withdrawn lists could still be fetched. "
-                "Use a bucket that never had versioning; or suspend versioning "
-                "and permanently delete every file that has a version id, the current version included"
-            )
-            raise SetupError(message, file=self.address)
+                if error.response.get("ResponseMetadata", {}).get("HTTPStatusCode") not in _NOT_ALLOWED:
+                    raise
+            # Reading the setting is a separate right, but the answer to any upload has the version id.
+            upload = self._client.put_object(Bucket=self._name, Key=self._prefix + _PROBE, Body=b"")
+        self.remove([_PROBE])
+        return _has_version_id(upload)
 
     def _has_versions(self) -> bool:
-        with self._errors_as_messages():
-            pages = self._client.get_paginator("list_object_versions").paginate(
-                Bucket=self._name, Prefix=self._prefix
-            )
-            versions = (entry for page in pages for entry in page.get("Versions", ()))
-            return any(entry.get("VersionId") not in (None, "", "null") for entry in versions)
+        pages = self._client.get_paginator("list_object_versions").paginate(
+            Bucket=self._name, Prefix=self._prefix
+        )
+        return any(_has_version_id(entry) for page in pages for entry in page.get("Versions", ()))
 
     def read(self, key: str) -> bytes | None:
         """Return the uncompressed content of an object, or None where there is none; raises SetupError."""
@@ -145,12 +139,25 @@ class Bucket:
                 response = self._client.get_object(Bucket=self._name, Key=self._prefix + key)
                 content: bytes = response["Body"].read()
             except ClientError as error:
-                if error.response["Error"]["Code"] in ("NoSuchKey", "404"):
+                if error.response["Error"]["Code"] in _NO_SUCH_KEY:
                     return None
                 raise
         if response.get("ContentEncoding") == "gzip":
             return gunzip(content, LARGEST) or b""
         return content
+
+    def headers(self, key: str) -> tuple[str, str]:
+        """Return an object's Content-Type and Cache-Control, each "" if missing; raises SetupError."""
+        from botocore.exceptions import ClientError
+
+        with self._errors_as_messages():
+            try:
+                response = self._client.head_object(Bucket=self._name, Key=self._prefix + key)
+            except ClientError as error:
+                if error.response["Error"]["Code"] in _NO_SUCH_KEY:
+                    return "", ""
+                raise
+        return response.get("ContentType", ""), response.get("CacheControl", "")
 
     def keys(self, below: str = "") -> list[str]:
         """Return the keys of all objects below the prefix, in order; raises SetupError.
@@ -158,7 +165,8 @@ class Bucket:
         With ``below`` only those that begin with it.
         """
         with self._errors_as_messages():
-            pages = self._client.get_paginator("list_objects_v2").paginate(
+            # Not every service has version 2 of this request, and one that lacks it stops at 1,000 keys.
+            pages = self._client.get_paginator("list_objects").paginate(
                 Bucket=self._name, Prefix=self._prefix + below
             )
             keys = [entry["Key"] for page in pages for entry in page.get("Contents", ())]
@@ -301,6 +309,10 @@ def _new_client(endpoint: str, keys: BucketKeys | None, **options: object) -> An
         return boto3.Session(botocore_session=session).client(
             "s3", region_name=region, endpoint_url=endpoint or None, config=Config(**options)
         )
+
+
+def _has_version_id(entry: Mapping[str, Any]) -> bool:
+    return entry.get("VersionId") not in (None, "", "null")
 
 
 def _needs_virtual_host(endpoint: str) -> bool:

@@ -16,7 +16,10 @@ from generator._internal.publish.mirrors.bucket_objects import (
 )
 
 INDEX = f"{BOOKKEEPING}objects.json"
-_VILLAGE_INDEXES = f"{BOOKKEEPING}objects/"
+VILLAGE_INDEXES = f"{BOOKKEEPING}objects/"
+# The digest of an object of ours whose content is unknown. An index may also have "" as an object's digest,
+# which does not prove that the object is ours: older programs entered every file of the bucket that way.
+UNCERTAIN = "?"
 # In the older index format 2, the root file lists the objects of all villages.
 _SINGLE_FILE_FORMAT = 2
 _FORMAT = 3
@@ -32,10 +35,7 @@ class IndexedVillage:
 
 @frozen
 class BucketIndex:
-    """The root of the index: the digest of each portal object, and the villages by manifest path.
-
-    A digest is "" where the bucket's content is uncertain.
-    """
+    """The root of the index: the digest of each portal object, and the villages by manifest path."""
 
     objects: Mapping[str, str] = field(default_factory=dict)
     parts: Mapping[str, IndexedVillage] = field(default_factory=dict)
@@ -43,7 +43,9 @@ class BucketIndex:
     @property
     def is_complete(self) -> bool:
         """Return whether the last upload ran to its end, including its deletions."""
-        return all(self.objects.values()) and all(village.digest for village in self.parts.values())
+        if any(digest in ("", UNCERTAIN) for digest in self.objects.values()):
+            return False
+        return all(village.digest for village in self.parts.values())
 
     def content(self) -> bytes:
         """Return the index's root file as it is stored in the bucket."""
@@ -72,7 +74,7 @@ def read_index_v2(content: bytes) -> dict[str, str] | None:
 
 
 def index_of_part(key_digests: Mapping[str, str]) -> bytes:
-    """Return a village's part of the index: its objects' digests, "" for those being uploaded."""
+    """Return a village's part of the index: its objects' digests, by key."""
     return _json_bytes({"form": _FORMAT, "objects": dict(sorted(key_digests.items()))})
 
 
@@ -83,7 +85,7 @@ def read_part(content: bytes) -> dict[str, str] | None:
 
 def index_key_of(part: str) -> str:
     """Return the key of the index part for the village whose manifest is ``part``."""
-    return f"{_VILLAGE_INDEXES}{part.removesuffix(f'/{MANIFEST}')}.json"
+    return f"{VILLAGE_INDEXES}{part.removesuffix(f'/{MANIFEST}')}.json"
 
 
 def by_parts(

@@ -7,7 +7,7 @@ of a village's manifest, and identifies the village.
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
@@ -21,6 +21,7 @@ from generator._internal.model.manifest import Manifest
 from generator._internal.publish.mirrors.bucket_client import THREADS, Bucket, put_object, staged_key
 from generator._internal.publish.mirrors.bucket_index import (
     INDEX,
+    UNCERTAIN,
     BucketIndex,
     IndexedVillage,
     by_parts,
@@ -38,6 +39,7 @@ from generator._internal.publish.mirrors.bucket_objects import (
     objects_of,
     plan,
 )
+from generator._internal.publish.mirrors.bucket_ownership import BucketInventory, require_usable
 from generator._internal.publish.releases.stage_release import manifest_in, names_in, part_at
 from generator._internal.publish.storage.release_folders import own_files_below
 
@@ -58,18 +60,21 @@ class SyncResult:
     touched: tuple[str, ...] = field(default=(), compare=False, repr=False)
 
 
-def mirror(folder: Path, bucket: Bucket, list_pattern: str) -> SyncResult:
-    """Make ``bucket`` hold the release in ``folder`` and nothing else; raises SetupError.
+def mirror(folder: Path, bucket: Bucket, list_pattern: str, withheld: Container[str] = ()) -> SyncResult:
+    """Replace our files in ``bucket`` with the release in ``folder``, and keep others; raises SetupError.
 
     ``list_pattern`` matches the pages that must not be cached. Assets go first, then the pages village by
     village, then the top files such as the manifest; stale objects are deleted last. An interrupted run
     leaves each page whole, old or new, and the next run resumes, because the index marks objects as uncertain
     before they change. An unchanged village is read neither here nor in the bucket.
+
+    The villages' files in ``withheld`` are not uploaded, and outdated copies of them are deleted.
     """
-    bucket.require_no_versions()
+    require_usable(bucket)
     manifest = manifest_in(folder)
     headers = Headers.of(list_pattern)
-    bucket_index, is_current = _read_index(bucket, folder, manifest)
+    reader = _IndexReader(bucket, headers)
+    bucket_index, is_current = reader.root(folder, manifest)
     portal = objects_of(folder, own_files_below(folder), manifest.files, headers)
     village_digests = {
         manifest_path: _village_digest(digest, headers) for manifest_path, digest in manifest.parts.items()
@@ -93,18 +98,19 @@ def mirror(folder: Path, bucket: Bucket, list_pattern: str) -> SyncResult:
         stray = set(todo.gone)
         villages = []
         for manifest_path in changed:
-            village = _mirror_village(
-                uploader, bucket_index, folder, manifest_path, manifest.parts[manifest_path], headers
-            )
+            wanted = _village_objects(folder, manifest_path, manifest.parts[manifest_path], headers)
+            known = reader.village(bucket_index, manifest_path)
+            village = _mirror_village(uploader, manifest_path, wanted, known, withheld)
+            if village.count < len(wanted):
+                # The next run must look at this village again, to upload what was withheld.
+                village_digests[manifest_path] = ""
             villages.append(village.without_digests())
             # Do not delete a key that used to belong to the county's portal and now belongs to this village.
             stray -= village.key_digests.keys()
         for step in todo.steps[1:]:
             uploader.put(step)
         left = [
-            _BucketVillage(
-                manifest_path, {}, 0, tuple(_indexed_digests(bucket, bucket_index, manifest_path)), 0
-            )
+            _BucketVillage(manifest_path, {}, 0, tuple(reader.village(bucket_index, manifest_path)), 0)
             for manifest_path in vanished
         ]
         gone = _delete_stale(bucket, [*villages, *left], portal, stray)
@@ -179,33 +185,59 @@ def _uploader_for(bucket: Bucket, waiting: frozenset[str]) -> Iterator[_Uploader
             raise
 
 
-def _read_index(bucket: Bucket, folder: Path, manifest: Manifest) -> tuple[BucketIndex, bool]:
-    """Return the root of the bucket's index, and whether the bucket has it in the current format.
+class _IndexReader:
+    """Reads a bucket's index, and rebuilds what is lost of it. Only our own objects are returned."""
 
-    An index of format 2, or the listing of a bucket that lost its index, is split by village once.
-    """
-    content = bucket.read(INDEX)
-    bucket_index = read_root(content) if content is not None else None
-    if bucket_index is not None:
-        return bucket_index, True
-    indexed = read_index_v2(content) if content is not None else None
-    if indexed is None:
-        indexed = dict.fromkeys(bucket.keys(), "")
-    portal, villages = by_parts(indexed, {part: [part, *names_in(folder / part)] for part in manifest.parts})
-    for part, key_digests in villages.items():
-        if key_digests:
-            _put_index(bucket, index_key_of(part), index_of_part(key_digests))
-    return BucketIndex(
-        portal,
-        {part: IndexedVillage("", len(key_digests)) for part, key_digests in villages.items() if key_digests},
-    ), False
+    def __init__(self, bucket: Bucket, headers: Headers) -> None:
+        self._bucket = bucket
+        self._headers = headers
+        self._inventory = BucketInventory(bucket)
+
+    def root(self, folder: Path, manifest: Manifest) -> tuple[BucketIndex, bool]:
+        """Return the root of the index, and whether the bucket has it in the current format.
+
+        An index of format 2, or the listing of a bucket that lost its index, is split by village once.
+        """
+        content = self._bucket.read(INDEX) or b""
+        bucket_index = read_root(content)
+        if bucket_index is not None:
+            return replace(bucket_index, objects=self._own(bucket_index.objects)), True
+        indexed = read_index_v2(content)
+        if indexed is None:
+            indexed = dict.fromkeys(self._inventory.files, "")
+        village_keys = {part: [part, *names_in(folder / part)] for part in manifest.parts}
+        portal, villages = by_parts(self._own(indexed), village_keys)
+        parts = {}
+        for part, key_digests in villages.items():
+            if key_digests:
+                _put_index(self._bucket, index_key_of(part), index_of_part(key_digests))
+                parts[part] = IndexedVillage("", len(key_digests))
+        self._bucket.remove(sorted({*self._inventory.village_indexes} - {*map(index_key_of, parts)}))
+        return BucketIndex(portal, parts), False
+
+    def village(self, bucket_index: BucketIndex, part: str) -> dict[str, str]:
+        """Return the digests of the objects of the village whose manifest is ``part``."""
+        if part not in bucket_index.parts:
+            return {}
+        indexed = read_part(self._bucket.read(index_key_of(part)) or b"")
+        if indexed is None:
+            slug = part.rpartition("/")[0]
+            keys = (key for key in self._inventory.files if _is_below(slug, key.split("/"), bucket_index))
+            indexed = dict.fromkeys(keys, "")
+        return self._own(indexed)
+
+    def _own(self, key_digests: Mapping[str, str]) -> dict[str, str]:
+        """Return the entries that have a digest, and those without one that prove to be ours."""
+        own = {key: digest for key, digest in key_digests.items() if digest}
+        proved = self._inventory.own_among(sorted(key_digests.keys() - own.keys()), self._headers)
+        return own | dict.fromkeys(proved, UNCERTAIN)
 
 
 def _marked_uncertain(
     bucket_index: BucketIndex, todo: SyncPlan, manifest_paths: Iterable[str]
 ) -> BucketIndex:
-    """Return the index with empty digests for the objects and the villages that are about to change."""
-    uploads = {upload.key: "" for step in todo.steps for upload in step}
+    """Return the index with the objects and the villages that are about to change marked as uncertain."""
+    uploads = {upload.key: UNCERTAIN for step in todo.steps for upload in step}
     villages = dict(bucket_index.parts)
     for manifest_path in manifest_paths:
         count = villages[manifest_path].count if manifest_path in villages else 0
@@ -213,44 +245,46 @@ def _marked_uncertain(
     return BucketIndex({**bucket_index.objects, **uploads}, villages)
 
 
-def _mirror_village(
-    uploader: _Uploader, bucket_index: BucketIndex, folder: Path, part: str, digest: str, headers: Headers
-) -> _BucketVillage:
-    """Upload a village's new files; ``part`` is its manifest's path and ``digest`` the expected root hash.
-
-    Stale objects stay for now, marked as uncertain in the village's index.
-    """
-    bucket = uploader.bucket
+def _village_objects(folder: Path, part: str, digest: str, headers: Headers) -> dict[str, BucketObject]:
+    """Return a village's objects; ``part`` is its manifest's path and ``digest`` the expected root hash."""
     manifest = part_at(folder / part)
     if manifest is None or manifest.root != digest:
         raise SetupError(
             _("the file does not match the manifest and was not uploaded; build and publish again"), file=part
         )
     digests = {**manifest.files, part: hashlib.sha256((folder / part).read_bytes()).hexdigest()}
-    wanted = objects_of(folder, digests, digests, headers)
-    indexed = _indexed_digests(bucket, bucket_index, part)
+    return objects_of(folder, digests, digests, headers)
+
+
+def _mirror_village(
+    uploader: _Uploader,
+    part: str,
+    objects: Mapping[str, BucketObject],
+    indexed: dict[str, str],
+    withheld: Container[str],
+) -> _BucketVillage:
+    """Upload those of a village's ``objects`` that differ from ``indexed`` and are not ``withheld``.
+
+    Stale objects stay for now, marked as uncertain in the village's index.
+    """
+    bucket = uploader.bucket
+    wanted = {
+        key: upload
+        for key, upload in objects.items()
+        if key not in withheld or indexed.get(key) == upload.upload_digest
+    }
     todo = plan(wanted, indexed)
     changing = [upload for step in todo.steps for upload in step]
     key_digests = {key: upload.upload_digest for key, upload in wanted.items()}
+    stale = dict.fromkeys(todo.gone, UNCERTAIN)
     if changing:
-        uncertain = dict.fromkeys((upload.key for upload in changing), "")
+        uncertain = dict.fromkeys((upload.key for upload in changing), UNCERTAIN)
         _put_index(bucket, index_key_of(part), index_of_part(indexed | uncertain))
         for step in todo.steps:
             uploader.put(step)
-        _put_index(bucket, index_key_of(part), index_of_part(key_digests | dict.fromkeys(todo.gone, "")))
+    if changing or stale:
+        _put_index(bucket, index_key_of(part), index_of_part(key_digests | stale))
     return _BucketVillage(part, key_digests, len(key_digests), todo.gone, todo.same)
-
-
-def _indexed_digests(bucket: Bucket, bucket_index: BucketIndex, part: str) -> dict[str, str]:
-    """Return the indexed digests of a village's objects; list the bucket where that index is lost."""
-    content = bucket.read(index_key_of(part))
-    indexed = read_part(content) if content is not None else None
-    was_there = part in bucket_index.parts and bucket_index.parts[part].count > 0
-    if indexed is not None or (content is None and not was_there):
-        return indexed or {}
-    slug = part.rpartition("/")[0]
-    keys = bucket.keys()
-    return {key: "" for key in keys if _is_below(slug, key.split("/"), bucket_index)}
 
 
 def _is_below(slug: str, names: Sequence[str], bucket_index: BucketIndex) -> bool:

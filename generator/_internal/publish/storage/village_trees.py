@@ -251,7 +251,7 @@ def garbage_collect(target: Path) -> None:
     if trees.is_dir():
         remove_unfinished(trees)
         for folder in trees.iterdir():
-            if folder.name not in in_use:
+            if _NAME.fullmatch(folder.name) and folder.name not in in_use:
                 shutil.rmtree(folder)
 
 

@@ -29,10 +29,12 @@ def copy_to_machine(release: Path, machine: str, ssh: str, console: Console) -> 
     console.say(message.format(machine=machine, count=sent.files, size=sent.sent / 1e6, seconds=seconds))
 
 
-def copy_to_bucket(release: Path, bucket: Bucket, list_pattern: str, console: Console) -> SyncResult:
-    """Upload ``release`` to a bucket and report what was sent; raises SetupError."""
+def copy_to_bucket(
+    release: Path, bucket: Bucket, list_pattern: str, console: Console, withheld: Container[str] = ()
+) -> SyncResult:
+    """Upload ``release``, except the paths ``withheld``, and report what was sent; raises SetupError."""
     started = time.monotonic()
-    result = mirror(release, bucket, list_pattern)
+    result = mirror(release, bucket, list_pattern, withheld)
     console.say(
         _(
             "Bucket {bucket}: {put} sent ({size:.1f} MB), {gone} deleted, {same} unchanged, "

@@ -9,8 +9,8 @@ from generator._internal.git.remote.copy_to_branch import is_remote_readable
 from generator._internal.messages import _
 from generator._internal.programs.rsync import can_log_in
 from generator._internal.publish.mirrors.bucket_client import Bucket, has_profile_keys
-from generator._internal.publish.mirrors.bucket_index import INDEX
 from generator._internal.publish.mirrors.bucket_keys import BucketKeys, stored_keys
+from generator._internal.publish.mirrors.bucket_ownership import require_usable
 from generator._internal.publish.mirrors.known_mirrors import KnownMirror
 
 # The first requests give up early, because the next publication waits for this one.
@@ -25,8 +25,7 @@ def open_bucket(mirror: KnownMirror, keys: BucketKeys | None) -> Bucket:
     probe = Bucket(
         mirror.bucket, mirror.endpoint, keys=keys, attempts=_PROBE_ATTEMPTS, patience=_PROBE_SECONDS
     )
-    probe.require_no_versions()
-    probe.read(INDEX)
+    require_usable(probe)
     return Bucket(mirror.bucket, mirror.endpoint, keys=keys)
 
 

@@ -14,6 +14,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.programs.rsync import has_releases
 from generator._internal.publish.mirrors.bucket_keys import environment_keys, stored_keys
+from generator._internal.publish.mirrors.bucket_ownership import versions_problem
 from generator._internal.publish.mirrors.known_mirrors import (
     KnownMirror,
     find_mirror,
@@ -125,15 +126,20 @@ class MirrorUpdater:
         if find_mirror(self._target, mirror) is None:
             # An upload that fails halfway leaves lists in the bucket, so later runs must know about it.
             note_mirror(self._target, mirror, 0)
-        result = copy_to_bucket(self._release, bucket, self._lists.pattern, self._console)
+        # A bucket that has begun to keep versions gets no more names, but its expired lists must still go.
+        keeps_versions = bucket.keeps_versions()
+        withheld = self._list_files() if keeps_versions else frozenset()
+        result = copy_to_bucket(self._release, bucket, self._lists.pattern, self._console, withheld)
+        if keeps_versions:
+            problem = _("Only pages without lists of people were uploaded. {problem}")
+            raise SetupError(problem.format(problem=versions_problem()))
         note_mirror(self._target, mirror, self._line)
         return MirrorUpdate(is_complete=True, touched=result.touched)
 
     def _update_branch(self, mirror: KnownMirror) -> MirrorUpdate:
         release = self._release
         forgets = self._forgets_history(mirror)
-        lists = () if forgets else files_with_persons(release, self._lists.names)
-        omitted = frozenset(path.relative_to(release).as_posix() for path in lists)
+        omitted = frozenset() if forgets else self._list_files()
         subject = commit_subject(self._root, _("Publication no. {number}")).format(number=self._line)
         copy = put_on_branch(
             self._root, release, mirror.branch, mirror.remote, subject, forgets=forgets, omitted=omitted
@@ -152,6 +158,11 @@ class MirrorUpdater:
             )
             self._console.warn(message.format(name=mirror.name))
         return MirrorUpdate(is_complete=not omitted)
+
+    def _list_files(self) -> frozenset[str]:
+        """Return the paths of the release's files that name people for a limited time."""
+        files = files_with_persons(self._release, self._lists.names)
+        return frozenset(path.relative_to(self._release).as_posix() for path in files)
 
     def _forgets_history(self, mirror: KnownMirror) -> bool:
         """Return whether a branch was ever given ``--forget``; earlier versions did not note that."""
