@@ -96,17 +96,28 @@ def test_a_correction_is_served_and_logged_once(county, capsys):
     assert told(capsys) is Outcome.PUBLISHED
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("is_pipeline", [False, True])
-@pytest.mark.parametrize("checkout", ["-b draft", "-b draft --track origin/main", "--detach"])
-def test_a_draft_is_not_pushed_to_the_main_branch(county, capsys, checkout: str, is_pipeline: bool):
+@pytest.mark.parametrize("checkout", ["-b draft", "--detach"])
+def test_a_draft_is_neither_published_nor_pushed(county, capsys, checkout: str, is_pipeline: bool):
     before = county.git("ls-remote", "origin")
     county.git("checkout", "--quiet", *checkout.split())
     county.correct()
+    draft = county.git("rev-parse", "HEAD")
 
-    assert county.deploy(is_pipeline=is_pipeline) == (Outcome.UNLOGGED, 1)
+    assert county.deploy(is_pipeline=is_pipeline) == (Outcome.NOT_PUBLISHED, 1)
+    assert NEW not in county.page(MONTH)
     assert county.git("ls-remote", "origin") == before
-    assert "这里不是 main 分支，没有向 origin 推送" in capsys.readouterr().err
+    assert county.git("rev-parse", "HEAD") == draft
+    assert "git switch main" in capsys.readouterr().err
+
+
+def test_a_detached_publication_without_a_remote_is_logged_on_the_main_branch(county):
+    county.git("remote", "remove", "origin")
+    county.correct()
+    county.git("checkout", "--quiet", "--detach")
+
+    assert county.deploy() == (Outcome.PUBLISHED, 0)
+    assert county.git("show", f"main:{LOG}").strip() == county.page(LOG).strip()
 
 
 def test_a_draft_that_follows_the_main_branch_is_not_pushed_with_its_log(county):

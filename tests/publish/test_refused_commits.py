@@ -45,11 +45,11 @@ class Host(HookedServer):
         self.commit()
         self.git("push", "--quiet", "--force", "origin", "main")
 
-    def deploy(self, road: str, day: int, code: int) -> str:
+    def deploy(self, road: str, day: int, code: int, branch: str = "main") -> str:
         """Publish on that day of October, from a new clone."""
         for folder in (self.work.parent, *[self.www] * (road == "staged")):
             shutil.rmtree(folder, ignore_errors=True)
-        self.git("clone", "--quiet", "--no-local", str(self.store), str(self.work))
+        self.git("clone", "--quiet", "--no-local", "--branch", branch, str(self.store), str(self.work))
         variables = dict.fromkeys(ROADS[road], "1") | {"CUNWU_PRIVATE": str(self.folder / "private")}
         with (
             patch("generator._internal.commands.common_options.datetime", wraps=datetime) as clock,
@@ -285,3 +285,21 @@ def test_a_run_that_cannot_push_its_log_says_that_the_list_is_still_online(count
     county.git("--git-dir", str(county.store), "config", "receive.maxInputSize", "1")
 
     assert STILL_ONLINE in county.deploy("staged", 6, 1)
+
+
+@pytest.mark.parametrize(("road", "code"), [("staged", 0), ("gitea", 1)])
+def test_a_run_on_a_draft_removes_expired_lists_and_logs_that_on_the_main_branch(
+    county: Host, road: str, code: int
+):
+    county.deploy(road, 1, 0)
+    county.edit(LEDGER, "修剪竹林", "草稿")
+    county.commit()
+    county.git("push", "--quiet", "origin", "HEAD:refs/heads/draft")
+
+    county.deploy(road, 6, code, "draft")
+
+    assert county.shows()[:2] == (False, True)
+    assert "草稿" not in county.page(PAGE)
+    assert county.git("show", f"origin/main:{LOG}").strip() == county.page(LOG).strip()
+    assert Repo(county.work).git("rev-parse", "draft") == county.git("rev-parse", "origin/draft").strip()
+    county.deploy(road, 7, 0)

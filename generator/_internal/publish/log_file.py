@@ -360,26 +360,29 @@ def commit_lines(
         )
 
 
-def require_own_commits(root: Path, remote: str, upstream: str) -> None:
-    """Raise HaltError if pushing the log could also push another branch's commits to ``upstream``."""
-    name = upstream.removeprefix("refs/heads/")
+def is_main_checkout(root: Path, remote: str, upstream: str) -> bool:
+    """Return whether HEAD is the branch ``upstream``, or is detached and has no records that it lacks."""
     branch = git_output(root, "symbolic-ref", "--quiet", "HEAD")
     if branch == upstream:
-        return
-    if branch is None:
-        # A CI pipeline has a detached HEAD. Its commits beyond the branch may change only the log.
-        tips = [f"^{tip}" for tip in (upstream, f"refs/remotes/{remote}/{name}") if resolve_commit(root, tip)]
-        is_own = not git_text(root, "rev-list", "--full-history", "HEAD", *tips, "--", ":/", f":!{_FILES}")
-    else:
+        return True
+    if branch is not None:
         # The local branch may have a different name from the remote branch that it tracks.
-        is_own = not resolve_commit(root, upstream) and upstream_branch(root, branch) == upstream
-    if not is_own:
+        return not resolve_commit(root, upstream) and upstream_branch(root, branch) == upstream
+    # A CI pipeline has a detached HEAD. Its commits beyond the branch may change only the log.
+    remote_ref = f"refs/remotes/{remote}/{upstream.removeprefix('refs/heads/')}"
+    tips = [f"^{tip}" for tip in (upstream, remote_ref) if resolve_commit(root, tip)]
+    return not git_text(root, "rev-list", "--full-history", "HEAD", *tips, "--", ":/", f":!{_FILES}")
+
+
+def require_own_commits(root: Path, remote: str, upstream: str) -> None:
+    """Raise HaltError if pushing the log could also push another branch's commits to ``upstream``."""
+    if not is_main_checkout(root, remote, upstream):
         problem = _(
             "This is not the branch {branch}, so nothing was pushed to {remote}. "
             "If this was a trial, drop the commit that records the publication log before merging; "
             "to publish, merge into {branch} first and run it there"
         )
-        raise HaltError(problem.format(branch=name, remote=remote))
+        raise HaltError(problem.format(branch=upstream.removeprefix("refs/heads/"), remote=remote))
 
 
 def push_lines(root: Path, remote: str, upstream: str) -> str:

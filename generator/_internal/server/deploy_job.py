@@ -26,7 +26,7 @@ class DeployJob:
     root: Path
     target: Path
     day: date
-    branch: str = "main"
+    branch: str = ""  # the main branch; if empty, ``deploy_county`` finds its name
     lists_address: str = ""
     key: Path | None = None
     tsa_url: str = ""
