@@ -13,13 +13,14 @@ from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.readings.record_readings import Readings
 from generator._internal.workbooks.open_file import open_workbook
 from tests.support.counties import sample_config
+from tests.support.importer.habits import SEPTEMBER
 from tests.support.readers.committing import committed, errors_of
 
 TIED = "Children’s day"
 
 
 def ledger(description: str, encoding: str) -> bytes:
-    rows = f"2026-10-01,Opening balance,900,\n2026-10-11,{description},,43.35\n"
+    rows = f"2026-10-01,Opening balance,{SEPTEMBER},\n2026-10-11,{description},,43.35\n"
     return f"date,description,income,expense\n{rows}".encode(encoding)
 
 
