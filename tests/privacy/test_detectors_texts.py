@@ -170,9 +170,9 @@ address | 住址 | 幸福路12号
 address | 家庭住址 | 三组12号
 address | | 家住人民路18号3栋2单元501室
 address | | {name}，住和平街 26 号
-address | | 3栋2单元501
-address | | 5号楼3单元402室
-address | | 12幢101室
+address | | 何秀英，3栋2单元501
+address | | 何秀英，5号楼3单元402室
+address | | 何秀英，12幢101室
 address | 户籍地址 | 竹园村3组12号
 health | | {name}因高血压住院
 health | | 慰问{name}（尿毒症）
@@ -190,12 +190,12 @@ minor | | {name}之女，六岁
 birth-date | 出生日期 | {birthday}
 birth-date | 出生年月 | 1949-12
 birth-date | 生日 | {birthdayhan}
-birth-date | | 出生于{birthdayhan}
-birth-date | | 生于{birthday}
-birth-date | | {birthdayhan}出生
-birth-date | | {birthdayhan}生
+birth-date | | 何秀英，出生于{birthdayhan}
+birth-date | | 何秀英，生于{birthday}
+birth-date | | 何秀英，{birthdayhan}出生
+birth-date | | 何秀英，{birthdayhan}生
 birth-date | 出生日期 | {birthday8}
-birth-date | | 出生：{birthday8}
+birth-date | | 何秀英，出生：{birthday8}
 citizen-id |  | {id.a} {id.b}{id.c}
 citizen-id |  | {id.a}{id.b} {id.c}
 citizen-id |  | （{id.a}）{id.b}-{id.c}
@@ -300,7 +300,7 @@ birth-date | 备注 | {name}，女，2015年3月生
 minor | 学生姓名 | {name}，青石小学五（2）班
 minor | 备注 | {name}就读青石中学初一3班
 address | 家庭住址 | 青石村三组12号
-address | 地址 | 幸福小区3号楼2单元501
+address | 家庭地址 | 幸福小区3号楼2单元501
 address | 现住址 | 中山路100弄5号601室
 address | 备注 | {name}住青石村五组 8 号
 address | 备注 | {name}，幸福路12号3-501
@@ -602,6 +602,7 @@ phone | 000-12345678
 年龄段 | 7-14
 学校 | 青石小学
 住址 | 一组
+地址 | 幸福小区3号楼2单元501
 地址 | 清溪镇人民政府
 户主 | 欧阳**
 户主 | 古丽·*

@@ -23,6 +23,10 @@ MINOR = "minor"
 WELFARE = "welfare"
 # The kinds of leak that link a name to a keyword. Where several apply, the first is reported.
 NAMED_KINDS = (HEALTH, MINOR, WELFARE)
+ADDRESS = "address"
+BIRTH_DATE = "birth-date"
+# The kinds of leak that are personal only if they belong to a person, and not to a shop or an age group.
+DETAIL_KINDS = (ADDRESS, BIRTH_DATE)
 # The places of a leak that is in the name of a file or folder, or in no file at all.
 FILENAME = "filename"
 COMMIT_MESSAGE = "commit-message"

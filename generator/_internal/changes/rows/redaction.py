@@ -15,6 +15,7 @@ from generator._internal.messages import N_, translate_message
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.masking import NO_OFFICES, revealing_cells
 from generator._internal.privacy.detectors.named_facts import TITLE
+from generator._internal.privacy.detectors.personal_details import detail_hits
 
 HIDDEN = N_("(looks like personal information, not shown)")
 WITHHELD = N_("(text no longer shown)")
@@ -42,7 +43,8 @@ def without_names(changes: FileChanges) -> FileChanges:
     """Return a copy that redacts the cells that tie a name to an illness, to welfare or to a child.
 
     Both the name and the sensitive text are hidden, in both versions of a row. A correction may have kept
-    either one on the current page, so showing the other would reveal the connection.
+    either one on the current page, so showing the other would reveal the connection. A cell with a person's
+    address or date of birth is hidden too.
     """
     tables = []
     for table in changes.tables:
@@ -120,6 +122,9 @@ def _row_without_names(row: RowAt, names: Sequence[str], titles: Sequence[str] =
 def _change_without_names(change: RowChange, names: Sequence[str], titles: Sequence[str] = ()) -> RowChange:
     revealing = _revealing_indexes(names, change.before.cells, titles)
     revealing |= _revealing_indexes(names, change.after.cells, titles)
+    # One version may have the address, and the other the name.
+    both = [*zip(names, change.before.cells, strict=True), *zip(names, change.after.cells, strict=True)]
+    revealing |= {index % len(names) for index, _hit in detail_hits(both)}
     if not revealing:
         return change
     columns = {names[index] for index in revealing}

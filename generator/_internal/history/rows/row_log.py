@@ -37,6 +37,7 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.privacy.detectors.masking import without_any_name
 from generator._internal.privacy.detectors.named_facts import TITLE, names_and_facts
+from generator._internal.privacy.detectors.personal_details import detail_hits
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.record_path import RecordPath, parse_record_path
@@ -312,6 +313,8 @@ def _redactor(life: RowLife, offices: frozenset[str]) -> Callable[[str, str], st
     tables = (table for version in life.versions for table in version.made.changes.tables)
     texts |= {(TITLE, title) for table in tables for title in table.titles}
     hidden = names_and_facts(texts)
+    cells = list(texts)
+    hidden |= {cells[index][1] for index, _hit in detail_hits(cells)}
     return lambda text, column: (
         translate_message(HIDDEN) if text in hidden else redact_text(text, column, offices)
     )

@@ -92,13 +92,12 @@ KINDS: dict[str, Wording] = {
         _MASK,
     ),
     "address": Wording(
-        N_("May be a home street address"),
+        N_("Contains a person's home address"),
         N_(
-            "Give only the villagers' group. If the address must be published, the person responsible should check it and add it to site_config/privacy_allow.yaml, with a reason and their role"
+            "Delete the house number and give only the street or the villagers' group, or run cunwu privacy mask on the file. If this is not a home, or it must be public, the person responsible should add it to site_config/privacy_allow.yaml"
         ),
-        "warning",
         at_desk=N_(
-            "Give only the villagers' group, not the full address; if the full address must be public, tell the county"
+            "Delete the house number and give only the street or the villagers' group. If this is not a home, or it must be public, tell the county"
         ),
     ),
     "health": Wording(
@@ -152,9 +151,8 @@ KINDS: dict[str, Wording] = {
         at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
     "birth-date": Wording(
-        N_("May be someone's date of birth"),
+        N_("Contains a person's date of birth"),
         _CONFIRM,
-        "warning",
         at_desk=N_("Delete it; if it must be public, tell the county"),
     ),
     "gps": Wording(

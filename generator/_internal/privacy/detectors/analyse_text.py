@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from generator._internal.privacy.detectors.english.words import distinct_words
+from generator._internal.privacy.detectors.normalise import plain_text
 from generator._internal.privacy.detectors.text_analysis import Span, TextAnalysis, most_sensitive
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -34,6 +35,19 @@ def analyse_text(text: str) -> TextAnalysis:
     others = [(span, kind) for span, kind in written.names if covered.isdisjoint(range(*span))]
     doubtful = written.doubtful.difference(span for span, _kind in linked)
     return TextAnalysis(written.facts, tuple(sorted(linked + others)), doubtful)
+
+
+@lru_cache(maxsize=8_192)
+def every_name(text: str) -> tuple[Span, ...]:
+    """Return where a text names people, whatever it says of them and whatever their role."""
+    from generator._internal.formats.cells.find_names import find_names
+
+    spans = find_names(plain_text(text))
+    if distinct_words(text):
+        from generator._internal.privacy.detectors.english.facts import latin_name_spans
+
+        spans += latin_name_spans(text)
+    return tuple(sorted(spans))
 
 
 def _analyse_words(text: str) -> TextAnalysis:

@@ -9,7 +9,7 @@ import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
-from itertools import accumulate, chain, pairwise
+from itertools import accumulate, pairwise
 
 from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.privacy.detectors.bank_cards import claim_account, claim_card
@@ -21,7 +21,6 @@ from generator._internal.privacy.detectors.check_digits import (
 )
 from generator._internal.privacy.detectors.contact_details import office_key
 from generator._internal.privacy.detectors.digit_runs import CELL, FAR, WIDE
-from generator._internal.privacy.detectors.english.addresses import address_hits
 from generator._internal.privacy.detectors.false_positives import is_part_of_date_or_amount, without_codes
 from generator._internal.privacy.detectors.id_documents import paper_hits, plate_hits
 from generator._internal.privacy.detectors.identity_numbers import Numbers, claim_identity
@@ -34,7 +33,7 @@ from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.privacy.detectors.personal_facts import people_hits
 from generator._internal.privacy.detectors.prefilter import may_match
 from generator._internal.privacy.detectors.telephones import claim_landline, claim_mobile
-from generator._internal.privacy.leaks import ACCOUNT, CONTACT, NAMED_KINDS, Match, error
+from generator._internal.privacy.leaks import ACCOUNT, CONTACT, DETAIL_KINDS, NAMED_KINDS, Match, error
 
 __all__ = ["MaskStyles", "Match", "detect", "detect_row", "office_lines"]
 
@@ -48,10 +47,10 @@ _NUMBER_DETECTORS: tuple[Callable[[Numbers, int], bool], ...] = (
 _PERSONAL_LABELS = frozenset(
     {NumberLabel.ID, NumberLabel.SOCIAL, NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.PHONE}
 )
+# The kinds whose hit is the personal value itself, and not the name of its owner.
+_VALUE_KINDS = (ACCOUNT, CONTACT, *DETAIL_KINDS)
 _DIGITS = re.compile(r"(?:\d\D{0,4}){3}[\dXx]|[*＊]")
-_SENSITIVE_HEADING = re.compile(
-    "出生|(?<![产发])生日|出世|年龄|岁数|班级|年级|就读|学校|住址|家庭|现住|居住|户籍|门牌|地址"
-)
+_SENSITIVE_HEADING = re.compile("年龄|岁数|班级|年级|就读|学校")
 _MOBILE_GROUPINGS = ((3, 4, 4), (3, 8), (7, 4))
 _CARD_GROUPINGS = frozenset(
     {
@@ -101,7 +100,7 @@ def detect_row(
     if not is_sensitive and not may_match(row):
         return maskable
     has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
-    named_cells = {index for index, hit in maskable if hit.kind not in (ACCOUNT, CONTACT)}
+    named_cells = {index for index, hit in maskable if hit.kind not in _VALUE_KINDS}
     found: list[tuple[int, Match]] = []
     for index, (heading, text) in enumerate(cells):
         if (has_person and text) or _needs_detectors(heading, text):
@@ -110,11 +109,11 @@ def detect_row(
     cells_with_error = {index for index, hit in found if hit.is_error}
     if len(cells) > 1:
         found += [(index, hit) for index, hit in split_hits(cells, offices) if index not in cells_with_error]
-    # A number that is refused anyway needs no second finding as a contact detail.
+    # A number that is refused anyway needs no second finding as a value to mask.
     refused = {(index, at) for index, hit in found if hit.is_error for at in range(hit.start, hit.end)}
     for index, hit in maskable:
-        is_contact = hit.kind in (ACCOUNT, CONTACT)
-        if not is_contact or refused.isdisjoint((index, at) for at in range(hit.start, hit.end)):
+        is_value = hit.kind in _VALUE_KINDS
+        if not is_value or refused.isdisjoint((index, at) for at in range(hit.start, hit.end)):
             found.append((index, hit))
     return sorted(found, key=lambda key: (key[0], key[1].start))
 
@@ -141,8 +140,7 @@ def _needs_detectors(heading: str, text: str) -> bool:
 def _detect(text: str, heading: str, offices: frozenset[str], *, has_person: bool) -> list[Match]:
     normalised = without_codes(normalise(text))
     label = label_of_heading(heading)
-    hits = _all_hits(normalised, heading, label, offices, has_person=has_person)
-    return _without_overlaps(chain(hits, address_hits(text, heading, has_person=has_person)))
+    return _without_overlaps(_all_hits(normalised, heading, label, offices, has_person=has_person))
 
 
 def _all_hits(
@@ -155,7 +153,8 @@ def _all_hits(
     yield from paper_hits(normalised, label)
     yield from plate_hits(normalised)
     yield from mask_hits(normalised, heading, label)
-    yield from people_hits(normalised, heading, has_person=has_person)
+    if has_person:
+        yield from people_hits(normalised, heading)
 
 
 def _without_overlaps(hits: Iterator[Match]) -> list[Match]:

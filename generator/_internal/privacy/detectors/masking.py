@@ -1,4 +1,4 @@
-"""Finds and masks what a page can do without: names that are linked to a fact, and contact details.
+"""Finds and masks what a page can do without: names that are linked to a fact, and personal details.
 
 Such text is refused when it is new, because git would never forget it, and masked when it is stored already.
 ``offices`` are the public phone numbers and e-mail addresses, as ``office_lines`` returns them.
@@ -10,11 +10,11 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from itertools import chain
 
+from generator._internal.privacy.detectors.analyse_text import every_name
 from generator._internal.privacy.detectors.contact_details import contact_hits, may_hold_contact
-from generator._internal.privacy.detectors.english.words import distinct_words
 from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.privacy.detectors.named_facts import Cells, cells_with_facts, named_hits
-from generator._internal.privacy.detectors.normalise import plain_text
+from generator._internal.privacy.detectors.personal_details import detail_hits, may_hold_detail
 from generator._internal.privacy.detectors.placeholders import name_placeholder, text_placeholder
 from generator._internal.privacy.leaks import NAMED_KINDS, Match
 
@@ -30,7 +30,7 @@ def nothing_allowed(_column: str, _kind: str) -> bool:
 
 def may_need_mask(text: str) -> bool:
     """Return whether anything may have to be masked in a text, or in a row or file that contains it."""
-    return may_state_facts(text) or may_hold_contact(text)
+    return may_state_facts(text) or may_hold_contact(text) or may_hold_detail(text)
 
 
 def possible_hits(cells: Cells, offices: frozenset[str] = NO_OFFICES) -> list[tuple[int, Match]]:
@@ -44,6 +44,8 @@ def possible_hits(cells: Cells, offices: frozenset[str] = NO_OFFICES) -> list[tu
             if contacts := contact_hits(text, heading, offices):
                 mask = text_placeholder(text)
                 found += [(index, replace(hit, mask=mask)) for hit in contacts]
+    for index, hit in detail_hits(cells):
+        found.append((index, replace(hit, mask=text_placeholder(cells[index][1]))))
     if len(found) < 2:
         return found
     disjoint: list[tuple[int, Match]] = []
@@ -86,19 +88,15 @@ def with_masks(text: str, hits: Iterable[Match]) -> str:
 
 def without_any_name(text: str) -> str:
     """Return a text without all that looks like a name: in a reason about a list, the list is the fact."""
-    from generator._internal.formats.cells.find_names import find_names
-
-    spans = find_names(plain_text(text))
-    if distinct_words(text):
-        from generator._internal.privacy.detectors.english.facts import latin_name_spans
-
-        spans += latin_name_spans(text)
-    for start, end in sorted(spans, reverse=True):
+    for start, end in reversed(every_name(text)):
         text = text[:start] + name_placeholder(text[start:end]) + text[end:]
     return text
 
 
 def revealing_cells(cells: Cells) -> set[int]:
-    """Return the cells of a row that hold either half, the name or the fact, of what must be masked."""
+    """Return the cells of a row that hold a personal detail, or either half of a name with a fact."""
     named = {index for index, hit in named_hits(cells) if hit.kind in NAMED_KINDS}
-    return named and named | cells_with_facts(cells)
+    revealing = {index for index, _hit in detail_hits(cells)}
+    if named:
+        revealing |= named | cells_with_facts(cells)
+    return revealing

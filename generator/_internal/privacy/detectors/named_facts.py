@@ -54,7 +54,7 @@ def named_hits(cells: Cells) -> list[tuple[int, Match]]:
     """
     if not may_state_facts("\n".join([text for _heading, text in cells])):
         return []
-    cells = _with_chinese_headings(cells)
+    cells = with_chinese_headings(cells)
     if not any(may_state_facts(text) and _is_free_text(heading, text, cells) for heading, text in cells):
         return []
     is_listed = any(_is_listed_person(heading, text) for heading, text in cells)
@@ -74,17 +74,17 @@ def named_hits(cells: Cells) -> list[tuple[int, Match]]:
             neighbour_kinds = {
                 fact.kind
                 for other, other_text, other_analysis in with_facts
-                if other != index and _are_one_statement(other_text, text)
+                if other != index and are_one_statement(other_text, text)
                 for fact in other_analysis.facts
             }
-            kind = "" if _is_official_heading(heading) else most_sensitive(neighbour_kinds)
+            kind = "" if is_official_column(heading) else most_sensitive(neighbour_kinds)
             found += [(index, hit) for hit in _name_hits(text, analysis, kind)]
     return found
 
 
 def cells_with_facts(cells: Cells) -> set[int]:
     """Return the cells of a row whose free text states a fact."""
-    cells = _with_chinese_headings(cells)
+    cells = with_chinese_headings(cells)
     return {
         index
         for index, (heading, text) in enumerate(cells)
@@ -96,7 +96,7 @@ def names_and_facts(cells: Collection[tuple[str, str]]) -> set[str]:
     """Return the free texts among ``cells`` that hold a name or a fact; none unless both occur."""
     if not any(may_state_facts(text) for _heading, text in cells):
         return set()
-    cells = _with_chinese_headings(cells)
+    cells = with_chinese_headings(cells)
     free_texts = {text for heading, text in cells if _is_free_text(heading, text, cells)}
     facts = {text for text in free_texts if may_state_facts(text) and analyse_text(text).facts}
     names = facts and {text for text in free_texts if analyse_text(text).names}
@@ -120,7 +120,7 @@ def _hit(kind: str, span: Span, mask: str) -> Match:
     return Match(kind, Severity.WARNING, *span, mask)
 
 
-def _with_chinese_headings(cells: Collection[tuple[str, str]]) -> Cells:
+def with_chinese_headings(cells: Collection[tuple[str, str]]) -> Cells:
     """Return a row with the headings that pages know it by, so that a file and its page get one verdict."""
     translated = []
     for heading, text in cells:
@@ -157,7 +157,8 @@ def _standard_words_in_english() -> Mapping[str, str]:
     return {english_word(word).lower(): word for word in _STANDARD_IN_LISTS}
 
 
-def _is_official_heading(heading: str) -> bool:
+def is_official_column(heading: str) -> bool:
+    """Return whether a column says who acted in office."""
     if not heading.isascii():
         return _OFFICIAL_HEADING.search(heading) is not None
     from generator._internal.privacy.detectors.english.facts import is_official_heading
@@ -216,7 +217,7 @@ def _is_fixed(heading: str, is_listed: bool = False) -> bool:
     )
 
 
-def _are_one_statement(fact_text: str, text: str) -> bool:
+def are_one_statement(fact_text: str, text: str) -> bool:
     """Return whether the facts in ``fact_text`` are about those whom its neighbour ``text`` names."""
     shorter = min(fact_text, text, key=len)
     return len(shorter) <= _SHORT_CELL and len(shorter.encode(errors="replace")) <= _SHORT_CELL

@@ -7,10 +7,12 @@ from collections.abc import Mapping, Sequence
 from functools import lru_cache
 
 from generator._internal.formats.csv_layout import find_heading, labels_of
+from generator._internal.privacy.detectors.birth_dates import is_birth_heading
 from generator._internal.privacy.detectors.contact_details import may_hold_contact
 from generator._internal.privacy.detectors.fact_words import lines_with_facts
 from generator._internal.privacy.detectors.masking import may_need_mask
 from generator._internal.privacy.detectors.named_facts import named_hits
+from generator._internal.privacy.detectors.personal_details import may_hold_detail
 
 
 @lru_cache(maxsize=512)
@@ -19,7 +21,7 @@ def may_mask_table(text: str) -> bool:
 
     The result is cached: a build asks when it scans a village, and again when it masks it.
     """
-    if may_hold_contact(text):
+    if may_hold_contact(text) or may_hold_detail(text):
         return True
     lines = lines_with_facts(text)
     if not lines:
@@ -41,9 +43,9 @@ def may_mask_table(text: str) -> bool:
 
 def rows_to_mask(columns: Mapping[str, Sequence[str]]) -> list[int]:
     """Return the rows of a table that may need a mask; most columns are ruled out whole."""
-    # Only its heading shows that a column holds WeChat IDs.
+    # Only its heading shows that a column holds WeChat IDs or dates of birth.
     for heading, column in columns.items():
-        if may_hold_contact(heading):
+        if may_hold_contact(heading) or is_birth_heading(heading):
             return list(range(len(column)))
     likely = [column for column in columns.values() if may_need_mask("\n".join(set(column)))]
     return sorted({row for column in likely for row, text in enumerate(column) if may_need_mask(text)})

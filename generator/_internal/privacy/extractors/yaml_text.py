@@ -12,7 +12,7 @@ from generator._internal.config.yaml_result import YamlText
 from generator._internal.formats.csv_layout import labels_of
 from generator._internal.formats.text_piece import Extracted, Piece, Row, lines_of
 from generator._internal.formats.yaml_table import YamlTable
-from generator._internal.privacy.detectors.fact_words import may_state_facts
+from generator._internal.privacy.detectors.masking import may_need_mask
 from generator._internal.system.lazy_regex import lazy_regex
 
 # A mapping with more fields is no record, and comparing each with all others would take long.
@@ -105,11 +105,11 @@ def _values(
 ) -> Iterator[Extracted]:
     if isinstance(value, dict):
         texts = [(key, inner) for key, inner in value.items() if isinstance(inner, str)]
-        # A name in one field and an illness in the next are one statement.
-        may_have_keyword = len(texts) <= _MAX_FIELDS and any(may_state_facts(inner) for _key, inner in texts)
+        # A name in one field and an illness or an address in the next are one statement.
+        may_be_linked = len(texts) <= _MAX_FIELDS and any(may_need_mask(inner) for _key, inner in texts)
         for key, inner in value.items():
             yield Piece(key, document.line_of(*path, key), where="key")
-            if may_have_keyword and isinstance(inner, str) and inner:
+            if may_be_linked and isinstance(inner, str) and inner:
                 piece = _scalar(inner, document.line_of(*path, key), key, lines, block_lines)
                 yield replace(piece, beside=tuple(other for other in texts if other[0] != key))
             else:

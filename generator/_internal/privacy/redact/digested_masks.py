@@ -13,10 +13,20 @@ from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.model.resource import Publication, Resource
 from generator._internal.model.table import Table
 from generator._internal.privacy.detectors.fact_words import stated_facts
+from generator._internal.privacy.detectors.masking import IsAllowed
 from generator._internal.privacy.detectors.normalise import plain_text
 from generator._internal.privacy.detectors.placeholders import NO_FACT, NO_NAME
+from generator._internal.privacy.leaks import DETAIL_KINDS
 
 _LINE_TEXTS = ("prepared_by", "reviewed_by", "location", "note", "receipts")
+
+
+def keeping_details(is_allowed: IsAllowed) -> IsAllowed:
+    """Return a test that also allows addresses and dates of birth.
+
+    A cell with a masked name is digested with its other masks, and these must be the same in every version.
+    """
+    return lambda column, kind: kind in DETAIL_KINDS or is_allowed(column, kind)
 
 
 def digested_resource(stored: Resource, masked: Resource) -> Resource:

@@ -1,14 +1,15 @@
-"""Rewrites a data file with sensitive names and contact details masked, leaving everything else unchanged."""
+"""Rewrites a data file with its personal text masked, leaving everything else unchanged."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from itertools import chain
 
 from generator._internal.config.yaml_edit import with_entries
 from generator._internal.formats.csv_text import format_csv, rows_as_written, split_table
 from generator._internal.formats.decode_text import decode_or_none, encoded_like
-from generator._internal.formats.text_piece import Piece
+from generator._internal.formats.text_piece import Notice, Piece, Row
 from generator._internal.formats.yaml_table import YamlTable, yaml_table
 from generator._internal.model.item import FORMATS
 from generator._internal.privacy.detectors.masking import NO_OFFICES, IsAllowed, masked_cells
@@ -125,10 +126,14 @@ def _masked_line(line: str, key: str, masks: Mapping[str, str]) -> str:
 def _hits(
     name: str, text: str, is_allowed: IsAllowed, offices: frozenset[str]
 ) -> Iterator[tuple[Piece, Match]]:
-    # In a record, a row of a Markdown table is one line of text.
-    pieces = read_yaml_text(text) if format_of(name) == "yaml" else read_markdown(text.replace("|", " "))
+    if format_of(name) == "yaml":
+        pieces = read_yaml_text(text)
+    else:
+        # In a record, a row of a Markdown table is one line of text. On a page, its cells have headings.
+        rows = (row for row in read_markdown(text) if isinstance(row, Row)) if "|" in text else ()
+        pieces = chain(read_markdown(text.replace("|", " ")), rows)
     for extracted in with_titles(name, pieces):
-        if isinstance(extracted, Piece):
+        if not isinstance(extracted, Notice):
             for piece, hit in hits_in(extracted, offices):
                 if hit.mask and not is_allowed(piece.column or "", hit.kind):
                     yield piece, hit

@@ -1,4 +1,4 @@
-"""Masks contact details in a village's data, and names that are linked to an illness, welfare or a minor.
+"""Masks personal details in a village's data, and names that are linked to an illness, welfare or a minor.
 
 Pages, search, feeds, downloads, posters and exports all take their text from what this returns. The checks
 run before it, on the true text, so that masking holds no table back.
@@ -22,6 +22,7 @@ from generator._internal.model.resource import Publication, Resource
 from generator._internal.model.table import Table
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
 from generator._internal.privacy.county_context import offices_at
+from generator._internal.privacy.detectors.birth_dates import is_birth_heading
 from generator._internal.privacy.detectors.contact_details import may_hold_contact
 from generator._internal.privacy.detectors.masking import (
     NO_OFFICES,
@@ -35,9 +36,15 @@ from generator._internal.privacy.detectors.masking import (
 from generator._internal.privacy.detectors.named_facts import TITLE, Cells
 from generator._internal.privacy.detectors.row_prefilter import may_mask_table, rows_to_mask
 from generator._internal.privacy.extractors.titles import table_titles
-from generator._internal.privacy.leaks import ACCOUNT, CONTACT, LISTED_NAME, NAMED_KINDS
-from generator._internal.privacy.redact.digested_masks import digested_line, digested_resource
+from generator._internal.privacy.leaks import ACCOUNT, CONTACT, DETAIL_KINDS, LISTED_NAME, NAMED_KINDS
+from generator._internal.privacy.redact.digested_masks import (
+    digested_line,
+    digested_resource,
+    keeping_details,
+)
 from generator._internal.privacy.redact.mask_files import masked_file
+
+_MASKED_KINDS = (*NAMED_KINDS, *DETAIL_KINDS, ACCOUNT, CONTACT, LISTED_NAME)
 
 
 def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillage:
@@ -104,20 +111,23 @@ class _VillageMasker:
     def days_of_change(self) -> list[date]:
         """Return the future days on which an allowlist entry has just expired, so that more is masked."""
         entries = self._allowlist.entries if self.has_hits else ()
-        ends = [
-            entry.until
-            for entry in entries
-            if entry.kind in (*NAMED_KINDS, ACCOUNT, CONTACT, LISTED_NAME) and entry.until is not None
-        ]
+        ends = [entry.until for entry in entries if entry.kind in _MASKED_KINDS and entry.until is not None]
         return [end + timedelta(days=1) for end in ends if self._day <= end < date.max]
 
     def resource(self, resource: Resource) -> Resource:
         """Return a resource with its cells, and the bytes that are offered for download, masked."""
-        content = resource.committed
         titles = _titles_of(resource)
         if not titles and _is_clean(resource):
             return resource
         is_allowed = self._is_allowed(resource.path)
+        masked = self._resource(resource, titles, is_allowed)
+        if masked is resource or resource.item.is_private:
+            return masked
+        with_details = self._resource(resource, titles, keeping_details(is_allowed))
+        return replace(masked, digested=digested_resource(resource, with_details))
+
+    def _resource(self, resource: Resource, titles: Cells, is_allowed: IsAllowed) -> Resource:
+        content = resource.committed
         table = self._table(resource.table, titles, is_allowed)
         parts = {name: self._table(part, titles, is_allowed) for name, part in resource.parts.items()}
         is_masked = table is not resource.table or any(parts[n] is not resource.parts[n] for n in parts)
@@ -126,13 +136,15 @@ class _VillageMasker:
             content = masked_file(resource.path, content, is_allowed, offices) or None
         if not is_masked and content is resource.committed:
             return resource
-        masked = replace(resource, table=table, parts=parts, committed=content, is_masked=True)
-        if resource.item.is_private:
-            return masked
-        return replace(masked, digested=digested_resource(resource, masked))
+        return replace(resource, table=table, parts=parts, committed=content, is_masked=True)
 
     def _table(self, table: Table, titles: Cells, is_allowed: IsAllowed) -> Table:
-        names = [f.name for f in table.schema.fields if f.type == "string" and f.name in table.texts]
+        strings = {field.name for field in table.schema.fields if field.type == "string"}
+        names = [
+            field.name
+            for field in table.schema.fields
+            if field.name in table.texts and (field.name in strings or is_birth_heading(field.name))
+        ]
         texts: dict[str, list[str]] = {}
         values: dict[str, list[object]] = {}
         columns = {name: table.texts[name] for name in names}
@@ -143,7 +155,8 @@ class _VillageMasker:
                     if name not in texts:
                         texts[name] = list(table.texts[name])
                         values[name] = list(table.values[name])
-                    texts[name][row] = values[name][row] = masked
+                    texts[name][row] = masked
+                    values[name][row] = masked if name in strings else None
         if not texts:
             return table
         return replace(table, texts={**table.texts, **texts}, values={**table.values, **values})
@@ -163,18 +176,22 @@ class _VillageMasker:
 
     def line(self, line: Publication, path: str, *, is_of_list: bool) -> Publication:
         """Return a line of publications.csv with its free texts masked; the note on a list names nobody."""
-        masked = self._line(line, path, is_of_list=is_of_list)
-        return line if masked is line else replace(masked, digested=digested_line(line, masked))
+        is_allowed = self._is_allowed(path)
+        masked = self._line(line, is_allowed, is_of_list=is_of_list)
+        if masked is line:
+            return line
+        with_details = self._line(line, keeping_details(is_allowed), is_of_list=is_of_list)
+        return replace(masked, digested=digested_line(line, with_details))
 
-    def _line(self, line: Publication, path: str, *, is_of_list: bool) -> Publication:
+    def _line(self, line: Publication, is_allowed: IsAllowed, *, is_of_list: bool) -> Publication:
         note = without_any_name(line.note) if is_of_list and line.note else line.note
-        if note != line.note and not self._is_allowed(path)("说明", LISTED_NAME):
+        if note != line.note and not is_allowed("说明", LISTED_NAME):
             line = replace(line, note=note)
         texts = [line.prepared_by, line.reviewed_by, line.location, line.note, line.receipts]
         if not may_need_mask("\n".join(texts)):
             return line
         cells = list(zip(("编制", "审核", "地点", "说明", "票据"), texts, strict=True))
-        prepared, reviewed, place, note, receipts = self._cells(cells, self._is_allowed(path))
+        prepared, reviewed, place, note, receipts = self._cells(cells, is_allowed)
         return replace(
             line, prepared_by=prepared, reviewed_by=reviewed, location=place, note=note, receipts=receipts
         )
