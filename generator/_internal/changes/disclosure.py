@@ -1,8 +1,8 @@
 """Decides which former texts a report may quote.
 
 A text that leaves through a withdrawal, a mapping or a schema may be a name that no detector recognises.
-Auditors may see such a text, and public pages may not. Nobody sees a text that was masked or that the privacy
-scan refuses.
+Auditors may see such a text, and public pages may not. The same holds for every former text with a private
+person's name that an edit removed. Nobody sees a text that was masked or that the privacy scan refuses.
 """
 
 from __future__ import annotations
@@ -10,9 +10,16 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from generator._internal.changes.meanings import Meaning
+from generator._internal.changes.meanings import (
+    AccountRenamed,
+    BatchRefiled,
+    EnteredOffice,
+    LeftOffice,
+    Meaning,
+    OwnerChanged,
+)
 from generator._internal.changes.record_change import Cause, RecordChange
-from generator._internal.changes.rows.file_diff import FileChanges
+from generator._internal.changes.rows.file_diff import FileChanges, TableChange
 from generator._internal.changes.rows.masked_words import words_masked_in
 from generator._internal.changes.rows.plain_cells import CellFields, is_plain
 from generator._internal.changes.rows.redaction import (
@@ -23,12 +30,14 @@ from generator._internal.changes.rows.redaction import (
     without_texts,
     without_words,
 )
-from generator._internal.changes.rows.text_table import is_number
+from generator._internal.changes.rows.text_table import Row, is_number
 from generator._internal.changes.village_state import RecordVersion
 from generator._internal.messages import translate_message
 from generator._internal.model.book_kinds import AccountKind, OwnerKind, owner_kind
 from generator._internal.model.english_names import choice_in_english
+from generator._internal.model.item import DisclosureItem
 from generator._internal.privacy.detectors.named_facts import names_and_facts
+from generator._internal.privacy.detectors.private_names import lists_officials, private_names
 
 STANDARD_BOOKS = tuple(kind.value for kinds in (OwnerKind, AccountKind) for kind in kinds if kind.value)
 
@@ -104,6 +113,71 @@ def _free_texts(version: RecordVersion) -> Iterator[str]:
                 text = row[index]
                 if not is_plain(column, text) and not (column.names_books and _is_standard_book(text)):
                     yield text
+
+
+def removed_names(item: DisclosureItem | None, rows: FileChanges, meanings: Iterable[Meaning]) -> set[str]:
+    """Return the names of private people that a change took out of a row, or deleted with the row."""
+    names: set[str] = set()
+    for table in rows.tables:
+        cells = _NameCells(item, table)
+        for row in table.entered.removed:
+            names.update(_lost_names(cells.texts(row.cells), ()))
+        for edit in table.entered.changed:
+            names.update(_lost_names(cells.texts(edit.before.cells), edit.after.cells))
+    for meaning in meanings:
+        if isinstance(meaning, AccountRenamed | OwnerChanged | BatchRefiled):
+            names.update(_lost_names(meaning.names[:1], meaning.names[1:]))
+    return names
+
+
+def _lost_names(before: Sequence[str], after: Sequence[str]) -> Iterator[str]:
+    """Yield the private names that occur less often ``after`` an edit; letter case makes no difference."""
+    old = "\n".join(before).casefold()
+    new = "\n".join(after).casefold()
+    for text in set(before).difference(after):
+        for name in private_names(text):
+            if new.count(name.casefold()) < old.count(name.casefold()):
+                yield name
+
+
+def texts_naming(
+    names: Collection[str], item: DisclosureItem | None, rows: FileChanges, meanings: Iterable[Meaning]
+) -> set[str]:
+    """Return the texts that a change would quote, and that contain one of the removed ``names``."""
+    texts: set[str] = set()
+    for table in rows.tables:
+        cells = _NameCells(item, table)
+        difference = table.difference
+        edited = (row for edit in difference.changed for row in (edit.before, edit.after))
+        for row in (*difference.removed, *difference.added, *edited):
+            texts.update(cells.texts(row.cells))
+    for meaning in meanings:
+        if not isinstance(meaning, LeftOffice | EnteredOffice):
+            texts.update(meaning.names)
+    folded = {name.casefold() for name in names}
+    return {text for text in texts if any(name in text.casefold() for name in folded)}
+
+
+class _NameCells:
+    """Picks the cells of one table's rows in which a private person may be named."""
+
+    def __init__(self, item: DisclosureItem | None, table: TableChange) -> None:
+        self._table = table
+        schema = item.schema if item and table.is_of_fields else table.schema
+        self._fields = {field.name: field for field in schema.fields}
+
+    def texts(self, row: Row) -> list[str]:
+        if self._table.is_list_summary:
+            return []
+        if self._table.is_of_fields:
+            cells = [(row[0], row[-1])]
+        else:
+            cells = list(zip(self._table.difference.columns.names, row, strict=True))
+        return [text for column, text in cells if text and self._is_free_text(column, text)]
+
+    def _is_free_text(self, column: str, text: str) -> bool:
+        field = self._fields.get(column)
+        return field is None or not (is_plain(field, text) or lists_officials(field))
 
 
 def for_auditors(change: RecordChange, masked: Collection[str]) -> RecordChange:

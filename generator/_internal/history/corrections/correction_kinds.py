@@ -370,6 +370,8 @@ class CorrectionHistory:
     rereads: tuple[Correction, ...] = ()
     # The entries that ``with_register`` left out because they are ``is_rearranged``.
     rearranged: tuple[Correction, ...] = ()
+    # Set when ``entries`` are made ready for public pages: the same corrections, with the removed names.
+    for_auditors: tuple[Correction, ...] = ()
 
     @property
     def is_known(self) -> bool:

@@ -1,16 +1,23 @@
 """Redacts corrections, so that showing old and new values side by side reveals no personal data.
 
-Two kinds of text are hidden: a text that a later version masked (the name 张三 became 张某, "a certain
-Zhang"), and a name that would appear together with a sensitive fact such as an illness or a welfare payment.
+Two kinds of text are hidden from everybody: a text that a later version masked (the name 张三 became 张某, "a
+certain Zhang"), and a name that would appear together with a sensitive fact such as an illness or a welfare
+payment. Public pages also lose the texts that ``changes/disclosure.py`` keeps for auditors.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import cache, partial
 
-from generator._internal.changes.disclosure import for_public, without_masked_names
+from generator._internal.changes.disclosure import (
+    for_public,
+    removed_names,
+    texts_naming,
+    without_masked_names,
+)
 from generator._internal.changes.rows.masked_words import words_masked_in
 from generator._internal.changes.rows.redaction import HIDDEN, without_words
 from generator._internal.history.corrections.correction_kinds import Correction
@@ -73,16 +80,61 @@ def without_masked(corrections: Sequence[Correction]) -> tuple[Correction, ...]:
 
 def _without(correction: Correction, words: Collection[str]) -> Correction:
     changes, gone = (without_words(changes, words) for changes in (correction.changes, correction.gone))
-    reason = re.sub(
-        "|".join(map(re.escape, sorted(words, key=lambda word: (-len(word), word)))),
-        lambda match: name_placeholder(match[0]),
-        correction.reason,
-    )
+    reason = _with_placeholders(correction.reason, words)
     withdrawal = correction.withdrawal and replace(correction.withdrawal, masked=frozenset())
     meanings = without_masked_names(correction.meanings, words)
     return replace(
         correction, changes=changes, gone=gone, meanings=meanings, reason=reason, withdrawal=withdrawal
     )
+
+
+def _with_placeholders(text: str, names: Collection[str]) -> str:
+    longest_first = sorted(names, key=lambda name: (-len(name), name))
+    pattern = "|".join(map(re.escape, longest_first))
+    return re.sub(pattern, lambda match: name_placeholder(match[0]), text, flags=re.IGNORECASE)
+
+
+def names_removed_by(corrections: Iterable[Correction]) -> set[str]:
+    """Return the names of private people that any of the ``corrections`` removed."""
+    names: set[str] = set()
+    for correction in corrections:
+        names |= removed_names(correction.subject.item, correction.changes, correction.meanings)
+    return names
+
+
+def without_removed_names(
+    corrections: Sequence[Correction], names: Collection[str], package: Package
+) -> Sequence[Correction]:
+    """Return a village's corrections for public pages, without the removed ``names``.
+
+    Earlier and later corrections lose the names too, and so do the reasons. A text that the same item shows
+    today is not hidden.
+    """
+    if not names:
+        return corrections
+    shown = cache(partial(_shown_texts, package))
+    public = []
+    for correction in corrections:
+        subject = correction.subject
+        texts = texts_naming(names, subject.item, correction.changes, correction.meanings)
+        changes = correction.changes
+        meanings = correction.meanings
+        if texts:
+            changes, meanings = for_public(changes, meanings, texts - shown(subject.name))
+        reason = _with_placeholders(correction.reason, names)
+        public.append(replace(correction, changes=changes, meanings=meanings, reason=reason))
+    return public
+
+
+def _shown_texts(package: Package, item_name: str | None = None) -> set[str]:
+    """Return the cells that the site shows today, of all items or of one."""
+    texts: set[str] = set()
+    for resource in package.resources:
+        if resource.item.is_private or resource.is_withheld or item_name not in (None, resource.item.name):
+            continue
+        for table in (resource.table, *resource.parts.values()):
+            texts.update(*table.texts.values())
+    return texts
 
 
 def without_withheld(corrections: Sequence[Correction], package: Package) -> Sequence[Correction]:
@@ -93,10 +145,7 @@ def without_withheld(corrections: Sequence[Correction], package: Package) -> Seq
     withheld = {text for correction in corrections for text in correction.withheld}
     if not withheld:
         return corrections
-    for resource in package.resources:
-        if not (resource.item.is_private or resource.is_withheld):
-            for table in (resource.table, *resource.parts.values()):
-                withheld.difference_update(*table.texts.values())
+    withheld -= _shown_texts(package)
     public = []
     for correction in corrections:
         changes, meanings = for_public(correction.changes, correction.meanings, withheld)
