@@ -16,7 +16,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.privacy.scan.misplaced_lists import SETTINGS, PublicFolders
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
-from generator._internal.site.public_table import masked
+from generator._internal.site.list_masks import masked
 from tests.support.counties import ROOT, verdict_on, written
 
 FILE = "schemas/water.yaml"

@@ -51,7 +51,10 @@ def lists(county: NewCounty) -> list[Path]:
         ("名单", "", ("--slug", "elderly-dementia"), "elderly dementia：承诺已写好，网上只有合计"),
         ("名单", "", ("--slug", "paddy-rice-2"), "稻谷补贴（第 2 批）：承诺已写好，姓名"),
         ("名单", "", ("--slug", "farmland-b"), "耕地地力保护补贴（B）：承诺已写好，姓名"),
-        ("名单", "高龄津贴发放表", ("--slug", "bufa"), "Bufa：承诺已写好，姓名"),
+        ("名单", "高龄津贴发放表", ("--slug", "bufa"), "Bufa：承诺已写好，网上只有合计"),
+        ("名单", "HIV support recipients", (), "HIV support：承诺已写好，网上只有合计"),
+        ("dialysis allowance", "", (), "Dialysis allowance：承诺已写好，网上只有合计"),
+        ("名单", "List of recipients", (), "补贴发放：承诺已写好，姓名"),
         ("名单", "透析补助发放表", ("--slug", "2"), "透析补助（第 2 批）：承诺已写好，网上只有合计"),
         ("名单", "失能老人高龄津贴发放表", (), "失能老人高龄津贴：承诺已写好，网上只有合计"),
         ("名单", "低保户电费补贴发放表", (), "低保户电费补贴：承诺已写好，网上只有合计"),
@@ -128,7 +131,7 @@ def test_a_lower_case_slug_shows_names_only_once_the_county_lists_it(county: New
     assert len(lists(county)) == 1
 
 
-def test_a_list_that_is_stored_under_a_plain_slug_keeps_its_address_and_names(county: NewCounty):
+def test_a_list_that_is_stored_under_a_plain_slug_keeps_its_address(county: NewCounty):
     schema = (county.root / "schemas/subsidy.yaml").read_text("utf-8")
     county.write("schemas/subsidy.yaml", schema.replace("  schemes:\n", "  schemes:\n    canji: 春风补助\n"))
     display(county, PAID, "--slug", "canji")
@@ -137,7 +140,7 @@ def test_a_list_that_is_stored_under_a_plain_slug_keeps_its_address_and_names(co
     display(county, PAID.replace("350", "360"), "--slug", "canji", "--replace")
 
     assert [path.stem for path in lists(county)] == ["2026Q3--canji"]
-    assert "张大山" in site_text(county)
+    assert "张大山" not in site_text(county)
 
 
 def test_an_item_with_a_closed_list_of_schemes_refuses_an_unfamiliar_slug(county: NewCounty):

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator._internal.site.public_table import mask_all, mask_name
+from generator._internal.site.list_masks import mask_all, mask_name
 
 
 @pytest.mark.parametrize(

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from generator._internal.checks.calendar.obligations import (
     Obligation,
 )
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Package, Resource, postings_of
+from generator._internal.tables.cell_findings import HIDDEN
 
 
 def unused_privacy(resource: Resource) -> Iterator[Finding]:
@@ -29,6 +32,28 @@ def commitment_findings(resource: Resource) -> Iterator[Finding]:
         yield Finding.of("seal-missing", Place(resource.path))
     elif not resource.commitment.binds(resource.table, resource.salt):
         yield Finding.of("seal-stale", Place(resource.path))
+
+
+def unconfirmed_schemes(package: Package) -> Iterator[Finding]:
+    """Yield a warning for each stored list that shows only totals until the county confirms its scheme."""
+    return unconfirmed_lists(package.resources)
+
+
+def unconfirmed_lists(resources: Iterable[Resource]) -> Iterator[Finding]:
+    """Yield the warnings of ``unconfirmed_schemes`` for ``resources``."""
+    for resource in resources:
+        if resource.item.is_private and not resource.is_forgotten and (name := resource.unconfirmed_scheme):
+            quoted = translate_message(HIDDEN) if resource.lists_anyone_in(name) else name
+            facts = unconfirmed_facts(resource.item, quoted)
+            yield Finding.of("sheet-scheme-withheld", Place(resource.path), **facts)
+
+
+def unconfirmed_facts(item: DisclosureItem, name: str) -> dict[str, str]:
+    """Return the facts of the warning about ``name``. A custom item's title is confirmed in its schema."""
+    if name != item.title:
+        return {"name": name}
+    hint = _("If names may be shown, set disclosure.names.during to full in {schema}")
+    return {"name": name, "own_hint": hint.format(schema=item.source)}
 
 
 def missing_lists(

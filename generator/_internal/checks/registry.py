@@ -222,6 +222,7 @@ CALENDAR_CHECKS: Checks[[Package, Sequence[Obligation], CountyConfig]] = (
 # they may concern private files. They hold no table back.
 REPORT_CHECKS: Checks[[Package]] = (
     parties.party_findings,
+    list_checks.unconfirmed_schemes,
     document_dates.document_dates,
 )
 

@@ -54,7 +54,7 @@ def _as_logged(obligation: Obligation, entries: Sequence[tuple[date, LoggedLine]
         return obligation
     record = record_name(resource)
     changes = [(day, aspects) for day, entry in entries if (aspects := entry.shown.get(record))]
-    if resource.item.withholds(resource.slug):
+    if resource.shows_only_totals:
         # The totals are all that such a list ever displays.
         days = [day for day, aspects in changes if not is_held_back(aspects)]
     else:

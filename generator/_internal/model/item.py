@@ -13,9 +13,10 @@ from generator._internal.model.answer_rule import AnswerRule, InForce
 from generator._internal.model.batch_name import BatchKind, BatchName
 from generator._internal.model.book_kinds import standard_name
 from generator._internal.model.frozen import frozen
+from generator._internal.model.listed_names import letters_of
 from generator._internal.model.nature import Nature
 from generator._internal.model.receipt import ROLE
-from generator._internal.model.schemes import OpenSchemes, slug_of, spelt_name, without_words
+from generator._internal.model.schemes import OpenSchemes, spelt_name, without_words
 
 LAYOUTS = (
     "ledger",
@@ -478,10 +479,15 @@ class DisclosureItem:
     ledger: DisclosureItem | None = field(default=None, repr=False)
     # Whether the schema relies on the defaults of ``disclosure``, as a plain Table Schema does.
     is_plain: bool = False
+    # Besides the titles in ``schemes``: the names under which the county allows a list to show people.
+    confirmed: tuple[str, ...] = ()
+    # Set for a custom item of lists whose schema does not say that names are shown.
+    has_unconfirmed_title: bool = False
     # Whether the rows are the entries of accounting entities, each with its running balance.
     is_ledger: bool = field(init=False, repr=False, compare=False)
     _parsed: dict[type, tuple[Any, ...]] = field(default_factory=dict, init=False, repr=False, compare=False)
     _batches: dict[str, BatchName] = field(default_factory=dict, init=False, repr=False, compare=False)
+    _unconfirmed: dict[str, str] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         is_ledger = "running_balance" in self.written_checks and self.schema.name_of("entity") is not None
@@ -554,10 +560,41 @@ class DisclosureItem:
         """Return whether a list shows only totals: it is a recovery, or its name may reveal an illness."""
         if self.is_private and self.batch_of(slug).kind is BatchKind.RECOVERED:
             return True
-        name = spelt_name(slug) if self.is_private else ""
-        if not name or slug_of(name, self.schemes) in self.schemes:
-            return False
-        return self.open_schemes is None or not self.open_schemes.is_harmless(name)
+        return bool(self.unconfirmed_name(slug))
+
+    def unconfirmed_name(self, slug: str) -> str:
+        """Return the name that the county must confirm before the list ``slug`` shows people, or ""."""
+        if not self.is_private:
+            return ""
+        if slug not in self._unconfirmed:
+            self._unconfirmed[slug] = self._find_unconfirmed_name(slug)
+        return self._unconfirmed[slug]
+
+    def _find_unconfirmed_name(self, slug: str) -> str:
+        if self.has_unconfirmed_title and not self.is_harmless(self.title):
+            return self.title
+        batch = self.batch_of(slug)
+        name = spelt_name(slug)
+        if name and not self.is_harmless(name):
+            return name
+        if name:
+            # A word before an encoded name is not in the page's title, but it is in the page's address.
+            batch = self.batch_of(batch.label)
+        if batch.scheme in self.schemes or self.is_familiar(batch.scheme + batch.label):
+            return ""
+        name = batch.scheme.replace("-", " ").capitalize()
+        return "" if self.is_harmless(name) else name
+
+    @property
+    def confirmed_names(self) -> tuple[str, ...]:
+        """Return the names of the schemes that the schema lists or the county has confirmed."""
+        return (*self.schemes.values(), *self.confirmed)
+
+    def is_harmless(self, name: str) -> bool:
+        """Return whether the name of a scheme is confirmed, or consists of harmless words."""
+        if letters_of(name) in map(letters_of, self.confirmed_names):
+            return True
+        return self.open_schemes is not None and self.open_schemes.is_harmless(name)
 
     def is_familiar(self, slug: str) -> bool:
         """Return whether a plain slug is made of listed schemes, harmless words, digits and one letter."""

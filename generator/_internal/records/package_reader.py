@@ -305,7 +305,7 @@ class PackageReader:
                 findings.append(found)
             elif found is not None:
                 by_key[file.item, file.stem] = found
-        return list(by_key.values())
+        return list(_without_personal_slugs(by_key.values(), findings))
 
     def _read_commitment_or_salt(
         self, village: Village, file: SourceFile, resource: Resource | None
@@ -407,6 +407,11 @@ class PackageReader:
             findings=tuple(findings),
             committed=None if item.is_private else content,
         )
+        is_saved_by_hand = table.written is not None or file.name != f"{file.stem}.csv"
+        if item.is_private and item.open_schemes and is_saved_by_hand:
+            from generator._internal.records.stated_schemes import with_stated_scheme
+
+            return with_stated_scheme(resource, file.name, content, self._config.settings.county_name)
         if not (table.titles.book and was_published_without_titles(resource, self._shown)):
             return resource
         reader = _without_titled_books(self._table_reader(item, file))
@@ -460,6 +465,19 @@ class PackageReader:
             }
             readers = self._readers[id(item)] = (head, parts)
         return readers
+
+
+def _without_personal_slugs(resources: Iterable[Resource], findings: list[Finding]) -> Iterator[Resource]:
+    """Yield ``resources``, except for new lists whose slug names one of their people.
+
+    A slug is public for ever, in the page's address and title, even if the page shows only totals.
+    """
+    for resource in resources:
+        name = resource.item.unconfirmed_name(resource.slug)
+        if name and resource.commitment is None and resource.lists_anyone_in(name):
+            findings.append(Finding.of("scheme-names-person", Place(resource.path)))
+        else:
+            yield resource
 
 
 def _without_titled_books(reader: TableReader) -> TableReader:

@@ -12,6 +12,7 @@ from functools import partial
 from pathlib import Path
 
 from generator._internal.checks.kept_versions import tables_as_shown
+from generator._internal.checks.list_checks import unconfirmed_lists
 from generator._internal.checks.new_commitment import new_commitment
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config
@@ -31,6 +32,7 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator._internal.records.commitment_file import commitment_text
 from generator._internal.records.find_files import County, VillageFiles, list_files, walk_county
+from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.row_doubts import NOTE
 from generator._internal.records.stored_files import format_of
 from generator._internal.reports.county_check import CheckJob, CheckWorker
@@ -64,6 +66,8 @@ class RecordsUpgrade:
     to_review: tuple[str, ...] = ()
     # Stored personal text that pages mask, and that only a purge removes from the history.
     to_purge: tuple[Finding, ...] = ()
+    # The lists that show only totals until the county confirms their scheme.
+    unconfirmed: tuple[Finding, ...] = ()
 
 
 def upgraded_config(root: Path, upgrade: Upgrade) -> CountyConfig:
@@ -97,6 +101,7 @@ def plan_records(config: CountyConfig, as_of: date) -> RecordsUpgrade:
         tuple(doubt for plan in plans for doubt in plan.doubts),
         tuple(path for plan in plans for path in plan.to_review),
         _to_purge(config, county, as_of),
+        _unconfirmed_lists(config, county),
     )
 
 
@@ -104,6 +109,13 @@ def _to_purge(config: CountyConfig, county: County, as_of: date) -> tuple[Findin
     """Return the maskable text in the public files, whether or not a publication has logged them."""
     leaks = PrivacyGate(config, county.townships, as_of).maskable_leaks(county.villages)
     return tuple(map(finding_of, leaks))
+
+
+def _unconfirmed_lists(config: CountyConfig, county: County) -> tuple[Finding, ...]:
+    """Return a warning for each list of an unconfirmed scheme, whether or not a publication has logged it."""
+    reader = PackageReader(config)
+    lists = (resource for village in county.villages for resource in reader.read_lists(village))
+    return tuple(unconfirmed_lists(lists))
 
 
 def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgrade:

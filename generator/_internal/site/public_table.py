@@ -1,4 +1,4 @@
-"""Decides what a list of persons may show on a given day, and masks its names.
+"""Decides what a list of persons may show on a given day.
 
 A list is "on display" during its public notice period; it is "closed" when only totals may be published.
 """
@@ -6,21 +6,18 @@ A list is "on display" during its public notice period; it is "closed" when only
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Mapping
 from decimal import Decimal
-from typing import Any
 
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.frozen import frozen
 from generator._internal.model.list_commitment import group_totals_of, standard_of, totals_of
 from generator._internal.model.resource import Resource
-from generator._internal.model.surnames import COMPOUND_SURNAMES
 from generator._internal.model.table import Table
+from generator._internal.site.list_masks import masked
 
 UTF8_BOM = b"\xef\xbb\xbf"
-_DOTS = "·•・‧．"
 
 
 def public_table(resource: Resource, obligation: Obligation | None) -> Table | None:
@@ -33,7 +30,7 @@ def public_table(resource: Resource, obligation: Obligation | None) -> Table | N
     if not item.is_private:
         return table
     name_mode = item.names_during if is_on_display(obligation) else item.names_after
-    if resource.is_forgotten or name_mode == "totals" or item.withholds(resource.slug):
+    if resource.is_forgotten or name_mode == "totals" or resource.shows_only_totals:
         return None
     return table if name_mode == "full" else masked(table)
 
@@ -66,17 +63,6 @@ def is_on_display(obligation: Obligation | None) -> bool:
     return obligation is not None and obligation.display is not None and obligation.display.is_running
 
 
-def masked(table: Table) -> Table:
-    """Return ``table`` with its personal columns masked."""
-    values: dict[str, Sequence[Any]] = dict(table.values)
-    texts: dict[str, Sequence[str]] = dict(table.texts)
-    for field in table.schema.fields:
-        if field.privacy in MASKS and field.name in table.texts:
-            texts[field.name] = [MASKS[field.privacy](text) for text in table.texts[field.name]]
-            values[field.name] = [text or None for text in texts[field.name]]
-    return replace(table, values=values, texts=texts)
-
-
 def csv_for_spreadsheets(content: bytes) -> bytes:
     """Return a CSV with a byte order mark; without one, Chinese spreadsheets read it as GBK."""
     return content if content.startswith(UTF8_BOM) else UTF8_BOM + content
@@ -92,23 +78,3 @@ def csv_bytes(table: Table) -> bytes:
     if is_plain and commas and text.count(",") == commas and text.count("\n") == ends:
         return text.encode("utf-8")
     return format_csv([table.texts, *zip(*table.texts.values(), strict=True)]).encode()
-
-
-def mask_name(name: str) -> str:
-    """Return the surname with the rest hidden, always to the same length: a longer mask reveals too much.
-
-    A compound surname stays whole; of a name with a dot (买买提·艾力) its first part.
-    """
-    for dot in _DOTS:
-        if dot in name[1:]:
-            return f"{name.partition(dot)[0]}·**"
-    surname = name[:2] if len(name) > 2 and name[:2] in COMPOUND_SURNAMES else name[:1]
-    return f"{surname}**" if name else ""
-
-
-def mask_all(text: str) -> str:
-    """Return a mask alone: in a small group even a surname reveals who receives relief."""
-    return "**" if text else ""
-
-
-MASKS: Mapping[str, Callable[[str], str]] = {"surname": mask_name, "hidden": mask_all}

@@ -39,7 +39,8 @@ def save(person: Person, page: Page | str, typed: dict[str, object]) -> str:
     """Confirm a change, and return the text of its preview."""
     preview = send(person, page, typed)
     assert preview.status == 200, preview.text
-    assert send(person, preview, {"act": "save"}).status == 302
+    confirmed = re.findall(r'name="confirmed" value="(.*?)"', preview.html)
+    assert send(person, preview, {"act": "save", "confirmed": confirmed}).status == 302
     return preview.text
 
 
@@ -182,15 +183,13 @@ def test_the_auditor_sees_which_account_changed_what_and_git_does_not(desk, coun
     assert "农经站二号" not in git(county, "log")
 
 
-@pytest.mark.parametrize(("name", "status"), [("低保", 422), ("重度残疾人护理补贴", 422), ("舞狮补助", 302)])
-def test_a_subsidy_that_reveals_illness_or_poverty_needs_a_second_confirmation(
-    administrator, county, name, status
-):
+@pytest.mark.parametrize("name", ["重度残疾人护理补贴", "春风补助"])
+def test_every_added_subsidy_needs_a_confirmation(administrator, county, name):
     preview = send(administrator, "subsidies", {"subsidies": name})
     assert f"领「{name}」的人，姓名会在公示期里登在网上" in preview.text
 
-    assert send(administrator, preview, {"act": "save"}).status == status
-    assert (name in load_config(county).settings.words.subsidies) == (status == 302)
+    assert send(administrator, preview, {"act": "save"}).status == 422
+    assert name not in load_config(county).settings.words.subsidies
     assert send(administrator, preview, {"act": "save", "confirmed": name}).status == 302
     assert name in load_config(county).settings.words.subsidies
 

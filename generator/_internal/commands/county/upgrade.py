@@ -257,6 +257,10 @@ def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
         )
     for leak in records.to_purge:
         yield "  " + line_with_file(masked(leak))
+    if records.unconfirmed:
+        yield _("These lists stay online, but show only totals until the county confirms their schemes:")
+    for warning in records.unconfirmed:
+        yield "  " + line_with_file(masked(warning))
     if records.errors:
         yield _(
             "These published records fail the new version's checks "

@@ -52,6 +52,8 @@ class CountyWords(NamedTuple):
                     )
                     raise SetupError(problem, file=FILE, key=f"{side}_words")
         schema = replace(item.schema, unshown=(*item.schema.unshown, *self.unshown))
+        if item.is_private:
+            item = replace(item, confirmed=(*item.confirmed, *self.subsidies))
         return with_row_rules(replace(item, schemes=schemes, suggested=suggested, schema=schema))
 
 

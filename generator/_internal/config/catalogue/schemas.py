@@ -12,6 +12,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
+from generator._internal import SHIPPED_FOLDER
 from generator._internal.config.catalogue.answer_rules import load_answers, load_in_force
 from generator._internal.config.catalogue.constraints import (
     CONSTRAINTS,
@@ -60,6 +61,7 @@ from generator._internal.config.engine_version import LOCK
 from generator._internal.config.rule_files import RuleFiles
 from generator._internal.config.schema_files import item_name, own_schemas, schema_names, schemas_digest
 from generator._internal.messages import _
+from generator._internal.model.english_names import english_word
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import (
@@ -289,6 +291,8 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
         names_after=names.choice("after", NAMES_AFTER, NAMES_AFTER[0]),
         is_document=is_document,
         schemes=schemes,
+        confirmed=tuple(map(english_word, schemes.values())),
+        has_unconfirmed_title=is_private and not (schemes or "during" in names or _is_built_in(name)),
         open_schemes=_open_schemes(disclosure.section("open_schemes")),
         yearly=disclosure.choices("yearly", tuple(schemes)),
         updated_quarterly=disclosure.choices("updated_quarterly", applies_to),
@@ -344,6 +348,10 @@ def _with_page_rules(item: DisclosureItem, disclosure: Section) -> DisclosureIte
 
 def _privacy(section: Section) -> dict[str, str]:
     return {key: section.choice(key, PRIVACIES) for key in section.names()}
+
+
+def _is_built_in(name: str) -> bool:
+    return (SHIPPED_FOLDER / "schemas" / f"{name}.yaml").is_file()
 
 
 def _open_schemes(section: Section) -> OpenSchemes | None:

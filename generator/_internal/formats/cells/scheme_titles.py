@@ -2,9 +2,20 @@
 
 from __future__ import annotations
 
-from generator._internal.formats.cells.normalise_label import normalise_label
+import re
+from collections.abc import Iterable
+
+from generator._internal.formats.cells.filing_words import (
+    BESIDE_SCHEME,
+    OF_ANY_TABLE,
+    OF_SPLIT_TABLES,
+    PARTICLES,
+)
+from generator._internal.formats.cells.normalise_label import normalise_label, readable_label
 from generator._internal.formats.cells.row_words import names_a_scheme
-from generator._internal.formats.cells.title_dates import without_times
+from generator._internal.formats.cells.title_dates import TIME_WORDS, without_times
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.listed_names import name_pattern
 from generator._internal.system.lazy_regex import lazy_regex
 
 PAYMENT = "补贴|津贴|补助|补偿|救助|奖补|直补|奖励|(?<![资现])金(?!额)"
@@ -22,6 +33,13 @@ _PAID_IN_ENGLISH = lazy_regex(
 )
 _LONGEST_TITLE = 200
 _SUMMED = lazy_regex(rf"{_START}([^\W_]+?)(?:[分各按]组|发放|汇总|统计|公示)")
+# A province, city or township before a known place, which has been replaced by NUL characters.
+_REGION_BEFORE_PLACE = lazy_regex(r"(?:[\u4e00-\u9fff]{2,3}(?:[省市县区旗乡镇]|街道))+(?=\0)")
+# Further words of a list's title that say nothing about the people on the list.
+_OF_PAID_LISTS = lazy_regex(
+    rf"(?i)(?<![a-z])(?:{BESIDE_SCHEME}|{'|'.join(PARTICLES)}|committee|final|notice|names|amounts?|totals?|yuan"
+    r"|subsidies|allowances|grants|supplementary|back)(?![a-z])|补发|实[付发]|[合小总]计"
+)
 
 
 def scheme_in_title(title: str) -> str:
@@ -36,3 +54,25 @@ def scheme_in_title(title: str) -> str:
         if match and match[1] not in PAYMENT.split("|") and names_a_scheme(match[1]):
             return match[1]
     return ""
+
+
+def unconfirmed_words(text: str, item: DisclosureItem, places: Iterable[str]) -> str:
+    """Return the part of a title that may name a scheme which is not known to be harmless; otherwise "".
+
+    Every word counts, except ``places``, dates, the words of any list, and harmless or confirmed schemes.
+    """
+    text = readable_label(text)
+    known = sorted({*places, item.title, *item.confirmed_names} - {""}, key=len, reverse=True)
+    # Names are removed first, because they may contain any of the other words.
+    rest = re.sub("|".join(map(name_pattern, known)), _blank, text, flags=re.IGNORECASE)
+    rest = _REGION_BEFORE_PLACE.sub(_blank, rest)
+    for pattern in (TIME_WORDS, _OF_PAID_LISTS, OF_SPLIT_TABLES, OF_ANY_TABLE):
+        rest = pattern.sub(_blank, rest)
+    phrases = re.finditer(r"[^\W_](?:[^\0]*[^\W_])?", rest)
+    unknown = [phrase for phrase in phrases if not item.is_harmless(phrase[0])]
+    return text[unknown[0].start() : unknown[-1].end()] if unknown else ""
+
+
+def _blank(match: re.Match[str]) -> str:
+    """Return a NUL for each character of a match, so that the other words keep their positions."""
+    return "\0" * len(match[0])

@@ -49,7 +49,7 @@ _BARE_HALF = lazy_regex(r"([上下])半年")
 _OTHER_DATES = lazy_regex(r"(?:公示|公开|张贴|填报|填表|制表|编制|审核|报出|打印|监督|举报)[^:]{0,6}:")
 # 9月结余：5000 above October's table dates a figure, not the table.
 _DATED_BALANCE = lazy_regex(r"(?<![0-9年])[0-9]{1,2}月份?[底末]?(?:结余|余额|结转|结存)(?=[:为¥0-9]|$)")
-_TIME_WORDS = lazy_regex(
+TIME_WORDS = lazy_regex(
     r"(?:[0-9〇○零一二三四五六七八九十第上下半全前两个、,和及至到~—–./-]+(?:年度?|月份?|季度?|[日号]))+(?:[QqHh][1-4])?"
     r"|(?<![0-9])[12][0-9]{3}(?:[./-]?[0-9]{1,2}){0,2}(?:[QqHh][1-4])?(?![0-9])"
 )
@@ -67,7 +67,7 @@ class DateMentions:
 
 def written_time(text: str) -> str:
     """Return the words of a text that state its time, and none of the others, which may be personal."""
-    return quoted(max(_TIME_WORDS.findall(normalise_label(text)), key=len, default="").strip("、,和及.-"))
+    return quoted(max(TIME_WORDS.findall(normalise_label(text)), key=len, default="").strip("、,和及.-"))
 
 
 def as_quoted(words: str) -> str:
@@ -231,4 +231,4 @@ def without_days(text: str) -> str:
 
 def without_times(text: str) -> str:
     """Return a normalised text with a space in place of each year, quarter, month or date."""
-    return _TIME_WORDS.sub(" ", text)
+    return TIME_WORDS.sub(" ", text)

@@ -10,12 +10,11 @@ import re
 from collections.abc import Iterator, Sequence
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.formats.cells.filing_words import GROUP, NUMERALS
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates, written_time
 from generator._internal.importer.recognise.identity.own_words import OwnWords
 from generator._internal.importer.recognise.identity.path_parts import (
-    GROUP,
-    NUMERALS,
     PathPart,
     with_full_years,
 )

@@ -13,7 +13,6 @@ from generator._internal.formats.cells.name_dates import period_in_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.importer.recognise.batch_words import BatchWords, batch_words
-from generator._internal.importer.recognise.scheme_labels import heads_schemes
 from generator._internal.model.batch_name import BatchKind
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -24,6 +23,7 @@ from generator._internal.tables.columns.state_words import DONE
 from generator._internal.tables.heading.header_rows import HeadingLabel
 from generator._internal.tables.heading.split_tables import SheetTable
 from generator._internal.tables.layouts.english_words import with_chinese_heading
+from generator._internal.tables.titles.scheme_labels import heads_schemes
 
 Span = tuple[date, date]
 _Texts = Mapping[HeadingLabel, Mapping[int, str]]

@@ -1034,6 +1034,13 @@ RECORDS: dict[str, Wording] = {
         example="well/2026.csv「编号」",
         at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
+    "scheme-names-person": Wording(
+        N_(
+            "The name of this file mentions a person on the list, and would become the page's title and address. The file was not read"
+        ),
+        N_("Rename the file so that it names only the period and the scheme"),
+        example="subsidy/2026Q3--zhang-jia.csv",
+    ),
     "seal-missing": Wording(
         N_(
             "The list has no commitment (a public hash of its contents) yet. Without one, its totals and number of households cannot be verified after the display period ends and the list is deleted"

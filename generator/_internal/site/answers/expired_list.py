@@ -24,7 +24,7 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
     obligation = village_data.obligations.get(resource.path)
     if resource.is_recovery:
         reason = _("This money was taken back. Only its total is published.")
-    elif resource.item.withholds(resource.slug):
+    elif resource.shows_only_totals:
         reason = _("Only totals are published for this scheme.")
     elif obligation is None or obligation.state is ObligationStatus.UNPOSTED:
         reason = _("This list is not on display; names are not shown.")

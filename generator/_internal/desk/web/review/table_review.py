@@ -21,7 +21,7 @@ from generator._internal.messages import for_user, in_user_language
 from generator._internal.model.frozen import frozen
 from generator._internal.model.reading import Reading
 from generator._internal.model.resource import Package, Publication
-from generator._internal.site.public_table import masked
+from generator._internal.site.list_masks import masked
 from generator._internal.site.readings.record_readings import reading_of
 from generator._internal.site.village_data import VillageData, village_data
 

@@ -20,7 +20,6 @@ from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.messages import _, join_texts, translate_message
 from generator._internal.model.frozen import frozen
 from generator._internal.model.shown_records import aspect_digest
-from generator._internal.privacy.detectors.fact_words import stated_facts
 from generator._internal.privacy.detectors.person_names import names_person
 
 Row = tuple[str, ...]
@@ -65,13 +64,6 @@ class Entry:
     def named_subsidies(self) -> list[str]:
         """Return the new subsidies, whose lists will show the recipients' names."""
         return [row[0] for row in self.added] if self.setting.key == "subsidies" else []
-
-    @property
-    def revealing_subsidies(self) -> list[str]:
-        """Return those new subsidies whose name is known to reveal illness, poverty or a minor."""
-        return [
-            name for name in self.named_subsidies if any(stated_facts(unicodedata.normalize("NFKC", name)))
-        ]
 
     def worded(self, row: Row, item_titles: Mapping[str, str]) -> str:
         """Return one row in words."""

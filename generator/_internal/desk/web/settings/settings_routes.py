@@ -97,9 +97,9 @@ def _read(page: str) -> tuple[bytes, list[Entry]]:
 
 
 def _is_confirmed(changed: Sequence[Entry]) -> bool:
-    """Return whether the form confirms each subsidy that reveals something about its recipients."""
+    """Return whether the form confirms each added subsidy. No word list can tell which ones are safe."""
     confirmed = request.form.getlist("confirmed")
-    return all(name in confirmed for entry in changed for name in entry.revealing_subsidies)
+    return all(name in confirmed for entry in changed for name in entry.named_subsidies)
 
 
 def _commit(before: bytes, after: bytes, changed: Sequence[Entry]) -> None:

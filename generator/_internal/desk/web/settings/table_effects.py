@@ -103,10 +103,19 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Effe
 
 def _is_concerned(files: Iterable[SourceFile], old: CountyWords, new: CountyWords) -> bool:
     """Return whether a file has a changed word in its name or its text, and so may read differently."""
-    slugs = [slug_of(name, {}) for name in {*old.subsidies} ^ {*new.subsidies}]
+    subsidies = {*old.subsidies} ^ {*new.subsidies}
+    slugs = [slug_of(name, {}) for name in subsidies]
+    names = set(map(_letters, subsidies))
     keywords = (word for _side, word, _category in {*old.keywords} ^ {*new.keywords})
     words = set(map(_letters, (*keywords, *({*old.unshown} ^ {*new.unshown}))))
-    return any(any(slug in file.stem for slug in slugs) or _content_with(file, words) for file in files)
+    for file in files:
+        if any(slug in file.stem for slug in slugs) or _content_with(file, words):
+            return True
+        # A list that was saved by hand may state its scheme in its name or its text.
+        is_in_name = any(name in _letters(file.name) for name in names)
+        if file.is_private and (is_in_name or _content_with(file, names)):
+            return True
+    return False
 
 
 def _letters(text: str) -> str:
@@ -128,7 +137,7 @@ def _effects(old: Resource, new: Resource | None) -> Iterator[Effect]:
         yield "unlisted"
     elif old.is_held_back > new.is_held_back:
         yield "online"
-    elif old.item.withholds(old.slug) > new.item.withholds(new.slug) and not old.is_forgotten:
+    elif old.shows_only_totals > new.shows_only_totals and not old.is_forgotten:
         yield "named"
     elif old.table.values != new.table.values:
         yield "reread"

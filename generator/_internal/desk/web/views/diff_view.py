@@ -17,7 +17,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.receipt import ROLE, receipts_in
 from generator._internal.records.document_yaml import fields_of, rows_of
-from generator._internal.site.public_table import MASKS
+from generator._internal.site.list_masks import MASKS
 
 SHOWN = 200
 # The kind of a row in a wholly new document, where nothing is highlighted.

@@ -1,4 +1,4 @@
-"""Decides the item and slug of a batch. A stored list keeps both, and with them its visibility.
+"""Decides the item and slug of a batch. A stored list keeps both.
 
 A *draft* is a parsed table that is not written yet.
 """
@@ -54,10 +54,7 @@ def with_address(draft: ParsedTable, sheet: SheetContext) -> ParsedTable:
 
 
 def _readable_slug(scheme: str, item: DisclosureItem) -> str:
-    """Return a plain slug for an encoded scheme with a harmless Latin name; "" for any other scheme.
-
-    Only a list under an encoded name can be withheld, so a name that the county merely allows stays encoded.
-    """
+    """Return a plain slug for an encoded scheme with a harmless Latin name; "" for any other scheme."""
     name = spelt_name(scheme)
     if not name or item.open_schemes is None or not item.open_schemes.is_harmless(name):
         return ""

@@ -6,6 +6,8 @@ import re
 from collections.abc import Iterable
 
 from generator._internal.formats.cells.date_parser import MONTH_NAME
+from generator._internal.formats.cells.filing_words import BESIDE_SCHEME, OF_ANY_LIST, PARTICLES
+from generator._internal.formats.cells.scheme_titles import unconfirmed_words
 from generator._internal.importer.recognise.batch_words import batch_words
 from generator._internal.importer.recognise.table_identity import CountyIndex
 from generator._internal.model.english_names import english_word
@@ -15,14 +17,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _WORD = lazy_regex("[a-z]+")
 _MONTH = lazy_regex(MONTH_NAME)
-_OF_ANY_LIST = ("village", "community", "list", "recipients", "payments", "paid", "q")
-_PARTICLES = ("of", "for", "the")
-# The words that describe the list, its place or its time. They end the name of a scheme.
-_BESIDE_NAME = lazy_regex(
-    rf"(?i)\b(?:{MONTH_NAME}|{'|'.join(_OF_ANY_LIST)}|county|township|group|households?|beneficiaries|receiving"
-    r"|register|(?:(?:first|second|third|fourth) )?(?:quarter|half|batch)|in|to)\b"
-    r"|\S*[0-9]\S*|'s\b|[^a-z -]| - "
-)
+# The words that describe the list, its place or its time end the name of a scheme.
+_BESIDE_NAME = lazy_regex(rf"(?i)\b(?:{BESIDE_SCHEME})\b|\S*[0-9]\S*|'s\b|[^a-z -]| - ")
 _PAYMENT = lazy_regex(r"(?i)\b(?:subsid(?:y|ies)|allowances?|grants?|compensation)\b")
 _PURPOSE = lazy_regex(r"(?i) for .*")
 
@@ -43,18 +39,18 @@ def english_item(texts: Iterable[str], index: CountyIndex) -> DisclosureItem | N
 
 
 def english_scheme(text: str, item: DisclosureItem, index: CountyIndex, *, is_title: bool) -> str:
-    """Return the scheme that an English text names, such as "Tea subsidy"; "" if it names none or several.
-
-    Files are called anything, so only a title may use words that the item's vocabulary does not have.
-    """
+    """Return the scheme that an English text names, such as "Tea subsidy"; "" if it names none or several."""
     if name := _built_in_name(text, item, index):
         return name
     if item.open_schemes is None or len(_PAYMENT.findall(text.replace("_", " "))) != 1:
         return ""
     name = _phrase_of_payment(text if is_title else re.sub("[_-]", " ", text), index)
-    if not without_words(name, item.open_schemes.general):
-        return ""
-    return name if is_title or item.open_schemes.is_harmless(name) else ""
+    return name if without_words(name, item.open_schemes.general) else ""
+
+
+def unknown_english_scheme(title: str, item: DisclosureItem, index: CountyIndex) -> str:
+    """Return what an English title without a word of payment may call a scheme, such as "HIV support"."""
+    return unconfirmed_words(title, item, _places(index)) if title.isascii() else ""
 
 
 def _built_in_name(text: str, item: DisclosureItem, index: CountyIndex) -> str:
@@ -65,7 +61,7 @@ def _built_in_name(text: str, item: DisclosureItem, index: CountyIndex) -> str:
         if not title.isascii() or title not in letters:
             continue
         rest = _MONTH.sub("", letters.replace(title, " "))
-        if not without_words(rest, (*_places(index), *_OF_ANY_LIST, *_PARTICLES)):
+        if not without_words(rest, (*_places(index), *OF_ANY_LIST, *PARTICLES)):
             return name
     return ""
 
@@ -85,7 +81,7 @@ def _phrase_of_payment(text: str, index: CountyIndex) -> str:
 
 def _without_outer_particles(phrase: str) -> str:
     words = phrase.split()
-    kept = [position for position, word in enumerate(words) if word.lower() not in _PARTICLES]
+    kept = [position for position, word in enumerate(words) if word.lower() not in PARTICLES]
     return " ".join(words[kept[0] : kept[-1] + 1])
 
 

@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Iterable
 from datetime import date
 
+from generator._internal.formats.cells.filing_words import GROUP, NUMERALS
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import DateMentions, find_dates
 from generator._internal.importer.recognise.table_identity import CountyIndex, villages_in
@@ -13,8 +14,6 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 
-NUMERALS = "0-9〇○零一二三四五六七八九十"
-GROUP = re.compile(f"第?[{NUMERALS}]{{1,3}}(?:村民)?小?组")
 _YEAR = "(?:19|20)[0-9]{2}"
 _TO = "[-—–~至到]"
 _YEARS = re.compile(rf"(?<![0-9])({_YEAR})(?:年度?)?{_TO}({_YEAR})(?![0-9]|[年./-][0-9])(?:年度?)?")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from generator._internal.formats.cells.filing_words import GROUP
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -11,17 +12,17 @@ from generator._internal.formats.cells.row_words import names_a_scheme
 from generator._internal.formats.cells.scheme_titles import LISTED, PAID
 from generator._internal.importer.recognise.batch_words import batch_words
 from generator._internal.importer.recognise.identity.english_titles import english_scheme
-from generator._internal.importer.recognise.identity.path_parts import GROUP, read_part
+from generator._internal.importer.recognise.identity.path_parts import read_part
 from generator._internal.importer.recognise.identity.recognise_item import TITLE_ROWS, holds_totals
 from generator._internal.importer.recognise.identity.sheet_wording import without_county
 from generator._internal.importer.recognise.identity.welfare_rows import welfare_scheme
-from generator._internal.importer.recognise.scheme_labels import heads_schemes
 from generator._internal.importer.recognise.table_identity import CountyIndex
 from generator._internal.model.english_names import scheme_in_english
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import is_slug
 from generator._internal.model.schemes import slug_of, without_words
 from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.tables.titles.scheme_labels import heads_schemes
 
 
 def typed_slug(text: str, items: Iterable[DisclosureItem], chosen: str) -> str | None:

@@ -10,11 +10,12 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from generator._internal.formats.cells.filing_words import OF_ANY_TABLE, OF_SPLIT_TABLES
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import is_long_number, share_words
 from generator._internal.importer.recognise.identity.batch_address import stored_slug
-from generator._internal.importer.recognise.identity.path_parts import GROUP, NUMERALS, read_part
+from generator._internal.importer.recognise.identity.path_parts import read_part
 from generator._internal.importer.recognise.identity.recognise_item import headings_identify
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
@@ -30,21 +31,6 @@ UNREAD = "sheet-words-unread"
 _TOPIC = "标题"
 _TAKE = "照收"
 CONFIRMATION = (_TOPIC, _TAKE)
-# What may differ between the parts of one table.
-_OF_SPLIT_TABLES = lazy_regex(
-    rf"(?i){GROUP.pattern}|第?[{NUMERALS}]+[社队]|[第共]?[{NUMERALS}]+页|续[表页]?|接上页|附[件表]|(?:工作)?[表簿]格?"
-    r"|sheet|book|page|[村居]?民?委员?会|名单|花?名册|清[册单]|明细|发放|的|(?:金额)?单位|[百千万亿]*元"
-    rf"|(?<![^\W_])[一二三四五六七八九十]+(?![^\W_])|(?<![a-z])[a-z](?![a-z])|[0-9]+"
-)
-# What says nothing against one table, but may tell two versions of it apart.
-_HARMLESS = lazy_regex(
-    r"(?i)已?(?:公[开示布告]|[归存]档|上报|打印)[版稿栏]?|最终版?|[定终]稿|电子版|副本|备份|copy|[盖公]章|关于"
-    r"|[和及与]|(?<!截)至"
-    r"|村务|财务|会计|[资材]料|档案|文件夹?|数据|报表|登记|一览|情况|统计|汇总|[旧老台]?[账帐][本目簿]?|[历往]年(?=资料|[账帐])"
-    r"|[月季年][度报]|[各全本](?:县|乡镇|[乡镇村组])|[村分]组"
-    rf"|^[^\W{NUMERALS}]{{2}}组$"
-    r"|村级?|社区|农村|集体|(?:股份)?经济(?:合作社|组织)|[本当][年月期]"
-)
 _OF_PAYMENTS = lazy_regex(
     "补[贴助]|津贴|资金|惠[农民]|一卡通|到户|分户|农户|人员|对象|老年?人|享受|领取|[兑实]付|实发"
 )
@@ -131,7 +117,7 @@ def _subject_words(
         return ()
     if not _is_of_persons(draft):
         return () if is_picked else unknown
-    words = _uncovered(rest, [_OF_SPLIT_TABLES.finditer(rest), *_found(_names(draft), rest)])
+    words = _uncovered(rest, [OF_SPLIT_TABLES.finditer(rest), *_found(_names(draft), rest)])
     if not is_picked and text.where in (Where.FILE, Where.TAB):
         words += _COPY.findall(text.value)
     return words
@@ -190,7 +176,7 @@ def _unknown(rest: str, draft: ParsedTable) -> list[str]:
     names = (item.title, item.scheme_named(draft.slug))
     bigrams = (name[start : start + 2] for name in names for start in range(len(name) - 1))
     of_kind = _OF_PAYMENTS if item.schema.name_of("person") else _OF_STATES
-    patterns = (_OF_SPLIT_TABLES, _HARMLESS, _OF_BOOKS if item.layout == "ledger" else of_kind)
+    patterns = (OF_SPLIT_TABLES, OF_ANY_TABLE, _OF_BOOKS if item.layout == "ledger" else of_kind)
     general = item.open_schemes.general if item.open_schemes else ()
     words = (*_names(draft), *general, *item.called, *item.schemes.values(), *values, *bigrams)
     return _uncovered(rest, [*(pattern.finditer(rest) for pattern in patterns), *_found(words, rest)])

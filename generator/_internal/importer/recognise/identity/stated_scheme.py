@@ -6,11 +6,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from string import digits
 
+from generator._internal.checks.list_checks import unconfirmed_facts
 from generator._internal.formats.cells.grid import Grid, column_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.account.cell_dispositions import CellSpan, Disposition
 from generator._internal.importer.recognise.batch_words import batch_words
-from generator._internal.importer.recognise.identity.english_titles import english_scheme
+from generator._internal.importer.recognise.identity.english_titles import (
+    english_scheme,
+    unknown_english_scheme,
+)
 from generator._internal.importer.recognise.identity.path_parts import read_part
 from generator._internal.importer.recognise.identity.scheme_names import name_in
 from generator._internal.importer.recognise.import_context import SheetContext
@@ -19,6 +23,7 @@ from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.batch_name import BatchKind, BatchName
 from generator._internal.model.english_names import scheme_in_english
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.listed_names import mentions_any
 from generator._internal.model.period import is_slug
 from generator._internal.model.resource import Resource
 from generator._internal.model.schemes import slug_of, spelt_name
@@ -87,10 +92,12 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
     """Return a draft under the one scheme that its sheet states, or with the finding that it loses it."""
     item = draft.item
     if not item.schemes:
-        return draft
+        return _with_withheld_warning(draft, draft.slug, sheet)
     stated = [text for text in texts if text.is_of_scheme and text.value]
     names = {_name(text, item, grid, sheet) for text in stated} - {""}
     names = names or _first_titled_name(texts, item, grid, sheet)
+    if not (names or draft.slug):
+        names = _unknown_titled_name(texts, item, grid, sheet)
     slugs = {_slug(name, item) for name in names}
     if stated and len(slugs) == 1 and item.open_schemes and not (sheet.asked.slug or sheet.name.slug):
         draft = replace(draft, slug="")  # what the sheet states outranks the file's name
@@ -109,10 +116,17 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
         finding = _unknown_scheme_finding(quoted, stated, item, sheet)
         findings = (*_without_column_reminder(draft, stated).findings, finding)
         return replace(draft, slug="" if is_unfit else slug, findings=findings)
-    if item.withholds(item.batch_of(slug).scheme):
-        finding = sheet.reporter.finding("sheet-scheme-withheld", name=name)
-        draft = replace(draft, findings=(*draft.findings, finding))
+    draft = _with_withheld_warning(draft, slug, sheet)
     return replace(_understood(draft, stated) if item.scheme_named(slug) else draft, slug=slug)
+
+
+def _with_withheld_warning(draft: ParsedTable, slug: str, sheet: SheetContext) -> ParsedTable:
+    """Return a draft with a warning if a list under ``slug`` shows only totals until it is confirmed."""
+    name = draft.item.unconfirmed_name(slug)
+    if not name:
+        return draft
+    finding = sheet.reporter.finding("sheet-scheme-withheld", **unconfirmed_facts(draft.item, name))
+    return replace(draft, findings=(*draft.findings, finding))
 
 
 def _first_titled_name(
@@ -133,6 +147,17 @@ def _first_titled_name(
     return set()
 
 
+def _unknown_titled_name(
+    texts: Sequence[SheetText], item: DisclosureItem, grid: Grid, sheet: SheetContext
+) -> set[str]:
+    """Return the unknown words of the first title as the scheme, so that the list shows only totals."""
+    title = next((text for text in texts if text.where is Where.TITLE and not text.label), None)
+    if title is None or item.open_schemes is None:
+        return set()
+    name = unknown_english_scheme(_as_written(title, grid, sheet), item, sheet.context.directory)
+    return {name} - {""}
+
+
 def _as_written(text: SheetText, grid: Grid, sheet: SheetContext) -> str:
     """Return a title, or the name of a tab or a file, with its spaces; "" for any other text."""
     if text.where is Where.TITLE:
@@ -144,8 +169,8 @@ def _mentions_listed_person(draft: ParsedTable, texts: Sequence[str]) -> bool:
     column = draft.item.schema.name_of("person")
     if not column:
         return False
-    persons = {record.cells[column] for record in draft.records} - {""}
-    return any(person in text for person in persons for text in texts)
+    persons = {record.cells[column] for record in draft.records}
+    return any(mentions_any(text, persons) for text in texts)
 
 
 def _unknown_scheme_finding(
@@ -210,8 +235,8 @@ def _place(draft: ParsedTable, stated: str, sheet: SheetContext) -> str:
 def _guarded(slug: str, draft: ParsedTable, sheet: SheetContext) -> str:
     """Return the slug of the scheme that a plain slug such as hiv-treatment names; any other slug as it is.
 
-    A plain slug becomes the title of the page, but only a slug that spells a name can be withheld. A list
-    that is already stored keeps its plain slug, so that its address and its names stay online.
+    The scheme then has one address, however a clerk types its name. A list that is already stored keeps its
+    plain slug, so that its address stays valid.
     """
     item = draft.item
     stored = sheet.context.stored(draft.village, item, draft.period)

@@ -8,10 +8,10 @@ from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.scheme_labels import heads_schemes
 from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.titles.scheme_labels import heads_schemes
 from generator._internal.tables.titles.sheet_texts import SheetText, Where, other_rows, texts_in
 
 _OF_KIND = lazy_regex("(?i:项目?|名称|类[别型]?|内容|政策|事由|name|type|item|grant)$")

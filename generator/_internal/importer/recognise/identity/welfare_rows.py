@@ -13,13 +13,13 @@ from generator._internal.importer.recognise.batch_words import batch_words
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.row_batches import RowBatches, column_texts
-from generator._internal.importer.recognise.scheme_labels import heads_schemes
 from generator._internal.importer.recognise.table_identity import CountyIndex
 from generator._internal.model.english_names import english_word
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.schemes import without_words
 from generator._internal.tables.accounts.account_sheet import AccountSheet
 from generator._internal.tables.row_data.row_records import Record
+from generator._internal.tables.titles.scheme_labels import heads_schemes
 from generator._internal.tables.value_spellings import SPELLINGS
 
 WELFARE_NAMES = "sheet-welfare-names"
