@@ -27,6 +27,7 @@ from generator._internal.git.run_git import git_output, run_git
 from generator._internal.model.finding import HaltError, SetupError
 from tests.support.git.last_commits import read_versions
 from tests.support.git.recording import Records
+from tests.support.git.repositories import Repo
 
 pytestmark = pytest.mark.slow
 
@@ -271,3 +272,16 @@ def test_a_git_that_ends_without_a_word_is_reported_with_the_cause(tmp_path: Pat
     # The alias runs in a shell that git itself starts.
     with pytest.raises(HaltError, match=cause):
         run_git(tmp_path, "-c", f"alias.end=!{script}", "end")
+
+
+def test_a_lock_that_was_left_behind_is_not_taken_for_a_damaged_index(tmp_path: Path):
+    repository = Repo(tmp_path)
+    repository.write("a.csv", "a\n")
+    lock = repository.write(".git/index.lock", "")
+
+    with pytest.raises(SetupError) as refusal:
+        run_git(tmp_path, "add", "a.csv")
+
+    message = str(refusal.value)
+    assert f"锁文件 {lock.resolve()} 还在" in message
+    assert "git reset" not in message

@@ -45,10 +45,11 @@ _SETTINGS = (
 _FIXED_OPTIONS = ("--no-optional-locks", *(word for setting in _SETTINGS for word in ("-c", setting)))
 _PIECE = 65_536
 # Git's errors about a damaged index, damaged lookup files and damaged objects.
-_BAD_INDEX = re.compile(r"index file (corrupt|smaller)|unknown index entry|\.git/index\b")
+_BAD_INDEX = re.compile(r"index file (corrupt|smaller)|unknown index entry|\.git/index\b(?!\.lock)")
 _LOOKUP_FILES = re.compile("multi-pack-index|commit-graph")
 _UNREADABLE = re.compile("corrupt|inflate|unable to (read|unpack)|bad tree|could not parse|missing blob")
 _DAMAGE = re.compile(f"{_BAD_INDEX.pattern}|{_LOOKUP_FILES.pattern}|{_UNREADABLE.pattern}|bad object")
+_LOCKED = re.compile(r"Unable to create '(.+\.lock)': File exists")
 _GONE = re.compile("not a git repository: (.+)")
 _BAD_CONFIG = re.compile("bad (boolean |numeric )?config")
 # Its errors about a partial clone, and about a repository of another user.
@@ -240,6 +241,12 @@ def git_error_message(error: bytes) -> str:
             "whose history was at {folder} and is gone. Nothing was changed: "
             "put that repository back (if it was moved, run git worktree repair there), or clone again"
         ).format(folder=gone[1])
+    if locked := _LOCKED.search(problem):
+        return _(
+            "git cannot write while its lock file {file} exists. Either another git program is still "
+            "running, or one was stopped before it finished. Nothing is damaged: "
+            "wait for that program or, if none is running, delete the lock file. Then run this again"
+        ).format(file=locked[1])
     if _PARTIAL_CLONE.search(problem):
         return origin_unreachable_message()
     if _BAD_CONFIG.search(problem):
