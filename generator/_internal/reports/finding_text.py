@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 
 from generator._internal.messages import _, translate_term
+from generator._internal.messages.report_lines import with_continuations
 from generator._internal.model.finding import Finding, Place
 
 SHOWN_ALIKE = 20  # findings listed per file and code; the rest are only counted
@@ -33,7 +34,7 @@ def finding_line(finding: Finding) -> str:
     """Return where in its file a finding is, what is wrong, what to write instead, and its code."""
     text = severity_word(finding) + _(": ") + finding.message + _(". ") + finding.hint + f" [{finding.code}]"
     where = where_of(finding)
-    return where + " " + text if where else text
+    return with_continuations(where + " " + text if where else text)
 
 
 def line_with_file(finding: Finding) -> str:

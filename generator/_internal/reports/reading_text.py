@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from generator._internal.messages import _, ngettext
+from generator._internal.messages.report_lines import one_line
 from generator._internal.model.reading import Reading
 from generator._internal.records.stored_files import record_key
 from generator._internal.reports.finding_text import finding_lines
@@ -46,9 +47,9 @@ def _period_of(reading: Reading) -> tuple[str, str]:
 
 def reading_lines(reading: Reading) -> Iterator[str]:
     """Yield the line of a reading and, indented, its details, unmapped words and warnings."""
-    yield _("{title}: {text}").format(title=reading.title, text=reading.sentence)
+    yield one_line(_("{title}: {text}").format(title=reading.title, text=reading.sentence))
     for detail in (*reading.earnings, *reading.accounts):
-        yield "  " + detail
+        yield "  " + one_line(detail)
     if reading.encoding_note:
         yield "  " + reading.encoding_note
     if reading.stays_public:
@@ -60,7 +61,7 @@ def reading_lines(reading: Reading) -> Iterator[str]:
         )
         yield "  " + _("{first} {second}").format(first=reading.unmapped, second=advice)
         for line in reading.word_lines:
-            yield "    " + line
+            yield "    " + one_line(line)
     yield from _warning_lines(reading)
 
 

@@ -18,6 +18,7 @@ from generator._internal.config.county_config import mask_digits
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import N_, NP_, _, join_texts, ngettext, translate_message
+from generator._internal.messages.report_lines import lines_text, one_line
 from generator._internal.model.flag import Flag, in_file_order
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period, read_stem
@@ -158,7 +159,7 @@ class FlagReport:
         states = Counter({translate_message(title): 0 for title in STATE_TITLES.values()})
         for flag, status in self._listed():
             states[_("reopened") if status.reopening else status.title] += 1
-            yield without_unseen(join_texts("\n  ", _lines(flag, status.title))) + "\n\n"
+            yield without_unseen(lines_text(_lines(flag, status.title), "  ")) + "\n\n"
         yield from (f"{note}\n" for note in self._unseen())
         counts = join_texts(
             NP_("clauses", ", "), (f"{title} {count}" for title, count in states.items() if count)
@@ -254,7 +255,7 @@ class FlagReport:
             if not gone.is_closed or not self.hides_closed:
                 steps = (_step_line(_step_dict(step, is_old=False)) for step in gone.steps)
                 lines = (names[slug] + _(": ") + gone.sentence, gone.as_asked, *steps)
-                yield without_unseen(join_texts("\n  ", filter(None, lines)))
+                yield without_unseen(lines_text(filter(None, lines), "  "))
         yield from self.warnings()
         yield from self._gaps()
         yield from self._spot_check()
@@ -264,7 +265,8 @@ class FlagReport:
             yield from (_("Not compared:"),) if sentences else ()
             for sentence, rules in sentences.items():
                 titles = join_texts(N_("; "), (translate_message(red_flags[name].title) for name in rules))
-                yield "  " + sentence + _(" ({place})").format(place=titles) if titles else f"  {sentence}"
+                line = "  " + one_line(sentence)
+                yield line + _(" ({place})").format(place=titles) if titles else line
             return
         reasons: Counter[str] = Counter()
         sums: list[tuple[Decimal, str, str]] = []
@@ -279,14 +281,14 @@ class FlagReport:
         )
         for amount, name, reason in sorted(sums, key=lambda one: -one[0])[:_SHOWN_SUMS]:
             yield "  " + _("{village}, ¥{amount} involved: {reason}").format(
-                village=name, amount=money(amount), reason=reason
+                village=name, amount=money(amount), reason=one_line(reason)
             )
         if len(sums) > _SHOWN_SUMS:
             yield "  " + _("{count} more with smaller amounts").format(count=len(sums) - _SHOWN_SUMS)
         for reason, count in reasons.most_common(_SHOWN_REASONS):
             yield "  " + ngettext(
                 "{count} village or office: {reason}", "{count} villages and offices: {reason}", count
-            ).format(count=count, reason=reason)
+            ).format(count=count, reason=one_line(reason))
         if len(reasons) > _SHOWN_REASONS:
             unlisted = len(reasons) - _SHOWN_REASONS
             yield "  " + ngettext("and {count} other reason", "and {count} other reasons", unlisted).format(
@@ -300,7 +302,7 @@ class FlagReport:
             len(found.villages) == 1
             and (check := found.unseen(next(iter(found.villages))).spot_check).largest
         ):
-            yield without_unseen(join_texts("\n  ", (check.sentence, *check.largest)))
+            yield without_unseen(lines_text((check.sentence, *check.largest), "  "))
 
     def _gaps(self) -> Iterator[str]:
         """Yield a line for each village with gaps, largest first; of a single village, each gap."""
@@ -315,7 +317,7 @@ class FlagReport:
                 for gap in found.unseen(slug).gaps:
                     row = gap.rows[0]
                     form = _("{state} (id {id}, digest {digest})")
-                    words = f"  {row.file}:{row.line}  {row.lead}  {gap.text}"
+                    words = one_line(f"  {row.file}:{row.line}  {row.lead}  {gap.text}")
                     yield without_unseen(form.format(state=words, id=gap.id, digest=gap.digest))
 
     def _names(self) -> dict[str, str]:

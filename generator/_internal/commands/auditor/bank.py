@@ -41,7 +41,8 @@ from generator._internal.config.county_config import load_config, mask_digits
 from generator._internal.config.permissions import BANK_MARKS
 from generator._internal.formats.bank.statement_names import COLUMN_NAMES
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
-from generator._internal.messages import N_, _, for_user, in_user_language, join_texts, translate_message
+from generator._internal.messages import N_, _, for_user, in_user_language, translate_message
+from generator._internal.messages.report_lines import lines_text
 from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
@@ -107,7 +108,7 @@ def _apply(books: Books, change: BankChange) -> None:
     books.package = replace(books.package, marks=marks)
     now = list(standing_marks(books))
     with in_user_language():
-        say(join_texts("\n", sheets_text(books.village.name, sheets_of(change.concerned, now))))
+        say(lines_text(sheets_text(books.village.name, sheets_of(change.concerned, now))))
     for month, entity in sorted(before - {(mark.month, mark.entity) for mark in now}):
         say(
             _("{month} {entity} is no longer marked as reconciled with the bank.").format(
@@ -215,7 +216,7 @@ def show(
     with in_user_language():
         sheets = sheets_of(results, marks)
         lines = sheets_text(name, sheets, "" if span else "matched")
-        write_report(sheets_html(name, sheets) if form == "html" else join_texts("\n", lines), output)
+        write_report(sheets_html(name, sheets) if form == "html" else lines_text(lines), output)
     raise SystemExit(int(not all(sheet.agrees for sheet in sheets)))
 
 

@@ -17,6 +17,7 @@ from generator._internal.diff.diff_text import file_heading, file_lines
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _, in_user_language
+from generator._internal.messages.report_lines import one_line
 from generator._internal.records.mapping_versions import as_in_blobs
 from generator._internal.records.record_path import parse_record_path
 
@@ -52,14 +53,14 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     former = _display_path(arguments[0], config) if len(arguments) > 7 else ""
     file = FileDiff(subject, title, kind, redacted(changes), former)
     with in_user_language():
-        say(file_heading(file))
+        say(one_line(file_heading(file)))
         for line in list(file_lines(file)) or [
             _(
                 "Only the formatting differs (encoding, line breaks, quotes, order of rows and columns); "
                 "the records are the same"
             )
         ]:
-            say(f"  {line}")
+            say(f"  {one_line(line)}")
     if changes.refusal is None:
         return
     for line in difflib.unified_diff(list(_lines(old)), list(_lines(new)), lineterm="", n=1):
@@ -87,10 +88,10 @@ def _lines(content: bytes | None, *, is_table: bool = True) -> Iterator[str]:
     if table is None or isinstance(table, CompareProblem):
         yield from text.splitlines()
         return
-    yield "| ".join(table.columns)
+    yield one_line("| ".join(table.columns))
     for row in table.rows():
         cells = zip(table.columns, row, strict=True)
-        yield " | ".join(f"{name} {cell}" for name, cell in cells if cell)
+        yield one_line(" | ".join(f"{name} {cell}" for name, cell in cells if cell))
 
 
 def _content(name: str) -> bytes | None:

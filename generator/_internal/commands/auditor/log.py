@@ -15,6 +15,7 @@ from generator._internal.history.rows.asked_rows import UnknownRowError
 from generator._internal.history.rows.row_log import asked_row_log
 from generator._internal.history.rows.row_log_text import row_log_lines
 from generator._internal.messages import N_, for_user, in_user_language
+from generator._internal.messages.report_lines import one_line
 
 
 @click.command()
@@ -48,5 +49,5 @@ def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> N
         lines = [json.dumps(values, ensure_ascii=False, indent=1)]
     else:
         with in_user_language():
-            lines = list(map(for_user, row_log_lines(found)))
+            lines = [one_line(for_user(line)) for line in row_log_lines(found)]
     write_report("\n".join(lines).rstrip("\n") + "\n", output)

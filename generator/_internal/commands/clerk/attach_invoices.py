@@ -22,6 +22,7 @@ from generator._internal.importer.receipts.propose_rows import (
 from generator._internal.importer.receipts.read_invoices import UploadedFile, with_invoices
 from generator._internal.importer.staging.import_target import is_outside
 from generator._internal.messages import _, join_texts, ngettext
+from generator._internal.messages.report_lines import one_line
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, list_files
 from generator._internal.records.invoice_file import Invoices, village_invoices, with_invoices_noted
@@ -105,7 +106,7 @@ def attach_proposed(
             equal = [choice for choice in proposal.choices if invoices[0].is_for(choice.amount)]
             if not proposal.is_attached:
                 for choice in (equal or proposal.choices)[:3]:
-                    say(f"    --period {choice.stem} --row {choice.title}")
+                    say(one_line(f"    --period {choice.stem} --row {choice.title}"))
             continue
         say("  → " + payment.title + " (" + proposal.why + ")")
         if is_confirmed:

@@ -15,7 +15,8 @@ from generator._internal.commands.common_options import effective_date, root_opt
 from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.write.catch_up import CaughtUp, catch_up
-from generator._internal.messages import _, join_texts, ngettext, pgettext
+from generator._internal.messages import _, ngettext, pgettext
+from generator._internal.messages.report_lines import lines_text
 from generator._internal.programs.server_user import require_owner
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
@@ -45,7 +46,7 @@ def carry(village: str | None, root: Path) -> None:
         for table in tables:
             path = next(Path(file.path) for file in listing.files if file.display_path == table.old.path)
             write_atomic(path, table.content, mode=path.stat().st_mode & 0o777)
-            say(join_texts("\n  ", _change_lines(table)))
+            say(lines_text(_change_lines(table), "  "))
         count += len(tables)
         errors += left
     if count:

@@ -69,6 +69,7 @@ from generator._internal.importer.reports.unused_options import UnusedOptions
 from generator._internal.importer.staging.verdict import GivenFigure
 from generator._internal.importer.write.whole_lists import DROPPING, ONLY_ONCE
 from generator._internal.messages import N_, _, for_user, in_user_language
+from generator._internal.messages.report_lines import with_continuations
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding
 from generator._internal.privacy.detectors.detect_personal_data import detect
@@ -430,7 +431,7 @@ def _rendered(
     if form == "json":
         return json.dumps(json_report, ensure_ascii=False, indent=1) + "\n"
     if form == "text":
-        return "".join(f"{for_user(line)}\n" for line in lines)
+        return "".join(f"{with_continuations(for_user(line))}\n" for line in lines)
     from generator._internal.reports.report_formats import REPORTS
 
     with in_user_language():

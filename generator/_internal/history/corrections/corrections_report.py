@@ -18,6 +18,7 @@ from generator._internal.history.corrections.worded_corrections import (
     worded_entries,
 )
 from generator._internal.messages import _, ngettext, pgettext
+from generator._internal.messages.report_lines import report_text
 from generator._internal.reports.report_html import render_report
 
 
@@ -36,7 +37,7 @@ def corrections_text(found: CountyCorrections) -> str:
     if found.new:
         lines += ["", _new_heading(found)]
         lines += [f"   {record.day}  {record.village.name} {record.title}" for record in found.new]
-    return "".join(f"{line}\n" for line in lines)
+    return report_text(lines)
 
 
 def corrections_csv(found: CountyCorrections) -> str:

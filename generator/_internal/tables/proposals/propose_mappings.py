@@ -11,6 +11,7 @@ from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import DAY_FIRST, DEBIT, SINGLE_AMOUNT, Vocabulary
 from generator._internal.formats.cells.quoting import is_long_number, quoted_heading
 from generator._internal.messages import N_, _, join_texts, pgettext, translate_message
+from generator._internal.messages.report_lines import CONTINUATION, one_line
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
@@ -159,7 +160,7 @@ def numbered(proposals: Sequence[Proposal], *, asks_currency: bool = False) -> s
     if asks_currency and "".join(proposals[0].mapping.headings).isascii():
         advice = _("If the amounts are not in {currency}, add --currency CODE.")
         lines.append(advice.format(currency=currency_of(proposals[0].schema)))
-    return join_texts("\n    ", ["", *lines])
+    return join_texts(CONTINUATION, ["", *map(one_line, lines)])
 
 
 def propose_mappings(
