@@ -117,6 +117,16 @@ def test_a_display_whose_last_day_was_removed_since_does_not_come_back(published
     assert not any(person in served(published, LIST) for person in PERSONS)
 
 
+def test_a_list_whose_scheme_is_no_longer_confirmed_does_not_come_back(published: Path):
+    schema = published / "county/schemas/subsidy.yaml"
+    text = schema.read_text("utf-8").replace("    elderly:", "    aged:").replace("  open_schemes: {}\n", "")
+    schema.write_text(text, "utf-8")
+
+    put_back(published)
+
+    assert not any(person in served(published, LIST) for person in PERSONS)
+
+
 def test_no_kept_release_shows_a_list_whose_display_is_over(published: Path):
     today_is(published, "2026-03-21")
     county = Repo(published / "county")

@@ -49,6 +49,11 @@ CORRECTIONS = {
     CHINESE: [("content/dong/bei/finance/2026-08.csv", "改动")],
     ENGLISH: sorted(CHANGED_TITLE + CHANGED_THRESHOLD + CHANGED_TEMPLATE),
 }
+# The release showed the names on these lists, which were saved by hand under unconfirmed schemes.
+UNCONFIRMED = {
+    CHINESE: ("content/dong/bei", "subsidy/2026Q3--longzhou.sealed.yaml"),
+    ENGLISH: ("content/east/willow", "subsidy/2026Q3--hiv-support.sealed.yaml"),
+}
 
 
 @pytest.fixture
@@ -61,6 +66,13 @@ def english_county(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return upgraded_county(ENGLISH, tmp_path_factory)
 
 
+def expected_aspects(county: Path, release: str) -> dict[tuple[str, str], str]:
+    """Return what the release logged, except that the list of an unconfirmed scheme shows only totals."""
+    logged = released_aspects(county)
+    logged[UNCONFIRMED[release]] = f"state=closed,{logged[UNCONFIRMED[release]]}"
+    return logged
+
+
 def missing(words: list[str], shown: str) -> list[str]:
     return [word for word in words if word not in shown]
 
@@ -71,7 +83,7 @@ def test_every_record_has_the_totals_and_digests_that_the_release_logged(
 ):
     county = upgraded_county(release, tmp_path_factory)
 
-    logged = released_aspects(county)
+    logged = expected_aspects(county, release)
 
     assert len(logged) == count
     assert built_aspects(county) == logged
@@ -93,7 +105,7 @@ def test_nothing_changes_when_the_server_publishes_before_the_upgrade(tmp_path: 
 
     publish(repo)
 
-    assert built_aspects(repo.root) == released_aspects(repo.root)
+    assert built_aspects(repo.root) == expected_aspects(repo.root, release)
     assert corrections(repo.root) == CORRECTIONS[release]
 
 
@@ -138,6 +150,18 @@ def test_an_english_record_stays_at_its_address(
 )
 def test_a_chinese_record_stays_at_its_address(county: Path, village: str, address: str, words: list[str]):
     assert missing(words, text(county, village, address)) == []
+
+
+def test_an_unconfirmed_list_shows_totals_and_upgrade_says_how_to_confirm_it(
+    english_county: Path,
+):
+    shown = text(english_county, "en/willow", "subsidy/2026Q3--hiv-support")
+
+    report = cunwu("upgrade", cwd=english_county).stdout
+
+    assert "Only totals are published for this scheme." in shown
+    assert "“Hiv support”" in report
+    assert "add it to subsidies in county.yaml" in report
 
 
 def test_a_correction_keeps_its_figures_and_its_reason(county: Path):

@@ -90,6 +90,12 @@ class PublicationRegisters:
         villages = self._villages.values()
         return next((village.slug for village in villages if folder.endswith(f"/{village.folder}")), "")
 
+    def withholds(self, item: str, file_stem: str) -> bool:
+        """Return whether today's settings allow a list to show only its totals."""
+        period, slug = read_stem(file_stem)
+        schema = self.config.catalogue.governing(item, period)
+        return schema is not None and schema.withholds(slug)
+
     def hides_more(self, item: str, file_stem: str, *, is_displayed: bool) -> bool:
         """Return whether a list must reveal less about its persons once its display period is over."""
         schema = self.config.catalogue.governing(item, read_stem(file_stem)[0])

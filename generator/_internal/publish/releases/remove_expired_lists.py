@@ -104,7 +104,8 @@ def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters)
     """Return the lists in ``tree`` that have expired on ``day``.
 
     If publications.csv was edited after the build to end a display earlier, the earlier date applies. A list
-    whose display period was removed from that file counts as expired.
+    whose display period was removed from that file counts as expired, and so does one whose scheme is not
+    confirmed any more.
     """
     if not tree.metadata.lists:
         return []
@@ -112,9 +113,15 @@ def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters)
     if registers.digest(slug) != tree.metadata.register:
         slug = _present_slug(tree, registers)
     if registers.digest(slug) == tree.metadata.register or registers.village(slug) is None:
-        return [displayed for displayed in tree.metadata.lists if displayed.is_over(day, None)]
-    ends = _last_days(tree, day, registers)
-    return [displayed for displayed, end in ends.items() if end is None or displayed.is_over(day, end)]
+        ended = [displayed for displayed in tree.metadata.lists if displayed.is_over(day, None)]
+    else:
+        ends = _last_days(tree, day, registers)
+        ended = [displayed for displayed, end in ends.items() if end is None or displayed.is_over(day, end)]
+    return [
+        displayed
+        for displayed in tree.metadata.lists
+        if displayed in ended or registers.withholds(displayed.item, displayed.stem)
+    ]
 
 
 def _present_slug(tree: VillageTree, registers: PublicationRegisters) -> str:
