@@ -20,8 +20,8 @@ from generator._internal.config.settings import load_settings
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.model.finding import SetupError
 from generator._internal.privacy.allowlist import load_allowances
-from generator._internal.privacy.scan.misplaced_lists import PublicFolders
 from generator._internal.site.mkdocs.mkdocs_config import load_configuration
+from tests.support.admission import admission_of
 from tests.support.chinese_sample import chinese_sample
 from tests.support.counties import written
 
@@ -144,8 +144,8 @@ def test_a_malformed_schema_is_one_error_with_file_and_key(county: Path, depth: 
 
     def load(file: Path) -> None:
         # The commit hook reads schemas on its own, without validating them.
-        folders = PublicFolders([(SETTINGS, b""), (f"schemas/{file.name}", file.read_bytes())])
-        folders.leak_in(f"content/dong/xi/{file.stem}/2026.csv", lambda: b"one,two\n1,2\n")
+        admission = admission_of({SETTINGS: b"", f"schemas/{file.name}": file.read_bytes()})
+        admission.objections(f"content/dong/xi/{file.stem}/2026.csv", "one,two\n张大山,2\n".encode())
         item = load_item(file, county, config.settings.categories)
         used_thresholds(Catalogue({item.name: (item,)}, register))
         require_valid_checks(Catalogue({**related[file], item.name: (item,)}, register))
@@ -161,8 +161,8 @@ def test_a_malformed_vocabulary_is_one_error_with_file_and_key(county: Path, dep
 
     def load(file: Path) -> None:
         paths = (f"schemas/{file.name}", f"schemas/vocabulary/{file.name}")
-        folders = PublicFolders([(SETTINGS, b""), *((path, (county / path).read_bytes()) for path in paths)])
-        folders.leak_in(f"content/dong/xi/{file.stem}/2026.csv", lambda: b"one,two\n1,2\n")
+        admission = admission_of({SETTINGS: b""} | {path: (county / path).read_bytes() for path in paths})
+        admission.objections(f"content/dong/xi/{file.stem}/2026.csv", "one,two\n张大山,2\n".encode())
         load_item(county / paths[0], county, categories)
 
     files = [county / f"schemas/vocabulary/{name}.yaml" for name in ("village_rules", "finance", "subsidy")]

@@ -13,10 +13,11 @@ from generator._internal.config.rule_files import RuleFiles
 from generator._internal.config.schema_files import schema_names
 from generator._internal.model.finding import SetupError
 from generator._internal.model.item import DisclosureItem
-from generator._internal.privacy.scan.misplaced_lists import SETTINGS, PublicFolders
+from generator._internal.privacy.county_context import SETTINGS
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
 from generator._internal.site.list_masks import masked
+from tests.support.admission import admission_of
 from tests.support.counties import ROOT, verdict_on, written
 
 FILE = "schemas/water.yaml"
@@ -76,9 +77,9 @@ def test_a_private_item_can_mask_its_names_without_further_keys(tmp_path: Path):
 
 def test_the_commit_hook_knows_a_private_item_by_its_file_name():
     schema = b"fields: [{name: name}]\ndisclosure: {private: true}"
-    folders = PublicFolders([(SETTINGS, b""), ("schemas/water.json", b'{"fields": []}'), (FILE, schema)])
+    admission = admission_of({SETTINGS: b"", "schemas/water.json": b'{"fields": []}', FILE: schema})
 
-    assert folders.holds_list("content/dong/xi/water/2026.csv", lambda: b"name\nZhou Jia\n")
+    assert admission.objections("content/dong/xi/water/2026.csv", b"name\nZhou Jia\n")
 
 
 @pytest.mark.parametrize(

@@ -235,4 +235,4 @@ def test_a_maskable_name_stops_a_push_unless_it_is_in_a_built_site(
 
     leaks = list(scan_range(repository.root, f"{first}..HEAD", is_push=True))
 
-    assert [(leak.file, leak.is_error) for leak in leaks] == [("b.csv", is_refused)]
+    assert [(leak.file, leak.is_error) for leak in leaks if leak.is_maskable] == [("b.csv", is_refused)]

@@ -3,34 +3,27 @@
 from __future__ import annotations
 
 from datetime import date
-from functools import cache
 
 import pytest
 
+from generator._internal.model.finding import Severity
 from generator._internal.privacy.allowlist import Allowlist, AllowlistEntry
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.redact.mask_files import masked_file
+from generator._internal.privacy.scan.admission.admit_file import Objection
+from generator._internal.privacy.scan.admission.yaml_rows import guarded_csv
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.misplaced_lists import PublicFolders
-from generator._internal.privacy.scan.refused_files import public_folders
-from generator._internal.privacy.scan.yaml_rows import guarded_csv
-from tests.support.counties import sample_config
+from tests.support.admission import VILLAGE, objections
 from tests.support.yaml_tables import converted
 
-VILLAGE = "content/qingxi/qingshi"
 LIST = "序号,姓名,金额\n1,张大山,500\n"
 LEDGER = "date,description,expense,{}\n2026-10-08,Canal repair,300,{}\n"
 TOTALS = "补贴项目,户数,金额\n高龄津贴,12,3600\n"
 
 
-@cache
-def folders() -> PublicFolders:
-    return public_folders(sample_config())
-
-
-def refusal(file: str, text: str) -> Leak | None:
-    return folders().leak_in(f"{VILLAGE}/{file}", text.encode)
+def refusal(file: str, text: str) -> Objection | None:
+    return next(iter(objections(f"{VILLAGE}/{file}", text)), None)
 
 
 def kind_of(file: str, text: str) -> str | None:
@@ -102,10 +95,9 @@ def test_an_unreadable_file_beside_the_commitments_is_refused_without_being_call
 
 
 def test_an_allowance_for_a_list_also_covers_the_file_as_unread():
-    leak = refusal("subsidy/scan.pdf", "")
+    leak = Leak(f"{VILLAGE}/subsidy/scan.pdf", "unread-file", Severity.ERROR)
     allowlist = Allowlist((AllowlistEntry(f"{VILLAGE}/subsidy/*", "person-list", "checked", "county"),))
 
-    assert leak is not None
     assert list(allowlist.keep([leak], date(2026, 10, 1))) == []
 
 
@@ -115,6 +107,36 @@ def test_the_key_above_a_list_is_a_title_that_concerns_every_row():
     leaks = LeakScanner().scan("2026-10.yaml", read_file("2026-10.yaml", content), is_content=True)
 
     assert [(leak.kind, leak.line) for leak in leaks] == [("welfare", 3)]
+
+
+RELIEF = "- {date: 2026-10-20, description: Cancer relief, expense: 300}\n"
+WAGES = "- date: 2026-10-21\n  description: Day labour\n"
+
+
+@pytest.mark.parametrize(
+    ("text", "lines"),
+    [
+        (f"{WAGES}# paid to Edith Crowther\n{RELIEF}", [3]),
+        (f"{RELIEF.strip()}  # paid to Edith Crowther\n{WAGES}", [1]),
+        (f"{WAGES}{RELIEF}# paid to Edith Crowther\n", [4]),
+        ("- {description: Paid to Edith Crowther, expense: 300}  # cancer\n", [1]),
+        ("title: Cancer relief  # paid to Edith Crowther\nsum: 300\n", [1]),
+        (f"{RELIEF}# paid to Edith Crowther\n{WAGES}", []),
+        (f"{WAGES}  # paid to Edith Crowther\n{RELIEF}", []),
+    ],
+)
+def test_a_comment_gets_the_verdict_of_its_entry(text: str, lines: list[int]):
+    leaks = LeakScanner().scan("2026-10.yaml", read_file("2026-10.yaml", text.encode()), is_content=True)
+
+    assert [leak.line for leak in leaks if leak.is_maskable] == lines
+
+
+def test_masking_removes_a_name_from_a_comment_about_a_sensitive_entry():
+    masked = masked_file(
+        "2026-10.yaml", f"# paid to Edith Crowther\n{RELIEF}".encode(), lambda *_facts: False
+    )
+
+    assert masked == f"# paid to (name withheld)\n{RELIEF}".encode()
 
 
 def test_masking_changes_only_the_cell_and_the_comment_that_name_a_person():

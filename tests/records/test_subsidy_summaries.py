@@ -7,7 +7,7 @@ import pytest
 from generator._internal.formats.cells.scheme_titles import scheme_in_title
 from generator._internal.model.finding import Finding
 from generator._internal.model.table import Table
-from generator._internal.privacy.scan.named_totals import lists_persons
+from generator._internal.privacy.scan.admission.named_totals import lists_persons
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
 from tests.support.counties import sample_config

@@ -12,7 +12,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import LOCK, engine_version
 from generator._internal.model.finding import SetupError
 from generator._internal.privacy.leaks import PERSON_LIST
-from generator._internal.privacy.scan.refused_files import refused_files
+from generator._internal.privacy.scan.refused_files import WorkTree
 from generator._internal.privacy.scan.scan_folder import scan_path
 from generator._internal.privacy.scan.scan_git import scan_history, scan_range, scan_staged
 from generator._internal.scaffold.upgrade_files import FileAction, editor_steps, plan_upgrade
@@ -110,7 +110,11 @@ def test_every_scan_refuses_a_list_in_the_public_folder_of_a_built_in_item(count
         (county.root / lost).unlink()
     county.write(PUBLIC_LIST, LIST)
     county.git("add", "--all")
-    scans = [list(scan_staged(county.root)), scan_path(county.root), refused_files([PUBLIC_LIST], config)]
+    scans = [
+        list(scan_staged(county.root)),
+        scan_path(county.root),
+        list(WorkTree(config).refused([PUBLIC_LIST])),
+    ]
     county.commit()
     bare = county.root.with_name("bare.git")
     county.git("clone", "--quiet", "--bare", ".", bare)

@@ -161,7 +161,7 @@ def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
 def _as_finding(leak: Leak) -> Finding:
     wording = KINDS[leak.kind]
     hint = advice_for(leak)
-    if leak.kind == PERSON_LIST:
+    if leak.kind == PERSON_LIST and not leak.advice:
         hint = translate_message(MOVE_NAMED_LIST).format(file=shlex.quote(leak.file))
     place = Place(leak.file, label=place_of(leak).strip())
     return Finding(leak.kind, place, translate_message(wording.message), hint, leak.severity)

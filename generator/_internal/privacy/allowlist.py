@@ -17,9 +17,10 @@ from generator._internal.messages import _
 from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.model.finding import Severity
 from generator._internal.model.frozen import frozen
-from generator._internal.privacy.leaks import PERSON_LIST, UNREAD_FILE, UNUSED, Leak
+from generator._internal.privacy.leaks import PARTY_COLUMN, PERSON_LIST, UNREAD_FILE, UNUSED, Leak
 
 FILE = "site_config/privacy_allow.yaml"
+_ABOUT_FILES = (PERSON_LIST, PARTY_COLUMN, UNREAD_FILE)
 _LITERAL_CHAR = re.compile(r"[^*?/.]")
 
 
@@ -42,8 +43,9 @@ class AllowlistEntry:
         # An allowance for unreadable files must not let a readable table into the history unscanned.
         if leak.where == TOO_MANY_ROWS:
             return False
-        # Earlier versions called an unread file a list, and a county may have allowed it under that kind.
-        kinds = (UNREAD_FILE, PERSON_LIST) if leak.kind == UNREAD_FILE else (leak.kind,)
+        # Whether a file is called a list depends on how much of it we can read. An allowance for its people
+        # holds under either name, and also lets the file stay where it is.
+        kinds = (leak.kind, PERSON_LIST, PARTY_COLUMN) if leak.kind in _ABOUT_FILES else (leak.kind,)
         return (
             self.kind in kinds
             and (self.column is None or leak.column in (self.column, *labels_of([self.column])))

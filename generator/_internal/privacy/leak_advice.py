@@ -17,7 +17,9 @@ from generator._internal.privacy.leaks import COMMIT_MESSAGE, FILENAME, Leak
 def advice_for(leak: Leak) -> str:
     """Return what to write instead, and how to purge text that is only masked because it is stored."""
     place = (leak.where or "").rpartition(";")[2]
-    if leak.is_error and is_in_picture(leak.where):
+    if leak.advice:
+        advice = leak.advice
+    elif leak.is_error and is_in_picture(leak.where):
         advice = IN_PICTURE
     elif leak.is_maskable and place == FILENAME:
         advice = IN_FILE_NAME

@@ -12,7 +12,7 @@ from generator._internal.model.frozen import frozen
 UNREADABLE = "unreadable"
 LISTED_NAME = "listed-name"
 PERSON_LIST = "person-list"
-# A file in the public folder of an item that lists people, in which no table could be read.
+# A file that is not read as a public record, and so may hold anything.
 UNREAD_FILE = "unread-file"
 PARTY_COLUMN = "party-column"
 UNUSED = "allowance-unused"
@@ -58,7 +58,8 @@ class Leak:
     """Personal data in a file: its position, kind and severity.
 
     A leak in a commit message has no file. A file name or heading that itself holds a value is redacted.
-    ``is_maskable`` means that the leak is an error only where it is new.
+    ``is_maskable`` means that the leak is an error only where it is new. ``advice`` is a message that
+    replaces the usual advice for its kind.
     """
 
     file: str
@@ -70,6 +71,7 @@ class Leak:
     sheet: str | None = None
     where: str | None = None
     is_maskable: bool = False
+    advice: str = ""
 
     @property
     def is_error(self) -> bool:

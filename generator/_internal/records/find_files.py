@@ -12,7 +12,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, mask_digits, printable
 from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TABLE_FORMATS
@@ -423,14 +423,20 @@ def _list_folder_findings(
         path = f"{display_path}/{printable(entry.name)}"
         read = read_bytes(entry.path, path) if format_of(entry.name) in TABLE_FORMATS else None
         if not isinstance(read, bytes):
-            yield Finding.of("private-unread-file", Place(path))
+            yield _unread_file(Place(path))
         elif is_known_list(entry.name, read, guest.schema if guest else None):
             has_list = True
         else:
-            yield Finding.of("private-unread-file", Place(path, unread_line(entry.name, read)))
+            yield _unread_file(Place(path, unread_line(entry.name, read)))
     if has_list:
         title = config.catalogue.versions[item][-1].title
         yield Finding.of("item-must-be-private", Place(display_path), item=title)
+
+
+def _unread_file(place: Place) -> Finding:
+    from generator._internal.messages.findings.privacy_findings import IN_LIST_FOLDER
+
+    return replace(Finding.of("private-unread-file", place), hint=translate_message(IN_LIST_FOLDER))
 
 
 def placed(file: SourceFile, config: CountyConfig) -> SourceFile:

@@ -157,7 +157,7 @@ def _leaks_outside_villages(
     require_free_addresses(job.config, county)
     gate = PrivacyGate(job.config, county.townships, job.as_of)
     receipts = () if below else gate.leaks_of_receipts(county.villages, progress)
-    return [*gate.leaks_of_setup(), *gate.leaks_beside(county), *receipts]
+    return [*gate.leaks_of_setup(), *gate.leaks_beside(county), *gate.loose_lists(), *receipts]
 
 
 def _succession_findings(
@@ -216,6 +216,7 @@ def scan_and_check(worker: CheckWorker, village: Village) -> CheckResult[Finding
     )
     long_tables = () if worker.scans_long_tables else _long_tables(checked_village.findings)
     leaks = list(map(finding_of, worker.gate.leaks_of_records(village, listing, long_tables)))
+    leaks += map(finding_of, worker.gate.unshown_people(checked_village.findings))
     readings = []
     if worker.read and not any(leak.is_error for leak in leaks):
         readings = worker.read(checked_village)

@@ -16,9 +16,9 @@ from generator._internal.messages.translate import user_language
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.scan.admission.yaml_rows import guarded_csv
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.refused_files import public_folders
-from generator._internal.privacy.scan.yaml_rows import guarded_csv
+from generator._internal.privacy.scan.refused_files import WorkTree
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.records.stored_files import format_of
 from generator._internal.reports.record_words import heading_fields, record_words
@@ -39,7 +39,7 @@ class SourceLines:
         self._config = config
         self._read = read
         self._count = 0
-        self._folders = public_folders(config)
+        self._admission = WorkTree(config).admission
 
     def of(self, file: str, findings: Sequence[Finding]) -> dict[Place, list[str]]:
         """Return the lines to print below the findings of one file."""
@@ -85,7 +85,7 @@ class SourceLines:
             return ""
         self._count += 1
         leaks = LeakScanner().scan(file, read_file(file, content), is_content=True)
-        if any(leaks) or self._folders.leak_in(file, lambda: content):
+        if any(leaks) or self._admission.objections(file, content):
             return ""
         return decode_or_none(content) or ""
 

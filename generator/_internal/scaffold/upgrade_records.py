@@ -106,8 +106,9 @@ def plan_records(config: CountyConfig, as_of: date) -> RecordsUpgrade:
 
 
 def _to_purge(config: CountyConfig, county: County, as_of: date) -> tuple[Finding, ...]:
-    """Return the maskable text in the public files, whether or not a publication has logged them."""
-    leaks = PrivacyGate(config, county.townships, as_of).maskable_leaks(county.villages)
+    """Return the personal text in the public files, whether or not a publication has logged them."""
+    gate = PrivacyGate(config, county.townships, as_of)
+    leaks = [*gate.maskable_leaks(county.villages), *gate.stored_people()]
     return tuple(map(finding_of, leaks))
 
 

@@ -24,6 +24,20 @@ MOVE_LIST = N_(
 MOVE_NAMED_LIST = N_(
     "Run cunwu import --display {file} to move the list to the private repository, write its commitment and register its display period, then commit. If this is a subsidy summary, it must have a household or person count, no names, and only the columns in the data dictionary. Grants to organisations belong in a public table: enter them in the ledger, or ask the county to add an item for them. If the file has already been pushed, ask the administrator to run cunwu privacy purge --file"
 )
+REMOVE_NAMES = N_(
+    "Delete the names, or keep the file outside the repository. If these are officers, give each one's post. If the names must be public, add the file to site_config/privacy_allow.yaml"
+)
+IN_ITEM_FOLDER = N_(
+    "A record is saved directly in its item's folder and named after its period, such as 2026-10.csv; cunwu check shows the exact fix. Keep a workbook or Word file outside the repository, and use cunwu import"
+)
+IN_LIST_FOLDER = N_(
+    "Write subsidy totals as CSV or as a YAML list of entries, with the columns scheme (not name), "
+    "households and amount. To publish a list of recipients, save it outside the repository as CSV "
+    "or Excel, and run cunwu import --display FILE"
+)
+IF_PEOPLE_STORED = N_(
+    "These names are already in the history, so they block nothing. Delete them, then ask the administrator to remove them from the history with cunwu privacy purge"
+)
 
 # Every kind of leak: what it is, what to do. Its finding is called private-<kind>.
 KINDS: dict[str, Wording] = {
@@ -130,14 +144,11 @@ KINDS: dict[str, Wording] = {
         at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
     "unread-file": Wording(
+        N_("cunwu does not read this file, so it cannot tell whether the file is safe to make public"),
         N_(
-            "This file could not be read as a table of totals, and no other file is allowed in this item's "
-            "public folder"
-        ),
-        N_(
-            "Write subsidy totals as CSV or as a YAML list of entries, with the columns scheme (not name), "
-            "households and amount. To publish a list of recipients, save it outside the repository as CSV "
-            "or Excel, and run cunwu import --display FILE"
+            "Keep it outside the repository, and use cunwu import if it holds a record or a list. A record "
+            "belongs in content/TOWNSHIP/VILLAGE/ITEM/. A download belongs in docs/, with a link from a page "
+            "that mkdocs.yml lists. To keep any other file here, add it to site_config/privacy_allow.yaml"
         ),
         at_desk=N_("The table does not need to be changed; report this to the county"),
     ),

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
-from itertools import takewhile
+from itertools import chain, takewhile
 from typing import Any
 
 from generator._internal.config.yaml_document import read_yaml
@@ -13,16 +13,17 @@ from generator._internal.formats.csv_layout import labels_of
 from generator._internal.formats.text_piece import Extracted, Piece, Row, lines_of
 from generator._internal.formats.yaml_table import YamlTable
 from generator._internal.privacy.detectors.masking import may_need_mask
+from generator._internal.privacy.extractors.yaml_comments import comment_start, comments_by_subject
 from generator._internal.system.lazy_regex import lazy_regex
 
 # A mapping with more fields is no record, and comparing each with all others would take long.
 _MAX_FIELDS = 60
-_QUOTED = lazy_regex(r"""(?<![^\s\[{,:-])(?:"(?:[^"\\]|\\.)*+"|'(?:[^']|'')*+')""")
-_COMMENT = lazy_regex(r"(?:^|\s)#")
 _UNMASKED_CHAR = lazy_regex(r"[^*\s]")
 _DIGIT = lazy_regex(r"\d")
 _BLOCK = lazy_regex(r"[|>][+-]?\d?[+-]?\s*(?:#.*)?$")
 _KEY = lazy_regex(r"\s*+(?:- ++)*+([^\s:#\[{][^:#\[{]*+):(?:\s|$)")
+# The comments that no entry has claimed yet, by the line that they are about.
+_Comments = dict[int, list[Piece]]
 
 
 def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml) -> Iterator[Extracted]:
@@ -30,20 +31,25 @@ def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml)
     lines = text.split("\n")
     document = parse_yaml(text)
     block_lines: set[int] = set()
+    comments = comments_by_subject(text)
     if document.problems:
         for number, line in enumerate(lines, start=1):
             plain = line[: comment_start(line)]
             if plain.strip():
                 yield Piece(plain, number, column_of(plain))
     else:
-        yield from _values(document.value, (), None, document, lines, block_lines)
-    yield from _comments(lines, block_lines)
+        yield from _values(document.value, (), None, document, lines, block_lines, comments)
+    yield from _outside_blocks(chain.from_iterable(comments.values()), block_lines)
 
 
 def read_yaml_rows(text: str, table: YamlTable) -> Iterator[Extracted]:
-    """Yield the rows that the same table has in CSV, but with the lines of ``text``; then its comments."""
+    """Yield the rows that the same table has in CSV, but with the lines of ``text``.
+
+    A comment is one more cell of the entry that it is about.
+    """
     lines = text.split("\n")
     block_lines: set[int] = set()
+    comments = comments_by_subject(text)
     if table.title:
         yield Row((Piece(table.title, table.line_of(1)),))
     labels = dict(zip(table.keys, labels_of(table.keys), strict=True))
@@ -56,15 +62,19 @@ def read_yaml_rows(text: str, table: YamlTable) -> Iterator[Extracted]:
             if entry.get(key)
         ]
         if pieces:
+            subjects = (table.line_of(row), *(piece.line or 0 for piece in pieces))
+            pieces += _outside_blocks(_take_comments(comments, subjects), block_lines)
             yield Row(tuple(pieces))
-    yield from _comments(lines, block_lines)
+    yield from _outside_blocks(chain.from_iterable(comments.values()), block_lines)
 
 
-def _comments(lines: list[str], block_lines: set[int]) -> Iterator[Piece]:
-    for number, line in enumerate(lines, start=1):
-        start = comment_start(line)
-        if start < len(line) and number not in block_lines:
-            yield Piece(line[start:], number, where="comment")
+def _outside_blocks(comments: Iterable[Piece], block_lines: set[int]) -> list[Piece]:
+    return [comment for comment in comments if comment.line not in block_lines]
+
+
+def _take_comments(comments: _Comments, subjects: Iterable[int]) -> list[Piece]:
+    """Remove and return the comments that are about these lines."""
+    return [comment for line in subjects for comment in comments.pop(line, ())] if comments else []
 
 
 def read_yaml_masks(text: str) -> Iterator[Extracted]:
@@ -77,16 +87,6 @@ def read_yaml_masks(text: str) -> Iterator[Extracted]:
             if pattern not in seen_patterns:
                 seen_patterns.add(pattern)
                 yield Piece(value.strip(" \"'[]{},-"), piece.line, column_of(f"{key}: "))
-
-
-def comment_start(line: str) -> int:
-    """Return where the comment of a line begins, or its length when it has none."""
-    if "#" not in line:
-        return len(line)
-    # Quoted text keeps its length, so that offsets stay true.
-    plain = _QUOTED.sub(lambda match: "x" * len(match[0]), line)
-    found = _COMMENT.search(plain)
-    return found.end() - 1 if found else len(line)
 
 
 def column_of(line: str) -> str | None:
@@ -102,9 +102,13 @@ def _values(
     document: YamlText,
     lines: list[str],
     block_lines: set[int],
+    comments: _Comments,
 ) -> Iterator[Extracted]:
     if isinstance(value, dict):
         texts = [(key, inner) for key, inner in value.items() if isinstance(inner, str)]
+        own_comments = _take_comments(comments, (document.line_of(*path, key) for key, _inner in texts))
+        fields = tuple(texts)
+        texts += [("", comment.text) for comment in own_comments]
         # A name in one field and an illness or an address in the next are one statement.
         may_be_linked = len(texts) <= _MAX_FIELDS and any(may_need_mask(inner) for _key, inner in texts)
         for key, inner in value.items():
@@ -113,10 +117,12 @@ def _values(
                 piece = _scalar(inner, document.line_of(*path, key), key, lines, block_lines)
                 yield replace(piece, beside=tuple(other for other in texts if other[0] != key))
             else:
-                yield from _values(inner, (*path, key), key, document, lines, block_lines)
+                yield from _values(inner, (*path, key), key, document, lines, block_lines, comments)
+        for comment in _outside_blocks(own_comments, block_lines):
+            yield replace(comment, beside=fields if len(fields) <= _MAX_FIELDS else ())
     elif isinstance(value, list):
         for number, inner in enumerate(value):
-            yield from _values(inner, (*path, number), column, document, lines, block_lines)
+            yield from _values(inner, (*path, number), column, document, lines, block_lines, comments)
     elif value:
         yield _scalar(value, document.line_of(*path), column, lines, block_lines)
 

@@ -7,6 +7,7 @@ from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Se
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.own_site.mkdocs_file import FILE, THEME, MkDocsFile
@@ -15,6 +16,7 @@ from generator._internal.messages import WORDING, _, translate_message
 from generator._internal.messages.findings.privacy_findings import (
     describe_location,
 )
+from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.site import AFTER, File
 from generator._internal.model.village import Contact, Township, Village
@@ -30,6 +32,9 @@ from generator._internal.privacy.scan.listed_names import listed_name_leaks, not
 from generator._internal.privacy.scan.scan_folder import scan_entries
 from generator._internal.records.find_files import County, VillageFiles, list_files, public_contacts
 from generator._internal.records.receipt_store import ReceiptFolder
+
+if TYPE_CHECKING:
+    from generator._internal.privacy.scan.refused_files import WorkTree
 
 _SETUP_FOLDERS = ("site_config", "schemas")
 # In our own output no tag splits a number, so any identifier shows as a long run of digits or as full-width
@@ -80,7 +85,7 @@ class PrivacyGate:
 
     def _named_totals(self, files: VillageFiles) -> Iterator[Leak]:
         for file in (file for file in files.files if file.item in self._totals):
-            from generator._internal.privacy.scan.named_totals import named_row
+            from generator._internal.privacy.scan.admission.named_totals import named_row
 
             if isinstance(content := file.read(), bytes) and (
                 row := named_row(content, self._totals[file.item])
@@ -89,8 +94,6 @@ class PrivacyGate:
 
     def leaks_of_named(self, paths: Sequence[str]) -> list[Leak]:
         """Return what the commit hook finds in the files ``paths``, and the other scans do not look for."""
-        from generator._internal.privacy.scan.refused_files import refused_files
-
         root = self._config.root
         files = (root / path for path in paths)
         # The other scans cover only what a build reads, but any file of the repository can be committed.
@@ -99,8 +102,29 @@ class PrivacyGate:
             for file in files
             if file.is_relative_to(root) and not any(map(file.is_relative_to, self._roots()))
         ]
-        refused = self._not_allowed(refused_files(paths, self._config))
+        refused = self._not_allowed(self._work_tree.refused(paths))
         return refused + self._scan_paths(strays, self._offices(None))
+
+    def unshown_people(self, findings: Iterable[Finding]) -> list[Leak]:
+        """Return the columns of people in the records that have unshown columns, going by ``findings``."""
+        paths = sorted({finding.place.file for finding in findings if finding.code == "extra-unshown"})
+        return self._not_allowed(self._work_tree.refused(paths)) if paths else []
+
+    def loose_lists(self) -> list[Leak]:
+        """Return the lists of people in the tables that git tracks outside the content folder."""
+        return self._not_allowed(self._work_tree.refused(self._work_tree.loose_tables()))
+
+    def stored_people(self) -> list[Leak]:
+        """Return the columns and lists of people that any committed file keeps in the history."""
+        leaks = self._work_tree.refused(self._work_tree.tracked_files())
+        return self._not_allowed(leak for leak in leaks if not leak.is_error)
+
+    @cached_property
+    def _work_tree(self) -> WorkTree:
+        # A build never needs these rules, and they are slow to import.
+        from generator._internal.privacy.scan.refused_files import WorkTree
+
+        return WorkTree(self._config)
 
     def leaks_of_setup(self) -> list[Leak]:
         """Return the leaks in the county's settings, theme, schemas and own pages.

@@ -48,7 +48,7 @@ class ColumnPlan:
     - ``headings`` gives the field of every heading, or "" if the column has no field of its own.
     - ``signed_amount`` is a single amount column in which only convention says that a minus is money out.
     - ``other_accounts`` gives each entry of a voucher register the account that it was booked against, or ""
-      if its voucher does not show which. ``register_accounts`` are such a register's columns of accounts.
+      if its voucher does not show which.
     """
 
     blocks: list[TableBlock] = field(default_factory=list)
@@ -67,7 +67,6 @@ class ColumnPlan:
     headings: dict[str, str] = field(default_factory=dict)
     signed_amount: HeadingLabel | None = None
     other_accounts: dict[int, str] = field(default_factory=dict)
-    register_accounts: set[int] = field(default_factory=set)
     inferred: set[str] = field(default_factory=set)
     address_groups: dict[int, str] = field(default_factory=dict)
 

@@ -16,7 +16,7 @@ from generator._internal.importer.recognise.table_identity import (
 )
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
-from generator._internal.privacy.scan.named_totals import lists_persons
+from generator._internal.privacy.scan.admission.named_totals import lists_persons
 from generator._internal.records.document_keys import main_list, role_for
 from generator._internal.records.find_files import LEDGER
 from generator._internal.tables.accounts.account_columns import heading_of_accounts

@@ -81,5 +81,9 @@ def is_listed(word: str, section: str) -> bool:
 @cache
 def _sections() -> Mapping[str, str]:
     text = Path(__file__).with_suffix(".txt").read_text(encoding="utf-8")
-    sections = (section.partition("]\n") for section in text.split("\n[")[1:])
-    return {name: entries for name, _bracket, entries in sections}
+    sections: dict[str, str] = {}
+    for block in text.split("\n[")[1:]:
+        names, _bracket, entries = block.partition("]\n")
+        for name in names.split(", "):
+            sections[name] = f"{sections[name]}\n,{entries}" if name in sections else entries
+    return sections

@@ -6,7 +6,7 @@ A voucher (凭证) has a line for each bookkeeping account (科目), so a regist
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from decimal import Decimal
 
 from generator._internal.config.catalogue.chart import read_title
@@ -41,7 +41,6 @@ def reduce_register(draft: BlockDraft) -> int | None:
     doubled_row = None if is_register else _doubled_row(draft, register)
     if not is_register and doubled_row is None:
         return None
-    _note_account_columns(draft, (register.own_account, *register.account_columns))
     if doubled_row is not None:
         return _refuse(draft, doubled_row)
     if _has_running_balance(draft, register):
@@ -154,10 +153,6 @@ def _refuse(draft: BlockDraft, row: int) -> int | None:
     return BY_SIGN
 
 
-def _note_account_columns(draft: BlockDraft, labels: Iterable[HeadingLabel | None]) -> None:
-    draft.plan.register_accounts.update(label.column for label in labels if label)
-
-
 def _account_column(draft: BlockDraft, side: str) -> HeadingLabel | None:
     return next((label for label in draft.unplaced if side in label.text and "科目" in label.text), None)
 
@@ -166,7 +161,6 @@ def _reduce_single_lines(
     draft: BlockDraft, debit: HeadingLabel, credit: HeadingLabel, amount: HeadingLabel
 ) -> int | None:
     """Read vouchers of one line each, which name both their accounts: 借方科目 and 贷方科目."""
-    _note_account_columns(draft, (label for label in draft.unplaced if "科目" in label.text))
     schema = draft.vocabulary.schema
     rows = draft.cells.figures(amount)
     debited = draft.cells.texts(debit)

@@ -12,7 +12,7 @@ from generator._internal.formats.yaml_table import may_be_yaml_table, yaml_table
 from generator._internal.model.item import TableSchema
 from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.privacy.detectors.person_names import is_person
-from generator._internal.privacy.extractors.yaml_text import comment_start
+from generator._internal.privacy.extractors.yaml_comments import comment_start
 from generator._internal.records.totals_table import is_count, totals_rows
 from generator._internal.tables.heading.footers import is_footer
 

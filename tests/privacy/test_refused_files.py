@@ -1,4 +1,4 @@
-"""A list of persons among the public records is an error wherever the guard looks."""
+"""The hook and the server refuse a new list of people or stray table, and a stored one blocks nothing."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ import openpyxl
 import pytest
 
 from generator._internal.privacy.leaks import PARTY_COLUMN
-from generator._internal.privacy.scan.misplaced_lists import PublicFolders
 from generator._internal.privacy.scan.scan_folder import scan_path
 from generator._internal.privacy.scan.scan_git import scan_history, scan_range, scan_staged
+from tests.support.admission import admission_of, kinds
 from tests.support.git.repositories import Repo
 from tests.support.sample import ROOT
 
@@ -33,26 +33,86 @@ def lists_among(leaks) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    ("file", "is_refused"),
+    "file",
     [
-        ("content/dong/xi/subsidy/2026Q4.csv", True),
-        ("Content/dong/xi/SUBSIDY/2026Q4.CSV", True),
-        ("content/dong/xi/subsidy/old/2026Q4.csv.bak", True),
-        ("content/dong/xi/补贴/名单.csv", True),
-        ("content/名单.txt", True),
-        ("content/dong/xi/subsidy/2026Q4.sealed.yaml", False),
-        ("content/dong/xi/subsidy/.gitkeep", False),
-        ("content/dong/xi/appraisal/2026.csv", False),
-        ("content/dong/xi/finance/2026-10.csv", True),
-        ("lists/dong/xi/subsidy/2026Q4.csv", False),
+        "content/dong/xi/subsidy/2026Q4.csv",
+        "Content/dong/xi/SUBSIDY/2026Q4.CSV",
+        "content/dong/xi/subsidy/old/2026Q4.csv.bak",
+        "content/dong/xi/补贴/名单.csv",
+        "content/dong/xi/finance/2026-10.csv",
     ],
 )
-def test_a_list_is_known_by_its_folder_or_its_headings(tmp_path: Path, file: str, is_refused: bool):
+def test_every_scan_refuses_a_list_among_the_records(tmp_path: Path, file: str):
     repo = county(tmp_path)
     repo.write(file, LIST.encode("gb18030"))
     repo.git("add", "--all")
 
-    assert lists_among(scan_staged(repo.root)) == lists_among(scan_path(repo.root)) == [file] * is_refused
+    assert lists_among(scan_staged(repo.root)) == lists_among(scan_path(repo.root)) == [file]
+
+
+@pytest.mark.parametrize(("settings", "is_refused"), [("", True), ("demo: true\n", False)])
+def test_only_a_demo_may_commit_its_private_folder(tmp_path: Path, settings: str, is_refused: bool):
+    repo = county(tmp_path)
+    repo.write("site_config/county.yaml", f"private_content: lists\n{settings}")
+    repo.write("lists/dong/xi/subsidy/2026Q4.csv", LIST)
+    repo.git("add", "--all")
+
+    assert bool(lists_among(scan_staged(repo.root))) == is_refused
+
+
+def pushed_leaks(repo: Repo) -> list[tuple[str, str, bool]]:
+    """Commit everything, and return what a server that has only the earlier commits finds."""
+    repo.commit()
+    repo.git("checkout", "--quiet", "--detach")
+    repo.git("branch", "--force", "main", "HEAD~1")
+    leaks = scan_range(repo.root, "main..HEAD", is_push=True)
+    return [(leak.file, leak.kind, leak.is_error) for leak in leaks]
+
+
+def test_the_server_refuses_a_new_table_in_the_top_folder(tmp_path: Path):
+    repo = county(tmp_path)
+    repo.write("fees.csv", "service,fee\nWater,2\n")
+    repo.write("paid.csv", LIST)
+
+    assert pushed_leaks(repo) == [("fees.csv", "unread-file", True), ("paid.csv", "person-list", True)]
+
+
+def test_a_stored_stray_table_may_be_edited_or_moved(tmp_path: Path):
+    repo = county(tmp_path)
+    repo.write("fees.csv", "service,fee\nWater,2\n")
+    repo.write("rates.csv", "service,rate\nPower,1\n")
+    repo.commit()
+    repo.write("fees.csv", "service,fee\nWater,3\n")
+    repo.git("mv", "rates.csv", "old rates.csv")
+
+    assert pushed_leaks(repo) == []
+
+
+@pytest.mark.parametrize(("cell", "is_error"), [("Edith Crowther", False), ("Harold Pym", True)])
+def test_a_stored_column_of_people_takes_no_new_name(tmp_path: Path, cell: str, is_error: bool):
+    repo = county(tmp_path)
+    stored = "date,description,expense,Who\n2026-10-20,Day labour,300,Edith Crowther\n"
+    repo.write(REGISTER_PATH, stored)
+    repo.commit()
+    repo.write(REGISTER_PATH, f"{stored}2026-10-21,Day labour,200,{cell}\n")
+
+    assert pushed_leaks(repo) == [(REGISTER_PATH, PARTY_COLUMN, is_error)]
+
+
+def test_a_stored_list_outside_the_records_is_a_warning_in_the_history(tmp_path: Path):
+    repo = county(tmp_path)
+    repo.write("paid.csv", LIST)
+    repo.commit()
+
+    assert [(leak.file, leak.is_error) for leak in scan_history(repo.root)] == [("paid.csv", False)]
+
+
+def test_a_name_that_heads_a_list_is_not_printed(tmp_path: Path):
+    repo = county(tmp_path)
+    repo.write("paid.csv", "张大山,一组\n李秀英,一组\n王建国,二组\n刘小军,二组\n")
+    repo.git("add", "--all")
+
+    assert [(leak.kind, leak.column) for leak in scan_staged(repo.root)] == [("person-list", None)]
 
 
 def test_a_workbook_is_known_by_its_headings(tmp_path: Path):
@@ -98,14 +158,7 @@ def test_a_server_finds_a_list_that_a_later_commit_deleted(tmp_path: Path, below
     ],
 )
 def test_totals_pass_with_known_headings_a_count_and_no_name(folder: str, table: str, is_refused: bool):
-    setup = ("site_config/county.yaml", "schemas/subsidy.yaml", "schemas/subsidy_totals.yaml")
-    setup += ("schemas/vocabulary/subsidy.yaml", "schemas/vocabulary/subsidy_totals.yaml")
-    folders = PublicFolders((path, (ROOT / path).read_bytes()) for path in setup)
-
-    assert (
-        folders.holds_list(f"content/dong/xi/{folder}/2026.csv", table.replace(";", "\n").encode)
-        == is_refused
-    )
+    assert bool(kinds(f"content/dong/xi/{folder}/2026.csv", table.replace(";", "\n"))) == is_refused
 
 
 @pytest.mark.parametrize(
@@ -125,8 +178,7 @@ def test_totals_pass_with_known_headings_a_count_and_no_name(folder: str, table:
         ("finance", "备注", "何秀英", False),
         ("finance", "Remarks", "何秀英", False),
         ("finance", "Cashier", "何秀英", False),
-        ("appraisal", "评的是谁", "何秀英", False),
-        ("appraisal", "姓名", "张大山", False),
+        ("appraisal", "评的是谁", "何秀英", True),
         ("election", "Party", "Green", False),
         ("election", "Payee", "Zhang", True),
         ("appraisal", "Party", "Zhang", True),
@@ -136,14 +188,9 @@ def test_hook_and_server_stop_a_filled_column_of_private_persons(tmp_path, item,
     repo, text = county(tmp_path), f"十月的账\n日期;摘要;支出;{heading}\n2026-10-08;修路;300;{cell}\n"
     repo.write(f"content/dong/xi/{item}/2026-10.csv", text.encode("gb18030"))
     repo.git("add", "--all")
-    staged = [leak.kind for leak in scan_staged(repo.root)]
-    repo.commit()
+    staged = [leak.is_error for leak in scan_staged(repo.root)]
 
-    assert (
-        staged
-        == [leak.kind for leak in scan_range(repo.root, "main~1..main")]
-        == ["party-column"] * is_refused
-    )
+    assert staged == [is_error for _file, _kind, is_error in pushed_leaks(repo)] == [True] * is_refused
 
 
 REGISTER = "日期,摘要,科目,借方,贷方\n2026-10-08,还款,{},300,\n,,银行存款,,300\n"
@@ -185,7 +232,7 @@ def test_a_name_that_a_voucher_register_already_had_does_not_block_its_correctio
     repo.write(REGISTER_PATH, text.replace("300", "400"))
     repo.git("add", "--all")
 
-    assert list(scan_staged(repo.root)) == list(scan_history(repo.root)) == []
+    assert [leak.is_error for leak in (*scan_staged(repo.root), *scan_history(repo.root))] == [False, False]
 
 
 def test_the_hook_names_the_row_of_a_person_among_totals(tmp_path: Path):
@@ -196,7 +243,7 @@ def test_the_hook_names_the_row_of_a_person_among_totals(tmp_path: Path):
     assert [(leak.kind, leak.line) for leak in scan_staged(repo.root)] == [("person-list", 4)]
 
 
-@pytest.mark.parametrize(("heading", "kind"), [("姓名", "person-list"), ("收款人", PARTY_COLUMN)])
+@pytest.mark.parametrize("heading", ["姓名", "收款人"])
 @pytest.mark.parametrize(
     ("schema", "is_refused"),
     [
@@ -208,28 +255,18 @@ def test_the_hook_names_the_row_of_a_person_among_totals(tmp_path: Path):
         ("vocabulary: vocabulary/wells.yaml\nfields: [{name: 井, aliases: []}]", True),
     ],
 )
-def test_only_a_name_or_alias_allows_a_column_of_people(
-    heading: str, kind: str, schema: str, is_refused: bool
-):
+def test_only_a_name_or_alias_allows_a_column_of_people(heading: str, schema: str, is_refused: bool):
     shipped = ("site_config/county.yaml", "schemas/subsidy.yaml", "schemas/vocabulary/subsidy.yaml")
     setup = {path: (ROOT / path).read_bytes() for path in shipped}
     setup["schemas/wells.yaml"] = schema.replace("@", heading).encode()
     setup["schemas/vocabulary/wells.yaml"] = f"fields: {{井: {{aliases: [{heading}]}}}}".encode()
-    table = f"{heading},金额\n张大山,500\n"
+    table = f"井,{heading},金额\n一号井,张大山,500\n"
 
-    found = PublicFolders(setup.items()).leak_in("content/dong/xi/wells/2026.csv", table.encode)
+    refused = admission_of(setup).objections("content/dong/xi/wells/2026.csv", table.encode())
 
-    assert (found and (found.kind, found.column)) == ((kind, heading) if is_refused else None)
+    assert [objection.column for objection in refused] == [heading] * is_refused
 
 
-@pytest.mark.parametrize(
-    ("headings", "is_list"),
-    [("date,name,amount", False), ("name,amount", True), ("date,full name,amount", True)],
-)
-def test_a_ledger_may_call_its_description_a_name(headings: str, is_list: bool):
-    paths = [ROOT / "site_config/county.yaml"]
-    for name in ("finance.yaml", "subsidy.yaml"):
-        paths += [ROOT / "schemas" / name, ROOT / "schemas/vocabulary" / name]
-    folders = PublicFolders((path.relative_to(ROOT).as_posix(), path.read_bytes()) for path in paths)
-
-    assert folders.holds_list("content/dong/xi/finance/2026-10.csv", headings.encode) == is_list
+@pytest.mark.parametrize(("name", "is_refused"), [("Canal repair", False), ("Edith Crowther", True)])
+def test_a_ledger_may_call_its_description_a_name(name: str, is_refused: bool):
+    assert bool(kinds(REGISTER_PATH, f"date,name,amount\n2026-10-20,{name},-300\n")) == is_refused
