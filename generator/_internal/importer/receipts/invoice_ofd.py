@@ -44,7 +44,7 @@ def _pages(members: ZipMembers) -> Iterator[list[PlacedText]]:
             found[-1][2].append(text)
 
         part = members.read(names[posixpath.normpath(posixpath.join(folder, path)).lstrip("/").lower()])
-        parse_xml(part, lambda *tag: found.append((*tag, [])), text=keep)
+        parse_xml(part, lambda name, attributes: found.append((name, attributes, [])), text=keep)
         return found
 
     for root in ("".join(text).strip() for tag, _, text in elements("", "OFD.xml") if tag == "DocRoot"):

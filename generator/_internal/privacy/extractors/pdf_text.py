@@ -116,6 +116,8 @@ def _picture_texts(page: PageObject, *, is_readable: bool) -> Iterator[Extracted
         try:
             content = page.images[name].data
         except Exception:  # pypdf may raise any exception on an unusual picture
+            content = None
+        if content is None:
             yield unreadable(FORMAT)
         else:
             yield from read_shown_text(content)
@@ -134,7 +136,7 @@ def scanned_pages(content: bytes, most: int) -> list[bytes]:
         reader = PdfReader(io.BytesIO(content), strict=False)
         if reader.is_encrypted and not reader.decrypt(""):
             return []
-        pictures = ([image.data for image in page.images] for page in reader.pages[:most])
+        pictures = ([image.data for image in page.images if image.data] for page in reader.pages[:most])
         return [max(found, key=len) for found in pictures if found]
     except Exception:  # pypdf may raise any exception on a broken file
         return []
@@ -176,7 +178,7 @@ def _placed_page(page: PageObject) -> tuple[list[PlacedText], list[str]]:
                 content = page.images[name].data
             except Exception:  # noqa: S112 (whatever pypdf raises: the privacy scan names the picture)
                 continue
-            codes += qr_texts(content)
+            codes += qr_texts(content) if content else []
     box = Box(*map(float, page.mediabox))
     corners = sum(len(outline) for shape in drawn.shapes for outline in shape.outlines)
     if not codes and corners >= _MIN_QR_CORNERS and min(box.width, box.height) > 0:

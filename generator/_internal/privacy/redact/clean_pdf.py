@@ -82,6 +82,7 @@ def covered_pdf(content: bytes, bars_on: Callable[[bytes], Sequence[Bar]]) -> tu
                 if (
                     not isinstance(stream, StreamObject)
                     or picture.image is None
+                    or picture.data is None
                     or _TRANSPARENCY_KEYS & stream.keys()
                 ):
                     continue
