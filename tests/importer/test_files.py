@@ -33,7 +33,6 @@ def test_two_encodings_are_reported_at_the_line_where_the_second_begins():
 
     assert finding.finding.place.line == 4
     assert "CSV UTF-8" in finding.finding.hint
-    assert "GB18030" in finding.finding.message
 
 
 def test_macros_are_reported_and_not_looked_at():

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.config.county_config import load_config
+from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.model.english_names import english_columns
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period
@@ -122,3 +123,17 @@ def test_every_public_table_has_the_same_rows_findings_and_verdicts_in_both_form
     assert by_the_hook
     assert verdicts(scan_staged(as_yaml.root)) == by_the_hook
     assert servers_verdicts(as_yaml) == servers_verdicts(as_csv)
+
+
+@pytest.mark.parametrize(
+    ("text", "cell"),
+    [
+        ('[{"note":null}]', ""),
+        ("- note:\n    null\n", ""),
+        ("entries:\n- note: NULL\n", ""),
+        ('- {note: "null", footnote: null}', "null"),
+        ("- note: !!str null\n", "null"),
+    ],
+)
+def test_only_an_unquoted_null_is_an_empty_cell(text: str, cell: str):
+    assert yaml_table(text).entries[0]["note"] == cell

@@ -9,7 +9,7 @@ from typing import Any
 import yaml
 
 from generator._internal.config.yaml_causes import Spot, causes_in, seen_part
-from generator._internal.config.yaml_result import Lines, Span, YamlPath, YamlProblem, YamlText
+from generator._internal.config.yaml_result import NULLS, Lines, Span, YamlPath, YamlProblem, YamlText
 from generator._internal.messages import N_
 
 _STANDARD_TAGS = frozenset(
@@ -50,8 +50,9 @@ def read_any(text: str, known: Container[str] | None = None) -> YamlText:
     if isinstance(root, yaml.ScalarEvent) and not root.style and ("：" in root.value or ":" in root.value):
         # If every key has a wrong colon, the whole document parses as one long scalar.
         return YamlText(None, lines, tuple(causes_in(text, _first_break, known)))
-    value = _construct(root, events, (), lines, problems) if root is not None else None
-    return YamlText(value, lines, tuple(problems), tuple(doubts))
+    nulls: set[YamlPath] = set()
+    value = _construct(root, events, (), lines, problems, nulls) if root is not None else None
+    return YamlText(value, lines, tuple(problems), tuple(doubts), nulls=frozenset(nulls))
 
 
 def read_foreign(content: bytes) -> object:
@@ -187,17 +188,24 @@ def _line(event: Any) -> int:
 
 
 def _construct(
-    start: Any, events: Iterator[Any], path: tuple[str | int, ...], lines: Lines, problems: list[YamlProblem]
+    start: Any,
+    events: Iterator[Any],
+    path: YamlPath,
+    lines: Lines,
+    problems: list[YamlProblem],
+    nulls: set[YamlPath],
 ) -> Any:
     """Return the value that begins with the event ``start``, consuming the rest of it from ``events``."""
     if type(start) is yaml.ScalarEvent:
+        if start.value in NULLS and not start.style and not start.tag:
+            nulls.add(path)
         return "" if start.value == "~" and not start.style else start.value
     if type(start) is yaml.SequenceStartEvent:
         items: list[Any] = []
         while type(event := next(events)) is not yaml.SequenceEndEvent:
             child = (*path, len(items))
             lines[child] = event.start_mark.line + 1
-            items.append(_construct(event, events, child, lines, problems))
+            items.append(_construct(event, events, child, lines, problems, nulls))
         return items
     mapping: dict[str, Any] = {}
     while type(event := next(events)) is not yaml.MappingEndEvent:
@@ -206,12 +214,12 @@ def _construct(
             if key is not None:
                 problems.append(YamlProblem("yaml-duplicate-key", _line(event), {"key": key}))
             # Skip the refused key and its value.
-            _construct(event, events, (), {}, [])
-            _construct(next(events), events, (), {}, [])
+            _construct(event, events, (), {}, [], set())
+            _construct(next(events), events, (), {}, [], set())
             continue
         child = (*path, key)
         lines[child] = event.start_mark.line + 1
-        mapping[key] = _construct(next(events), events, child, lines, problems)
+        mapping[key] = _construct(next(events), events, child, lines, problems, nulls)
     return mapping
 
 

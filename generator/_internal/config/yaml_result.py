@@ -10,6 +10,7 @@ from generator._internal.model.text_layout import Layouts
 
 YamlPath = tuple[str | int, ...]
 Lines = dict[YamlPath, int]
+NULLS = ("null", "Null", "NULL")
 
 
 class Span(NamedTuple):
@@ -55,6 +56,8 @@ class YamlText:
     newly_read: tuple[str, ...] = ()
     # This is passed on to the ``Table`` of articles.
     positions: tuple[int, ...] = ()
+    # The paths of the values that are an unquoted null. In ``value`` they are text, like every scalar.
+    nulls: frozenset[YamlPath] = frozenset()
 
     def locate(self, file: str, path: YamlPath) -> tuple[str, int, YamlPath]:
         """Return the file, line and path at which a value was written; ``file`` is this document's name."""

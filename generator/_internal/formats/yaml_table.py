@@ -24,7 +24,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 _PREAMBLE = r"(?:\s++|[#%][^\r\n]*+|---(?=\s))*+"
 _LIST_START = lazy_regex(rf"\ufeff?{_PREAMBLE}(?:[^\r\n:]++:{_PREAMBLE})?(?:-\s|\[)")
 _FIRST_LINE = 1_000
-_NULLS = ("null", "Null", "NULL")
+_SIZE_CODES = ("rows-too-many", "columns-too-many")
 
 
 class YamlTable(NamedTuple):
@@ -108,6 +108,14 @@ def yaml_table(text: str) -> YamlTable | None:
     return table if isinstance(table, YamlTable) else None
 
 
+def size_problem(text: str) -> YamlProblem | None:
+    """Return the problem of a YAML table that has too many rows or columns; None for any other text."""
+    problems = read_yaml_table(text) if may_be_yaml_table(text) else []
+    if isinstance(problems, YamlTable):
+        return None
+    return next((problem for problem in problems if problem.code in _SIZE_CODES), None)
+
+
 def may_be_yaml_table(text: str) -> bool:
     """Return whether ``text`` begins as a YAML list does, alone or under a key."""
     # Most CSV files begin with a heading, and the commit hook then need not compile the pattern.
@@ -132,14 +140,15 @@ def read_yaml_table(text: str) -> YamlTable | list[YamlProblem]:
         return [_shape_problem(document.line_of(title or ""), _("the file is not one list of entries"))]
     if len(entries) > ROW_LIMIT:
         return [YamlProblem("rows-too-many", 1, {"limit": str(ROW_LIMIT)})]
+    # Count the columns first, because the search for problems reads a line once for each of its keys.
+    if len({key for entry in entries if isinstance(entry, dict) for key in entry}) > COLUMN_LIMIT:
+        return [YamlProblem("columns-too-many", 1, {"limit": str(COLUMN_LIMIT)})]
     table = YamlTable(document, title, (), ())
     lines = re.split("\r\n?|\n", text)
     problems = list(_entry_problems(table, entries, lines))
     if problems:
         return problems
-    if len({key for entry in entries for key in entry}) > COLUMN_LIMIT:
-        return [YamlProblem("columns-too-many", 1, {"limit": str(COLUMN_LIMIT)})]
-    entries = [_without_nulls(entry, table, index, lines) for index, entry in enumerate(entries)]
+    entries = [_without_nulls(entry, table, index) for index, entry in enumerate(entries)]
     entries = with_one_spelling(entries)
     return YamlTable(document, title, _ordered_keys(entries), tuple(entries), has_title_row=bool(title))
 
@@ -205,17 +214,10 @@ def _has_colon(key: str, source: str) -> bool:
     return re.search(rf"{re.escape(key)}[\"']?\s*:", source) is not None
 
 
-def _without_nulls(
-    entry: Mapping[str, str], table: YamlTable, index: int, lines: Sequence[str]
-) -> dict[str, str]:
+def _without_nulls(entry: Mapping[str, str], table: YamlTable, index: int) -> dict[str, str]:
     """Return an entry in which an unquoted null, which programs write for an empty cell, is empty."""
-    cells = dict(entry)
-    for key, value in entry.items():
-        if value in _NULLS:
-            source = lines[table.document.line_of(*table.entry_path(index), key) - 1]
-            if re.search(rf"{re.escape(key)}[\"']?\s*:\s+{value}", source):
-                cells[key] = ""
-    return cells
+    path = table.entry_path(index)
+    return {key: "" if (*path, key) in table.document.nulls else value for key, value in entry.items()}
 
 
 def _shape_problem(line: int, what: str) -> YamlProblem:

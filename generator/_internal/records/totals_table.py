@@ -11,6 +11,7 @@ from itertools import zip_longest
 
 from generator._internal.formats.cells.header_names import SERIAL, Vocabulary
 from generator._internal.formats.csv_layout import find_heading
+from generator._internal.formats.csv_text import listed_rows
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.yaml_table import as_csv
 from generator._internal.model.item import Field, TableSchema
@@ -37,7 +38,9 @@ def totals_rows(
     try:
         # A row with 212户 and a mistyped amount has no plain figure, and must not pass for the heading.
         separator, start = find_heading(_COUNTED_UNIT.sub("", text)) or (",", 0)
-        rows = list(csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True))
+        rows = listed_rows(
+            csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True)
+        )
     except csv.Error:
         return None
     labels = [label.strip() for label in rows[start]] if rows else []

@@ -23,7 +23,7 @@ from generator._internal.formats.decode_text import has_common_characters
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.sheets.stale_formulas import without_stale_results
 from generator._internal.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
-from generator._internal.formats.yaml_table import as_csv
+from generator._internal.formats.yaml_table import as_csv, size_problem
 from generator._internal.messages import N_, _, pgettext, translate_message
 from generator._internal.model.finding import Finding, FindingError, Place
 from generator._internal.model.size_limits import LIMITS
@@ -223,6 +223,8 @@ def _open_text(content: bytes, file: str) -> Workbook:
     if kind:
         raise FindingError("sheet-other", what=translate_message(kind))
     encoding, text = new_text(content)
+    if problem := size_problem(text):
+        raise TextProblem(problem.code, problem.line, dict(problem.facts))
     grid = read_text_grid(as_csv(text), PurePath(file).stem)
     return _require_sheets(Workbook(file, encoding, (with_doubtful_months(grid),)))
 

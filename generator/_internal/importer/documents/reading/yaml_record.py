@@ -9,7 +9,7 @@ from typing import NamedTuple
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.office.text_blocks import Block, DocumentTable, Paragraph
-from generator._internal.formats.yaml_table import yaml_table
+from generator._internal.formats.yaml_table import size_problem, yaml_table
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
@@ -47,9 +47,10 @@ def is_yaml_document(name: str, content: bytes, items: Iterable[DisclosureItem],
     """Return whether a file is YAML, and not a table; ``named`` is the item that the clerk chose, or ""."""
     if not is_yaml(name):
         return False
-    table = yaml_table(decode_or_none(content) or "")
+    text = decode_or_none(content) or ""
+    table = yaml_table(text)
     if table is None:
-        return True
+        return size_problem(text) is None
     documents = [item for item in items if item.is_document]
     if named:
         return any(item.name == named for item in documents)
