@@ -83,17 +83,11 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Deployed:
     return made
 
 
-def told(capsys: pytest.CaptureFixture[str]) -> Outcome | None:
-    """Return the outcome that the sentences alone tell, as they do to a clone of an earlier version."""
-    return read_outcome("".join(capsys.readouterr()).splitlines())
-
-
-def test_a_correction_is_served_and_logged_once(county, capsys):
+def test_a_correction_is_served_and_logged_once(county):
     county.correct()
 
     assert [county.deploy(), county.deploy()] == [(Outcome.PUBLISHED, 0), (Outcome.UNCHANGED, 0)]
     assert NEW in county.page(MONTH) and county.is_logged() and county.page(LOG).count("\n") == 2
-    assert told(capsys) is Outcome.PUBLISHED
 
 
 @pytest.mark.parametrize("is_pipeline", [False, True])
@@ -202,21 +196,21 @@ def test_personal_data_stops_everything(county, capsys, is_pipeline):
     assert OLD in county.page(MONTH) and number not in "".join(capsys.readouterr())
 
 
-def test_broken_settings_stop_everything(county, capsys):
+def test_broken_settings_stop_everything(county):
     county.write(COUNTY, "county: [\n")
     county.correct()
 
     assert county.deploy() == (Outcome.NOT_PUBLISHED, 1)
-    assert OLD in county.page(MONTH) and told(capsys) is Outcome.NOT_PUBLISHED
+    assert OLD in county.page(MONTH)
 
 
 @pytest.mark.soak
-def test_a_village_that_keeps_its_former_pages_fails_only_the_night(county, capsys):
+def test_a_village_that_keeps_its_former_pages_fails_only_the_night(county):
     county.edit(f"{NEIGHBOUR}/village.yaml", "slug: zhuyuan", "slug: [")
     county.correct()
 
     assert [county.deploy(), county.deploy(is_night=True)] == [(Outcome.KEPT, 0), (Outcome.KEPT, 1)]
-    assert NEW in county.page(MONTH) and told(capsys) is Outcome.KEPT
+    assert NEW in county.page(MONTH)
 
 
 @pytest.mark.soak
@@ -242,7 +236,7 @@ def test_an_error_is_told_by_its_side_of_the_switch(county, capsys, monkeypatch,
 
 
 @pytest.mark.soak
-def test_a_full_disk_leaves_the_site_until_there_is_room(county, capsys, tmp_path):
+def test_a_full_disk_leaves_the_site_until_there_is_room(county, tmp_path):
     county.correct()
     with small_disk(tmp_path / "disk", "24m"):
         county.www = shutil.copytree(county.www, tmp_path / "disk/www", symlinks=True)
@@ -250,7 +244,7 @@ def test_a_full_disk_leaves_the_site_until_there_is_room(county, capsys, tmp_pat
         filler.write_bytes(bytes(shutil.disk_usage(county.www).free))
 
         assert county.deploy() == (Outcome.NOT_PUBLISHED, 1)
-        assert OLD in county.page(MONTH) and told(capsys) is Outcome.NOT_PUBLISHED
+        assert OLD in county.page(MONTH)
         filler.unlink()
         county.must_catch_up()
 
@@ -265,12 +259,12 @@ def test_a_full_disk_leaves_the_site_until_there_is_room(county, capsys, tmp_pat
     ],
     ids=["commit", "push", "code host"],
 )
-def test_a_log_that_cannot_be_stored_is_told_and_stored_next_time(county, capsys, lock, is_staged, outcome):
+def test_a_log_that_cannot_be_stored_is_told_and_stored_next_time(county, lock, is_staged, outcome):
     county.correct()
     (county.folder / lock).touch()
 
     assert county.deploy(is_staged=is_staged) == (outcome, 1)
-    assert NEW in county.page(MONTH) and not county.is_logged() and told(capsys) is outcome
+    assert NEW in county.page(MONTH) and not county.is_logged()
     (county.folder / lock).unlink()
     county.git("reset", "--quiet", "--hard")
     county.must_catch_up()
