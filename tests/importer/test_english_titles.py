@@ -50,7 +50,7 @@ def test_a_list_takes_its_scheme_and_year_from_its_title(file: str, title: str, 
     [
         ("a.csv", "Subsidy recipients 2026Q3"),
         ("a.csv", "Tea subsidy and maize subsidy 2026Q3"),
-        ("my new subsidy.csv", "2026Q3"),
+        ("my new list.csv", "2026Q3"),
     ],
 )
 def test_a_list_that_names_no_single_scheme_gets_none(file: str, title: str):
