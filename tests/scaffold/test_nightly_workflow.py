@@ -46,8 +46,9 @@ def test_both_workflows_publish_with_the_same_job_and_take_turns(language: str):
     main = workflow("github.yml", language)
     nightly = workflow("github-nightly.yml", language)
     job = main["jobs"]["publish"]
+    jobs = {"publish": job, "report": nightly["jobs"]["report"]}
 
-    assert nightly == main | {"name": nightly["name"], True: nightly[True], "jobs": {"publish": job}}
+    assert nightly == main | {"name": nightly["name"], True: nightly[True], "jobs": jobs}
     assert job["concurrency"] == {"group": "publish"}
     assert "needs" not in job
 

@@ -19,6 +19,7 @@ from generator._internal.git.queries import resolve_commit
 from generator._internal.git.remote.remotes import repository_root
 from generator._internal.git.run_git import outside_git, run_git
 from generator._internal.messages import _
+from generator._internal.model.display_holds import HOLDS_NOTE
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
@@ -35,6 +36,7 @@ from generator._internal.model.shown_records import (
     shown_after,
 )
 from generator._internal.publish.private_pages import differs_by_lists, is_list_file
+from generator._internal.records.held_displays import logged_decisions, logged_lists, note_decisions
 from generator._internal.records.list_versions import private_repository
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
@@ -128,7 +130,10 @@ def _restore_private_files(checkout: Path, temp_folder: Path, site: Path, curren
     """
     settings = load_settings(checkout)
     private, receipts = settings.private_content, settings.receipts
-    is_unreached = _was_built_in_outage(site)
+    shown = _logged_pages(site)
+    if (checkout / HOLDS_NOTE).resolve().is_relative_to(temp_folder):
+        note_decisions(checkout, dict(logged_decisions(logged_lists(shown))))
+    is_unreached = has_unreached(shown)
     if is_unreached and (note := checkout / UNREACHED_NOTE).resolve().is_relative_to(temp_folder):
         note.parent.mkdir(exist_ok=True)
         note.touch()
@@ -164,10 +169,10 @@ def _borrow_private_history(current: Settings, copy: Path, temp_folder: Path) ->
         run_git(clone, "reset", "--quiet")
 
 
-def _was_built_in_outage(site: Path) -> bool:
-    """Return whether the site's publication log says that the private repository was unreachable."""
+def _logged_pages(site: Path) -> dict[str, dict[str, str]]:
+    """Return what each village shows according to the site's publication log."""
     entries = read_log((site / LOG).read_bytes())[0] if (site / LOG).is_file() else ()
-    return has_unreached(shown_after(entry.shown for entry in entries))
+    return shown_after(entry.shown for entry in entries)
 
 
 def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebuilt: Path) -> bool:

@@ -206,7 +206,7 @@ def _next_change(
         if obligation.due is not None and (obligation.resource is None or obligation.is_open):
             days.add(obligation.due.day + _ONE_DAY)
     for line in package.publications:
-        days |= {day for day in (line.posted_from, _day_after(line.posted_to)) if day is not None}
+        days |= {day for day in (line.posted_from, _day_after(line.online_until)) if day is not None}
     for resource in package.resources:
         days |= ageing_days(resource)
     days.update(filter(None, [_day_after(package.village.valid_to)]))

@@ -5,7 +5,7 @@ publications.csv states the days that were planned. A commit that is merged late
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -14,8 +14,9 @@ from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.settings import Settings
 from generator._internal.history.logged_lines import LoggedLine, is_held_back, logged_lines
 from generator._internal.history.public_versions import record_name
+from generator._internal.model.display_holds import HOLD, Hold, read_hold_aspect
 from generator._internal.model.resource import ONLINE, Publication
-from generator._internal.model.shown_records import is_displayed
+from generator._internal.model.shown_records import is_displayed, read_aspects
 
 
 def day_online(settings: Settings, *, published: date, as_of: date) -> date:
@@ -26,7 +27,7 @@ def day_online(settings: Settings, *, published: date, as_of: date) -> date:
 def first_day_within(posting: Publication, days: Iterable[date]) -> date | None:
     """Return the first of ``days`` that is within the registered dates of ``posting``."""
     start = posting.posted_from or date.max
-    end = posting.posted_to or date.max
+    end = posting.online_until or date.max
     return min((day for day in days if start <= day <= end), default=None)
 
 
@@ -63,13 +64,45 @@ def _as_logged(obligation: Obligation, entries: Sequence[tuple[date, LoggedLine]
     def dated(line: Publication) -> Publication:
         return replace(line, first_online=first_day_within(line, days)) if line.location == ONLINE else line
 
-    obligation = replace(
-        obligation,
-        publication=dated(obligation.publication) if obligation.publication else None,
-        corrections=tuple(map(dated, obligation.corrections)),
-    )
+    obligation = _with_lines(obligation, dated)
     # The log digests the lateness of a public record, so recomputing that would log a correction.
-    return _with_real_length(_with_real_status(obligation)) if resource.item.is_private else obligation
+    if not resource.item.is_private:
+        return obligation
+    if any(line.hold or line.moved_to for line in obligation.lines) or _has_hold(changes):
+        return _as_held(obligation, changes)
+    return _with_real_length(_with_real_status(obligation))
+
+
+def _has_hold(changes: Iterable[tuple[date, str]]) -> bool:
+    return any(HOLD in read_aspects(aspects) for _day, aspects in changes)
+
+
+def _as_held(obligation: Obligation, changes: Sequence[tuple[date, str]]) -> Obligation:
+    """Return a list that a pipeline has kept offline, which does not make the village late.
+
+    A paused display had a gap, so no page may say that it ran from its first day to its last.
+    """
+    logged = ((day, read_hold_aspect("", read_aspects(text).get(HOLD, ""))[1]) for day, text in changes)
+    pauses = [day for day, decision in logged if decision is Hold.PAUSED]
+
+    def undated(line: Publication) -> Publication:
+        has_gap = line.hold or first_day_within(line, pauses)
+        return replace(line, first_online=None) if has_gap else line
+
+    first_day = obligation.first_posting.first_day if obligation.first_posting else None
+    if first_day and not _has_hold(change for change in changes if change[0] <= first_day):
+        obligation = _with_real_status(obligation)
+    elif obligation.state is ObligationStatus.ON_TIME:
+        obligation = replace(obligation, state=ObligationStatus.POSTED)
+    return _with_lines(obligation, undated)
+
+
+def _with_lines(obligation: Obligation, change: Callable[[Publication], Publication]) -> Obligation:
+    return replace(
+        obligation,
+        publication=change(obligation.publication) if obligation.publication else None,
+        corrections=tuple(map(change, obligation.corrections)),
+    )
 
 
 def _with_real_status(obligation: Obligation) -> Obligation:

@@ -68,17 +68,17 @@ class PublicationRegisters:
     def spans(self, slug: str, as_of: date) -> dict[tuple[str, str], tuple[date, date]]:
         """Return the start and end of each record's latest posting up to ``as_of``, by item and stem.
 
-        A record is left out if that posting has no end date.
+        A record is left out if that posting has no end date, or if a pipeline keeps its names offline.
         """
         records: dict[tuple[str, str], list[Publication]] = {}
         for line in self.lines(slug):
             records.setdefault((line.item, line.stem), []).append(line)
         # Only the newest posting counts. If it has no end date, the record has no display period.
         return {
-            key: (line.posted_from, line.posted_to)
+            key: (line.posted_from, line.online_until)
             for key, lines in records.items()
             for line in postings_of(lines, as_of)[-1:]
-            if line.posted_from and line.posted_to
+            if line.posted_from and line.online_until and line.hold is None
         }
 
     def village(self, slug: str) -> Village | None:
@@ -102,6 +102,15 @@ class PublicationRegisters:
         if schema is None or schema.names_after != "mask":
             return True
         return is_displayed and schema.names_during != schema.names_after
+
+
+def names_expire(posting: Publication, config: CountyConfig) -> bool:
+    """Return whether ``posting`` displays names that must be removed after its last day."""
+    period, slug = read_stem(posting.stem)
+    item = config.catalogue.governing(posting.item, period)
+    if item is None or not item.is_private:
+        return False
+    return item.names_during != item.names_after and not item.withholds(slug)
 
 
 def lists_on_display(

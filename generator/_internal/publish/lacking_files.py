@@ -39,7 +39,7 @@ def _only_registered(package: Package, registers: PublicationRegisters, today: d
             continue
         item = registers.config.catalogue.governing(line.item, read_stem(line.stem)[0])
         span = spans.get((line.item, line.stem))
-        is_displayed = span is not None and span == (line.posted_from, line.posted_to) and today <= span[1]
+        is_displayed = span is not None and span == (line.posted_from, line.online_until) and today <= span[1]
         if item is not None and item.is_private and is_displayed:
             yield f"{package.village.folder}/{line.item}/{line.stem}.csv"
 

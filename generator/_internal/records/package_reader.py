@@ -36,6 +36,7 @@ from generator._internal.records.csv_file import decode_csv, read_as_shown, read
 from generator._internal.records.document_file import read_document, read_published_document
 from generator._internal.records.exact_keys import needs_exact_keys, with_exact_keys
 from generator._internal.records.find_files import VillageFiles, list_files, placed
+from generator._internal.records.held_displays import with_holds
 from generator._internal.records.link_file import link_findings
 from generator._internal.records.marks_file import mark_findings
 from generator._internal.records.other_ledgers import without_other_ledger
@@ -284,6 +285,7 @@ class PackageReader:
             return (), errors, b""
         display_path = listing.publications.display_path
         rows, findings = read_register(content, display_path, self._register, self._config.catalogue)
+        rows = with_holds(rows, display_path.rpartition("/")[0], self._config)
         return rows, [*errors, *findings], content
 
     def _with_commitments(

@@ -14,8 +14,8 @@ from pathlib import Path
 from generator._internal.messages.languages import ENGLISH
 
 _FOLDER = Path(__file__).parent / "files/en"
-# A phrase is a comment, the value of a YAML key that ends in "name", or the text that a pipeline echoes.
-_PHRASE = re.compile(r'(?<=# )[^\n]+|(?<=name: )[^\n#]+$|(?<=echo ")[^\n"]+', re.MULTILINE)
+# A phrase is a comment, the value of a YAML key that ends in "name" or "_TEXT", or an echoed text.
+_PHRASE = re.compile(r'(?<=# )[^\n]+|(?<=name: |TEXT: )[^\n#]+$|(?<=echo ")[^\n"]+', re.MULTILINE)
 
 
 @cache

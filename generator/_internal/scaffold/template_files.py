@@ -33,9 +33,9 @@ _COPIED_RULES = (
 CLEAN_SCRIPT = "ci/clean.sh"
 GITHUB_WORKFLOW = ".github/workflows/cunwu.yml"
 NIGHTLY_WORKFLOW = ".github/workflows/cunwu-nightly.yml"
-# The nightly workflow's template has only its name and events. The rest is taken from GitHub's main workflow:
-# the settings, and the job that publishes. Calling the main workflow instead would fail if a county had kept
-# its own version, which may not allow calls.
+# The nightly workflow's template lacks the settings and the job that publishes, which are taken from GitHub's
+# main workflow. Calling the main workflow instead would fail if a county had kept its own version, which may
+# not allow calls.
 _NIGHTLY_TEMPLATE = "github-nightly.yml"
 _NIGHTLY_PARTS = re.compile(
     r"^(?:permissions|env|defaults):\n(?:  .*\n)+|^jobs:\n|^  publish:\n(?:    .*\n)+", re.MULTILINE
@@ -128,5 +128,6 @@ def template_text(name: str, language: str = SOURCE) -> str:
     """Return the text of a template file, with its placeholders unfilled."""
     text = in_language(name, (_FILES / name).read_text(encoding="utf-8"), language)
     if name == _NIGHTLY_TEMPLATE:
-        text += "".join(_NIGHTLY_PARTS.findall(template_text("github.yml", language)))
+        shared = "".join(_NIGHTLY_PARTS.findall(template_text("github.yml", language)))
+        text = text.replace("jobs:\n", shared)
     return text

@@ -11,6 +11,7 @@ from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.messages import WordedError, _
 from generator._internal.model.frozen import frozen
 from generator._internal.publish.mirrors.known_mirrors import KnownMirror
+from generator._internal.server.host_schedule import HostRun
 from generator._internal.system.console import Console
 from generator._internal.system.crash import CRASHED, print_crash
 from generator._internal.system.disk_errors import problem_text
@@ -40,6 +41,7 @@ class DeployJob:
     is_pipeline: bool = False
     is_staged: bool = False  # a code host serves ``target`` later, and only after exit code 0
     is_scheduled: bool = False
+    host: HostRun | None = None  # on a code host whose nightly run may stop, or never start
     needs_audit_site: bool = True  # False in a pipeline that only deletes it
     bucket: KnownMirror | None = None  # in a staged job, it takes the place of the code host's Pages
     pauses: tuple[int, ...] = ()  # seconds before each further look at a bucket's site that is still old

@@ -63,6 +63,12 @@ class Repo:
         self.git("commit", "--quiet", "--allow-empty", "--message", message)
         return self.git("rev-parse", "HEAD")
 
+    def commit_at(self, moment: str, message: str = "记录") -> None:
+        """Commit everything, as a computer does whose clock shows ``moment``."""
+        self.git("add", "--all")
+        command = ["git", "-C", str(self.root), "commit", "--quiet", "--allow-empty", "--message", message]
+        subprocess.run(command, env=left_alone() | {"GIT_COMMITTER_DATE": moment}, check=True)
+
     def output(self, *arguments: str) -> bytes:
         """Run git, which must succeed, and return what it printed to the byte."""
         command = ["git", "-C", str(self.root), *arguments]

@@ -26,10 +26,11 @@ esac
 """
 
 
-def run_with_act(github: GitHub, event: str, program: str) -> str:
-    """Run the jobs that ``event`` starts, which must succeed, and return their output.
+def run_with_act(github: GitHub, event: str, program: str, *, api: str, code: int = 0) -> str:
+    """Run the jobs that ``event`` starts, which must end with ``code``, and return their output.
 
-    ``program`` is the command that runs cunwu. A push brings the last commit of the main branch.
+    ``program`` is the command that runs cunwu, and ``api`` the address of the stand-in for issues. A push
+    brings the last commit of the main branch.
     """
     folder = Path(tempfile.mkdtemp(dir=github.folder))
     checkout = folder / "county"
@@ -46,6 +47,8 @@ def run_with_act(github: GitHub, event: str, program: str) -> str:
         *(str(PROGRAMS / "act"), event, f"--eventpath={folder}/event.json", "--no-skip-checkout"),
         *("--no-cache-server", "--action-offline-mode", "--container-daemon-socket=-"),
         "--platform=ubuntu-latest=-self-hosted",
+        f"--env=GITHUB_API_URL={api}",
+        "--env=GITHUB_REPOSITORY=ACCOUNT/county",
         *(f"--secret={name}={text}" for name, text in secrets.items()),
         *(f"--local-repository={name}={path}" for name, path in _write_actions(github, folder).items()),
     ]
@@ -59,7 +62,7 @@ def run_with_act(github: GitHub, event: str, program: str) -> str:
         "PATH": f"{folder}:{variables['PATH']}",
     }
     done = subprocess.run(command, cwd=checkout, env=variables, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert done.returncode == code, done.stdout + done.stderr
     return done.stdout
 
 

@@ -13,6 +13,7 @@ from operator import sub
 
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.register_aspects import is_declaration_lost, is_register_changed
+from generator._internal.model.display_holds import HOLD
 from generator._internal.model.page_rules import OPTIONAL, logged_rules
 from generator._internal.model.shown_records import (
     APART,
@@ -28,7 +29,7 @@ from generator._internal.model.shown_records import (
 from generator._internal.model.table import ZERO
 
 Aspects = Mapping[str, str]
-OF_REGISTER = frozenset(("register", "posted", "until", "declared", "signed", "followed"))
+OF_REGISTER = frozenset(("register", "posted", "until", "declared", "signed", "followed", HOLD))
 # The aspects that depend on how the program reads a file.
 READ_ASPECTS = frozenset(("money", "cells", "order", APART, TEXT))
 _HIDDEN_STATES = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING, ShownState.ENDED)

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from generator._internal.model.display_holds import hold_aspect
 from generator._internal.model.resource import UNREGISTERED, Publication, RegisterKind, postings_of
 from generator._internal.model.shown_records import aspect_digest, aspects_text
 
@@ -32,7 +33,16 @@ def register_aspects(lines: Sequence[Publication], *, is_required: bool = True) 
         register=aspect_digest(*map(_sign_off, others), *(line.receipts for line in others if line.receipts)),
         declared="+".join(aspect_digest(_sign_off(line), line.note, line.receipts) for line in corrections),
         signed="+".join((signed, *(_without_posting([line]) for line in corrections))),
+        hold=_decision(lines),
     )
+
+
+def _decision(lines: Sequence[Publication]) -> str:
+    """Return what a pipeline has decided about the newest posting that it has held."""
+    for line in reversed(postings_of(lines)):
+        if decision := line.hold or line.moved_to:
+            return hold_aspect(line.posted_from, line.posted_to, decision)
+    return ""
 
 
 def nil_aspects(lines: Sequence[Publication]) -> str:

@@ -5,7 +5,7 @@ The hash is the list's commitment. The register is the village's publications.cs
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from datetime import date
 from pathlib import Path
 
@@ -18,6 +18,7 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.redact.unmerged_lists import last_day_of_unmerged
 from generator._internal.records.commitment_file import commitment_text
 from generator._internal.records.find_files import County
+from generator._internal.records.held_displays import key_of, waiting_postings
 from generator._internal.records.list_versions import ListVersions
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, SALT_SUFFIX
@@ -94,11 +95,12 @@ def expire_lists(
     displayed; ``cunwu check`` reports on those. ``keeps_files`` makes this a dry run.
     """
     package_reader = PackageReader(config)
+    waiting = waiting_postings(config.root)
     for village in county.villages:
         package = package_reader.read_package(village)
         _merged, checked = with_merged_lists(package, config, as_of)
         held = {resource.path for resource in only_held_back(checked.resources)}
-        for resource, until in _last_days(package, package_reader):
+        for resource, until in _last_days(package, package_reader, waiting):
             if until >= as_of or resource.path in held:
                 continue
             if not keeps_files:
@@ -111,18 +113,28 @@ def expire_lists(
 def last_days_of_files(config: CountyConfig, county: County) -> Iterator[tuple[Path, date]]:
     """Yield each file that ``expire_lists`` will delete some day, with its list's last day of display."""
     package_reader = PackageReader(config)
+    waiting = waiting_postings(config.root)
     for village in county.villages:
-        for resource, until in _last_days(package_reader.read_package(village), package_reader):
+        for resource, until in _last_days(package_reader.read_package(village), package_reader, waiting):
             for path in _files_of(resource, config):
                 yield path, until
 
 
-def _last_days(package: Package, reader: PackageReader) -> Iterator[tuple[Resource, date]]:
-    """Yield each stored list that will be deleted some day, with the last day on which it is needed."""
+def _last_days(
+    package: Package, reader: PackageReader, waiting: Container[str]
+) -> Iterator[tuple[Resource, date]]:
+    """Yield each stored list that will be deleted some day, with the last day on which it is needed.
+
+    The last day of a list is not known while one of its postings is ``waiting`` for a nightly run.
+    """
     config = reader.config
     versions = ListVersions(config, reader)
+    folder = config.display_path(config.settings.content / package.village.folder)
+    awaited = {(line.item, line.stem) for line in package.publications if key_of(folder, line) in waiting}
     for stored in package.resources:
         if not stored.salt or stored.item.names_after != "totals":
+            continue
+        if (stored.item.name, stored.stem) in awaited:
             continue
         until = _last_display_day(package, stored)
         merged = merged_version(stored, package.publications, versions, config)
@@ -153,7 +165,7 @@ def _last_display_day(package: Package, resource: Resource) -> date | None:
     ]
     # A version that was corrected before anybody posted it will never be displayed.
     newest = max((line.attempt for line in postings_of(lines)), default=0)
-    ends = [line.posted_to for line in lines if line.posted_from or line.attempt >= newest]
+    ends = [line.online_until for line in lines if line.posted_from or line.attempt >= newest]
     if not ends or None in ends:
         return None
     return max(end for end in ends if end is not None)

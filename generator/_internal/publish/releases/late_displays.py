@@ -7,11 +7,10 @@ from datetime import date, timedelta
 
 from generator._internal.history.online_days import day_online, first_day_within
 from generator._internal.messages import _
-from generator._internal.model.period import read_stem
 from generator._internal.model.publication_log import CHINA, LogEntry
 from generator._internal.model.resource import ONLINE, Publication, postings_of
 from generator._internal.model.shown_records import is_displayed, read_aspects
-from generator._internal.publish.display_periods import PublicationRegisters
+from generator._internal.publish.display_periods import PublicationRegisters, names_expire
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 # The dates on which the log recorded a change of a list's page, each with the page's new aspects.
@@ -36,19 +35,16 @@ def late_displays(entries: Sequence[LogEntry], registers: PublicationRegisters) 
         for record in sorted(lists):
             lines = [line for line in register if f"{line.item}/{line.stem}{COMMITMENT_SUFFIX}" == record]
             posting = next(reversed(postings_of(lines)), None)
-            if posting is None or posting.location != ONLINE or not _shows_names(posting, registers):
+            if posting is None or posting.location != ONLINE or not names_expire(posting, registers.config):
+                continue
+            # A list that waits for the nightly run loses no days.
+            if posting.hold or posting.moved_to:
                 continue
             logged = (entry.shown.get(folder, {}).get(record) for entry in entries)
             changes = [(day, aspects) for day, aspects in zip(days, logged, strict=True) if aspects]
             if _is_newly_late(posting, changes):
                 is_newest = posting.attempt == max(line.attempt for line in lines)
                 yield _notice(slug, posting, today=days[-1], is_newest=is_newest)
-
-
-def _shows_names(posting: Publication, registers: PublicationRegisters) -> bool:
-    period, slug = read_stem(posting.stem)
-    item = registers.config.catalogue.governing(posting.item, period)
-    return item is not None and item.names_during != item.names_after and not item.withholds(slug)
 
 
 def _is_newly_late(posting: Publication, changes: _Changes) -> bool:

@@ -8,6 +8,7 @@ from markupsafe import Markup
 
 from generator._internal.checks.calendar.obligations import ObligationStatus
 from generator._internal.messages import _
+from generator._internal.model.display_holds import Hold
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.plain_answers import totals_sentence
 from generator._internal.site.guides.whom_to_ask import first_contact
@@ -28,6 +29,13 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
         reason = _("Only totals are published for this scheme.")
     elif obligation is None or obligation.state is ObligationStatus.UNPOSTED:
         reason = _("This list is not on display; names are not shown.")
+    elif obligation.hold is Hold.WAITING:
+        reason = _(
+            "This list's online display has not begun, so names are not shown yet. "
+            "It will begin once this site is set up to remove names on time."
+        )
+    elif obligation.hold is Hold.PAUSED:
+        reason = _("Names are not shown for now, because this site might not be able to remove them on time.")
     elif obligation.display is None:
         reason = _("The register does not say when this list's display period ends, so names are not shown.")
     elif village_data.checked_village.as_of < obligation.display.start:
@@ -38,7 +46,7 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
         reason = _missing_sentence(obligation.displayed_from, obligation.display.end)
     elif max(village_data.checked_village.as_of, village_data.today or date.min) <= obligation.display.end:
         reason = _("This site was not built for today's date, so names are not shown.")
-    elif any(line.posted_to == obligation.display.end for line in obligation.lines[:1]):
+    elif any(line.last_day == obligation.display.end for line in obligation.lines[:1]):
         # The page's closing lines give the dates.
         reason = _("{text}.").format(text=_("The display period has ended"))
     else:

@@ -75,6 +75,8 @@ def badge_of(obligation: Obligation) -> Badge:
     """Return the badge of an obligation; a status that may change tomorrow carries its date."""
     if obligation.resource is not None and obligation.resource.is_held_back:
         return Badge(_("Awaiting correction"), Tone.HELD)
+    if obligation.hold is not None and not obligation.days_late:
+        return Badge(_("Names not shown for now"), _TONES[ObligationStatus.POSTED])
     if obligation.display is not None and obligation.display.is_running and not obligation.days_late:
         end = obligation.display.end
         return Badge(
@@ -136,7 +138,7 @@ def note_of(obligation: Obligation, times: int = 0) -> str:
         if line.first_day:
             posted = wording.format(day=day(line.first_day))
         else:
-            posted = "" if line.posted_to == badge_of(obligation).due else last_day_online(line.posted_to)
+            posted = "" if line.last_day == badge_of(obligation).due else last_day_online(line.last_day)
     elif obligation.state is ObligationStatus.POSTED:
         posted = ""
     corrected = ngettext(" · {count} correction", " · {count} corrections", times).format(count=times)

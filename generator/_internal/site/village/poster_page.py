@@ -220,7 +220,7 @@ def _signatures(obligation: Obligation | None) -> Iterator[Signature]:
     prepared = line.prepared_by if line else ""
     reviewed = f"{line.reviewed_by} {day(line.reviewed_on)}".strip() if line else ""
     start = day(line.first_day) if line else ""
-    end = day(line.posted_to) if line else ""
+    end = day(line.last_day) if line else ""
     yield Signature(_("Prepared by"), prepared.removeprefix(UNREGISTERED), _("Signature"))
     yield Signature(_("Review"), reviewed.removeprefix(UNREGISTERED), _("Signature"))
     yield Signature(_("Posted from"), start, _("Posted by (signature)"))

@@ -52,7 +52,7 @@ def correction_cases(
         yield CorrectionCase(
             correction,
             posting.posted_from if posting else online.get(correction.path),
-            posting.posted_to if posting else None,
+            posting.online_until if posting else None,
             following,
             tuple(waiting[correction.path]),
         )

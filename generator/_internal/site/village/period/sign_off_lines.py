@@ -19,11 +19,11 @@ def sign_off_lines(obligation: Obligation | None) -> tuple[str, ...]:
         return (_("No review or posting has been registered."),)
     line = obligation.lines[0]
     phrases = _sign_off_lines(
-        line.prepared_by, line.reviewed_by, line.reviewed_on, line.first_day, line.posted_to, line.location
+        line.prepared_by, line.reviewed_by, line.reviewed_on, line.first_day, line.last_day, line.location
     )
     again = (
         _("After the correction: {posting}").format(
-            posting=posting_text(later.first_day, later.posted_to, later.location)
+            posting=posting_text(later.first_day, later.last_day, later.location)
         )
         for later in postings_of(obligation.lines[1:])
     )
