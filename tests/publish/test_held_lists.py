@@ -95,7 +95,9 @@ def _make(folder: Path) -> None:
     (county.root / "content_private").rename(lists.root / "content")
     lists.commit("名单")
     county.edit(COUNTY, "content_private", "../private/content")
-    county.edit(COUNTY, 'demo: "true"\nas_of: "2026-09-25"\n', "languages: [zh-Hans, en]\n")
+    county.edit(
+        COUNTY, 'demo: "true"\nas_of: "2026-09-25"\n', "languages: [zh-Hans, en]\nprofile: chongqing\n"
+    )
     Repo(county.store, bare=True)
     county.git("remote", "add", "origin", str(county.store))
     county.send(0)
@@ -211,6 +213,11 @@ def test_on_gitlab_a_new_list_waits_for_a_schedule_and_then_gets_all_its_days(co
     county.deploy(129, gitlab.run("schedule"))
     assert county.online() == [LONG] and county.is_uncorrected()
     assert county.expiring(129) == [SHORT]
+
+    county.deploy(150, gitlab.run("schedule"))
+    # The second quarter's list was registered too late. The third quarter's was due on day 14, and waited.
+    assert "Published 78 days late" in county.list_page(SHORT, "en/")
+    assert "days late" not in county.list_page(LONG, "en/")
 
 
 @pytest.mark.soak
