@@ -275,7 +275,7 @@ def test_a_purged_value_is_in_no_version_though_the_build_had_cached_it(tmp_path
         county.commit("--message", f"更正原因: 和{name}核对过")
         county.publish()
     assert name in everything_told(county, "记-001")
-    assert f"<del>付{name}修渠</del>" in county.served("finance/2026-08/index.html")
+    assert "<del>（文字不再显示）</del>" in county.served("finance/2026-08/index.html")
 
     (tmp_path / "name").write_text(name, "utf-8")
     why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--unsigned", "--yes")
