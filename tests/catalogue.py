@@ -70,7 +70,6 @@ def in_python(fileobj: BinaryIO, *_arguments, **_options) -> Iterator[tuple]:
 
 _METHODS = [
     ("**.py", in_python),
-    ("_internal/site/templates/released/**", "ignore"),
     ("**.j2", "jinja2.ext:babel_extract"),
     ("_internal/site/mkdocs/theme/**.html", "jinja2.ext:babel_extract"),
     ("_internal/site/mkdocs/theme/assets/**.js", "javascript"),

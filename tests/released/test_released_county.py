@@ -58,12 +58,33 @@ def test_every_page_feed_and_download_keeps_its_address(work: Path):
     assert [address for address in addresses if not (work / "www/current" / address).is_file()] == []
 
 
-def test_the_county_s_own_template_still_finds_its_variables(work: Path):
+def test_the_built_in_layout_replaces_a_published_template_whose_macros_are_gone(work: Path):
     page = (work / "www/current/xi/finance/2026-03/index.html").read_text(encoding="utf-8")
 
-    assert "本县自己的版式" in page
+    assert "本县自己的版式" not in page
     assert "修二组水渠" in page
     assert 'data/finance-2026-03.csv" download' in page
+
+
+def test_upgrade_names_the_template_that_fails_and_keeps_it(tmp_path: Path):
+    root = unpack_county("e191634", tmp_path).root
+    template = "site_config/theme/items/finance.html.j2"
+
+    done = cunwu("upgrade", "--apply", root)
+
+    assert done.returncode == 0, done.stderr
+    assert f"{template} 不能用了" in done.stdout
+    assert (root / template).is_file()
+
+
+def test_upgrade_reports_an_unpublished_template_that_fails_and_still_upgrades(tmp_path: Path):
+    root = unpack_county("e191634", tmp_path).root
+    (root / "site_config/theme/items/finance.html.j2").write_text("{{ view.gone }}", "utf-8")
+
+    done = cunwu("upgrade", "--apply", root)
+
+    assert done.returncode == 0, done.stderr
+    assert "items/finance.html.j2，第 1 行：模板有误" in done.stdout
 
 
 def test_the_log_goes_on_and_site_seal_and_history_verify(work: Path):

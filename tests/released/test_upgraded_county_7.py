@@ -260,17 +260,8 @@ def test_a_deleted_schema_stays_deleted(county: Path, english_county: Path):
     assert "homesteads" in cunwu("items", cwd=english_county).stdout
 
 
-def test_copied_templates_stay_in_the_theme(county: Path):
-    theme = county / "site_config/theme"
-
-    copies = {path.relative_to(theme).as_posix() for path in theme.rglob("*.j2")}
-
-    assert copies == {
-        "home.html.j2",
-        "layouts/election.html.j2",
-        "layouts/ledger.html.j2",
-        "layouts/list.html.j2",
-    }
+def test_unedited_copies_of_templates_are_deleted(county: Path):
+    assert list((county / "site_config/theme").rglob("*.j2")) == []
 
 
 @pytest.mark.parametrize(("release", "options"), [(CHINESE, QINGXI), (ENGLISH, DEMO_COUNTY)])

@@ -234,3 +234,9 @@ def test_unedited_pipelines_become_those_of_a_new_county(
 
     for pipeline in PIPELINES:
         assert (upgraded / pipeline).read_text("utf-8") == (new / pipeline).read_text("utf-8")
+
+
+def test_the_upgrade_deletes_only_the_unedited_copies_of_templates(english_county: Path):
+    theme = english_county / "site_config/theme"
+
+    assert list(theme.rglob("*.j2")) == [theme / "layouts/ledger.html.j2"]

@@ -245,14 +245,6 @@ def test_every_flag_has_a_rule_that_asks_and_does_not_accuse():
         }
 
 
-def test_a_county_s_copy_of_the_first_release_s_template_still_links_home(corrections: Corrections):
-    theme = corrections.county.root / "site_config" / "theme"
-    theme.mkdir(exist_ok=True)
-    (theme / "corrections.html.j2").write_text('<a href="{{ link(home) }}">首页</a>', "utf-8")
-
-    assert corrections.content("corrections/") == '<a href="../../liuhe/">首页</a>'
-
-
 def test_an_inserted_row_is_not_shown_as_a_change_of_the_renumbered_one_below(tmp_path: Path):
     village = Corrections(tmp_path)
     broom = "3,购扫把,村集体,银行,办公费,,35.00,965.00"

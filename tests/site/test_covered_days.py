@@ -9,8 +9,7 @@ import pytest
 from generator._internal.model.period import Period
 from generator._internal.site.households.household_comparison import household_facts
 from generator._internal.site.kinds.kind_page import kind_view
-from generator._internal.site.village.home_money import home_money
-from generator._internal.site.village.released_home import home_view
+from generator._internal.site.village.home_money import home_money, recent_columns
 from generator._internal.site.year.ledger_year import ledger_years
 from generator._internal.site.year.money_kinds import money_kinds
 from generator._internal.site.year.payment_pages import year_payments
@@ -40,14 +39,13 @@ def newest_year(county: SmallCounty, as_of: date = date(2026, 10, 20)) -> YearVi
     return year_view(village, years[0], years, year_payments(village, years[0].year))
 
 
-def test_an_empty_month_is_zero_in_both_charts_and_in_its_quarter(county):
+def test_an_empty_month_is_zero_in_the_chart_and_in_its_quarter(county):
     file_rents(county, "2026-01 2026-03", empty="2026-02")
     village = county.book()
 
-    money = home_view(village, digest="").money
+    flows = recent_columns(village, home_money(village, "finance"))
 
-    assert [column.income for column in money.flows.columns] == ["100.00", "0.00", "300.00"]
-    assert money.line.line.count("M") == 1
+    assert [income for _title, income, _expense in flows.columns] == [100, 0, 300]
     assert [(one.stem, float(one.amount)) for one in household_facts(village)] == [
         ("2026Q1", 400),
         ("2026Q1", 0),

@@ -8,7 +8,7 @@ from jinja2.compiler import CodeGenerator
 from jinja2.exceptions import SecurityError
 from jinja2.sandbox import SandboxedEnvironment
 
-from generator._internal.site.renderer import TEMPLATES
+from generator._internal.site.templating.built_in_templates import TEMPLATES
 from generator._internal.site.templating.template_compiler import TranslatingCodeGenerator
 
 SHARED = {

@@ -9,11 +9,20 @@ import pytest
 from generator._internal.site.answers.village_answers import item_lead
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village.calendar_page import calendar_view
+from generator._internal.site.village.disclosure_lines import (
+    missing_disclosures,
+    overdue_lines,
+    recent_records,
+)
 from generator._internal.site.village.home_days import home_days
-from generator._internal.site.village.home_money import balance_sum, home_money, recent_columns
+from generator._internal.site.village.home_money import (
+    balance_sum,
+    home_money,
+    left_out_periods,
+    recent_columns,
+)
 from generator._internal.site.village.home_subjects import home_subjects
-from generator._internal.site.village.released_home import home_view
-from tests.support.pages.drawing import SmallCounty, ledger, open_village, page_at
+from tests.support.pages.drawing import SmallCounty, ledger, page_at
 from tests.support.pages.parsing import Parsed
 
 AUGUST = ledger("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.00,970.00").replace(
@@ -26,17 +35,6 @@ NOTICE = """标题: 修渠报名
 正文: 愿意出工的到村委会报名。
 """
 SEPTEMBER = ledger("1,上月结转,村委会,银行,上月结转,,,970.00", "6,收租金,村委会,银行,租赁收入,12.00,,982.00")
-
-
-def test_each_entity_of_the_sample_has_a_card_with_what_is_left(books):
-    view = home_view(books["qingshi"], digest="")
-
-    assert [(card.entity, card.closing, card.income, card.expense) for card in view.cards] == [
-        ("村委会", "44,278.21", "139,040.89", "130,096.80"),
-        ("村集体", "612,903.18", "328,643.71", "308,078.00"),
-        ("组级集体", "11,847.68", "8,811.26", "9,459.80"),
-    ]
-    assert (view.heading, view.subtitle) == ("村里的钱", "截至2026年9月30日 · 单位：元")
 
 
 def test_the_home_page_has_the_four_subjects_then_the_days(sites):
@@ -65,10 +63,6 @@ def test_one_ledger_alone_gives_no_empty_cards_and_says_when_it_is_old(county, t
     assert ("当时账上有" in text) is is_behind
 
 
-def test_a_community_says_whose_money_it_is(books):
-    assert home_view(books["hexin"], digest="").heading == "社区的钱"
-
-
 def test_a_community_has_no_village_rules_and_no_village_cadres(sites):
     for url, word, own in (("", "村规民约", "居民公约"), ("cadre_pay/", "村组干部", "社区干部")):
         text = page_at(sites["hexin"], url).content
@@ -81,45 +75,30 @@ def test_an_office_without_money_begins_with_its_name_and_a_township_lists_its_v
 
 
 def test_the_days_that_matter_come_first_in_their_order_then_what_is_overdue(books):
-    told = {
-        name: [(line.note, line.title) for line in home_view(books[name], digest="").week] for name in books
-    }
+    days = [(entry.line.note, entry.line.title) for entry in home_days(books["qingshi"])]
+    *_earlier, overdue = overdue_lines(books["zhuyuan"])
 
-    assert told["qingshi"] == [
+    assert days == [
         ("10月25日起", "发分红，每份 50 元"),
         ("10月26日截止", "村口 3 号门面公开招租"),
         ("10月29日截止", "核对高龄津贴名单"),
         ("10月30日截止", "核对低保特困救助公示名单"),
     ]
-    assert told["zhuyuan"][-1] == ("", "2026年第三季度 财务收支报表")
-
-
-def test_a_recent_correction_is_among_the_days_that_matter(config):
-    week = home_view(open_village(config, "qingshi", date(2026, 6, 20)), digest="").week
-
-    assert ("6月18日", "更正了2026年5月 财务收支") in [(line.note, line.title) for line in week]
+    assert (overdue.note, overdue.title) == ("", "2026年第三季度 财务收支报表")
 
 
 def test_a_last_day_is_reported_from_two_weeks_before_it(county: SmallCounty):
     county.put("notice/2026-09-01.yaml", NOTICE)
 
-    told = {day: home_view(county.book(date(2026, 9, day)), digest="").week for day in range(1, 31)}
+    told = {day: [entry.line for entry in home_days(county.book(date(2026, 9, day)))] for day in range(1, 31)}
     notes = {day: line.note for day, lines in told.items() for line in lines if line.title == "修渠报名"}
 
     assert [day for day, note in notes.items() if note == "9月1日的通知"] == list(range(1, 6))
     assert [day for day, note in notes.items() if "截止" in note] == list(range(6, 21))
 
 
-def test_the_largest_expense_of_the_newest_month_is_reported(books):
-    largest = home_view(books["qingshi"], digest="").largest
-
-    assert largest is not None
-    assert largest.title == "9月最大一笔支出：三组道路硬化第二次付款"
-    assert (largest.note, largest.url) == ("12,000.00 元", "qingshi/projects/no-2026-02/")
-
-
 def test_the_latest_posting_comes_first(books):
-    lines = home_view(books["qingshi"], digest="").recent
+    lines = recent_records(books["qingshi"])
 
     posted = [
         obligation.publication.posted_from
@@ -133,7 +112,7 @@ def test_the_latest_posting_comes_first(books):
 
 
 def test_an_overdue_record_is_shown_with_its_day_and_a_link(books):
-    lines = home_view(books["zhuyuan"], digest="").open
+    lines = missing_disclosures(books["zhuyuan"])
 
     assert [(line.title, line.note, line.chip.text, line.url) for line in lines] == [
         ("2026年9月 财务收支", "应在2026年10月15日前公开", "逾期", "zhuyuan/finance/"),
@@ -145,9 +124,7 @@ def test_a_month_that_is_missing_between_others_is_left_out_of_the_year_and_repo
     county.put("finance/2026-07.csv", AUGUST.replace("2026-08", "2026-07"))
     county.put("finance/2026-09.csv", SEPTEMBER)
 
-    assert home_view(county.book(), digest="").remarks == (
-        "2026年1至6月、8月还没有公开，本页未计入（结余除外）",
-    )
+    assert tuple(left_out_periods(county.book())) == ("2026年1至6月、8月还没有公开，本页未计入（结余除外）",)
 
 
 @pytest.mark.parametrize(
@@ -181,19 +158,11 @@ def test_a_month_that_is_missing_between_others_is_left_out_of_the_year_and_repo
 def test_a_held_back_month_is_left_out_of_the_year_with_a_note(county: SmallCounty, files, closing, remark):
     for stem, text in files.items():
         county.put(f"finance/{stem}.csv", text)
-    view = home_view(county.book(), digest="")
+    village = county.book()
+    money = home_money(village, "finance")
 
-    assert [card.closing for card in view.cards] == closing
-    assert remark in view.remarks
-
-
-def test_every_category_with_items_has_a_door(books):
-    doors = home_view(books["qingshi"], digest="").menu
-
-    categories = books["qingshi"].config.settings.categories
-    assert [door.title for door in doors] == list(categories.values())
-    assert doors[0].note.startswith("财务收支、干部报酬与误工补贴、")
-    assert all(door.note.count("、") <= 2 for door in doors), "a door names three items and counts the rest"
+    assert ([f"{money.balance.value:.2f}"] if money else []) == closing
+    assert remark in left_out_periods(village)
 
 
 def test_one_knows_whom_to_call(sites):
@@ -218,23 +187,8 @@ def test_a_village_that_is_closed_says_since_when(county: SmallCounty):
     assert "柳河村已于2026年6月30日撤销，本站保留原有公开内容，不再更新" in page_at(county.site(), "").content
 
 
-def test_the_most_wanted_items_stand_open_in_order_and_lead_their_category(books):
-    doors = home_view(books["qingshi"], digest="").doors
-    shown = [item.name for item in books["qingshi"].shown_items()]
-
-    assert [door.title for door in doors] == [
-        "补贴救助",
-        "工程与建设",
-        "资产资源",
-        "选举与班子",
-        "村规民约",
-        "办事与服务",
-    ]
-    assert shown.index("village_rules") < shown.index("directories")
-
-
 def test_an_account_that_is_overdue_is_reported_beside_the_money(books):
-    assert "2026年9月还没有公开，本页未计入" in home_view(books["zhuyuan"], digest="").remarks
+    assert "2026年9月还没有公开，本页未计入" in left_out_periods(books["zhuyuan"])
 
 
 def test_an_unpublished_item_without_a_deadline_has_neither_door_nor_calendar_line(
@@ -259,19 +213,6 @@ def test_a_county_says_which_items_its_villages_keep(county: SmallCounty):
 
     # What was published all the same is not hidden.
     assert {item.name for item in village_data.shown_items()} == {"finance", "notice", "mediation"}
-
-
-def test_a_village_of_three_items_answers_first_and_has_doors_for_these_alone(county: SmallCounty):
-    settings = county.root / "site_config/county.yaml"
-    text = settings.read_text(encoding="utf-8")
-    settings.write_text(f"{text}items: [finance, notice, projects]\n", encoding="utf-8")
-    county.put("finance/2026-08.csv", AUGUST)
-    county.put("notice/2026-09-01.yaml", NOTICE)
-    view = home_view(county.book(date(2026, 9, 10)), digest="")
-
-    assert (view.heading, [card.closing for card in view.cards]) == ("村里的钱", ["970.00"])
-    assert (view.week[0].note, view.week[0].title) == ("9月20日截止", "修渠报名")
-    assert [door.title for door in view.doors] == ["通知与登记"]
 
 
 def test_an_expense_that_was_reversed_is_not_the_largest(county: SmallCounty):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from generator._internal.site.village.item_page import category_lines, item_view, rule_book_jumps
+from generator._internal.site.village.item_page import comparison_charts, item_view, rule_book_jumps
 from tests.support.pages.drawing import SmallCounty, ledger, page_at
 from tests.support.pages.parsing import Parsed
 
@@ -45,7 +45,10 @@ def test_states_that_the_sample_has_are_reported_in_words(books):
 
 
 def test_charts_of_one_entity_stay_together_and_run_with_time(books):
-    groups = view_of(books["qingshi"], "finance").charts
+    village = books["qingshi"]
+    ledgers = [due for due in village.checked_village.obligations if due.item.name == "finance"]
+
+    groups = list(comparison_charts(village, ledgers))
 
     assert [group.title for group in groups] == [
         "村委会历期结余、收入、支出",
@@ -90,19 +93,6 @@ def test_a_page_says_why_it_is_disclosed_and_links_to_its_columns(sites):
 def test_a_community_is_bound_by_its_own_law(sites):
     assert "《城市居民委员会组织法》" in page_at(sites["hexin"], "finance/").content
     assert "《村民委员会组织法》" not in page_at(sites["hexin"], "finance/").content
-
-
-def test_a_category_shows_the_newest_of_each_scheme_and_some_of_what_happens_now_and_then(books):
-    found = {
-        item.name: ([line.title for line in lines], has_more)
-        for category in ("finance", "welfare")
-        for item, lines, has_more in category_lines(books["qingshi"], category)
-    }
-
-    assert list(found)[:2] == ["finance", "cadre_pay"], "the most frequent first, then in order of name"
-    assert found["finance"] == (["2026年9月 财务收支"], True)
-    assert found["subsidy"] == (["2026年第三季度 高龄津贴", "2026年第一季度 耕地地力保护补贴"], True)
-    assert len(found["welfare_list"][0]) > 1
 
 
 def test_a_category_gives_each_item_s_answer_with_its_span(sites):

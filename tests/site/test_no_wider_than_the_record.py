@@ -9,7 +9,7 @@ import yaml
 
 from generator._internal.site.answers.village_answers import item_answers
 from generator._internal.site.entitlement.calculator import calculator_of, current_standards
-from generator._internal.site.village.released_home import week_lines
+from generator._internal.site.village.home_days import home_days
 from tests.support.pages.answers import PLAN, answers, put
 from tests.support.pages.drawing import LEDGER, SmallCounty
 
@@ -36,7 +36,7 @@ def test_a_village_s_only_plan_says_whose_it_is(county: SmallCounty, title, enti
 
     (card,) = calculator_of(book, *current_standards(book)).cards
 
-    assert week_lines(book)[0].title == f"发分红，每份 50 元（{name}）"
+    assert home_days(book)[0].line.title == f"发分红，每份 50 元（{name}）"
     assert {one.span for one in item_answers(book, "distribution")} == {f"2025年（{name}）"}
     assert card.title.endswith(f"{name}）") and card.title.count("集体") == 1
 
@@ -85,7 +85,7 @@ def notice(county: SmallCounty, text: str, title: str = "认证") -> None:
 def test_a_deadline_stays_one_if_the_text_bears_it_out_or_is_silent(county: SmallCounty, text: str):
     notice(county, text)
 
-    assert week_lines(county.book(date(2026, 10, 20)))[0].note == "10月29日截止"
+    assert home_days(county.book(date(2026, 10, 20)))[0].line.note == "10月29日截止"
 
 
 @pytest.mark.parametrize(

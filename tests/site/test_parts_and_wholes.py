@@ -117,7 +117,7 @@ def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county:
     for name in ("year", "income", "spending", "year_largest", "large", "spending_on/办公费"):
         if is_partial or len(months) < last:
             assert SAYS_A_PART.search(said[name].in_short)
-        assert all(squeezed(remark) in year for remark in said["spending"].omissions)
+        assert all(squeezed(remark) in year for remark in said["spending"].remarks)
     assert ("无法确定" in said["large"].with_details) == is_partial
     most = max(spent.values())
     dearest = "、".join(f"{number}月" for number in spent if spent[number] == most)
@@ -146,7 +146,7 @@ def test_pay_and_debts_are_plain_sums_and_say_what_they_lack(county: SmallCounty
 
     assert said["pay"].value == said["owed"].value == now
     assert f"1至9月，共发 {paid:,} 元" in said["pay"].with_details
-    assert bool(said["pay"].omissions) == any(lacks.values())
+    assert bool(said["pay"].remarks) == any(lacks.values())
     assert bool(SAYS_A_PART.search(said["owed"].in_short)) == lacks[3]
     assert ("上一期" in said["owed"].with_details) == (not lacks[2] and not lacks[3])
 

@@ -13,7 +13,7 @@ def test_an_earlier_dividend_tells_of_the_newer_plan(county: SmallCounty):
 
     said = {one.name: one for one in village_answers(county.book())}
 
-    assert f"后来另有一份方案：{said['dividend'].sentence}" in said["dividend@2024"].omissions
+    assert f"后来另有一份方案：{said['dividend'].sentence}" in said["dividend@2024"].remarks
     assert "另有一份" not in said["dividend"].in_short
 
 
@@ -26,7 +26,7 @@ def test_this_years_standard_names_that_of_the_next_year(county: SmallCounty):
     county.put("subsidy_standard/2027.csv", head + row.format(60))
 
     said = answers(county, "subsidy_standard").values()
-    assert all("另有更新的「2027年 补贴标准」，这里说的不是它。" in one.omissions for one in said)
+    assert all("另有更新的「2027年 补贴标准」，这里说的不是它。" in one.remarks for one in said)
 
 
 def test_the_lead_on_one_list_names_the_other_lists_of_its_period(county: SmallCounty):
@@ -41,4 +41,4 @@ def test_the_lead_on_one_list_names_the_other_lists_of_its_period(county: SmallC
         "编号,组,户主,数量,单位,标准,金额,备注\n001,一组,何甲生,3,亩,50,150,\n",
     )
 
-    assert "这一期另有高龄津贴，未计入。" in item_lead(county.book(), "subsidy").omissions
+    assert "这一期另有高龄津贴，未计入。" in item_lead(county.book(), "subsidy").remarks

@@ -12,7 +12,8 @@ from generator._internal.config.translations import load_language
 from generator._internal.messages import use_language
 from generator._internal.messages.embedded_messages import with_chinese_messages
 from generator._internal.messages.shipped_catalogue import CHINESE_CATALOGUE, RELEASED_CATALOGUE, read_shipped
-from generator._internal.site.renderer import TEMPLATES, Renderer
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.templating.built_in_templates import TEMPLATES
 
 
 @pytest.mark.parametrize(

@@ -98,7 +98,7 @@ def test_a_year_s_events_are_listed_and_never_added_up(county: SmallCounty, seco
     lead = next(iter(said.values()))
     assert lead.value is None and "640" not in lead.in_short and "不相加" in lead.with_details
     assert [line.figure for line in lead.lines] == ["600 元", "40 元"]
-    assert said["kind/土地补偿费"].omissions == ("2026年另有 1 次记录，未计入。",)
+    assert said["kind/土地补偿费"].remarks == ("2026年另有 1 次记录，未计入。",)
 
 
 def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallCounty):

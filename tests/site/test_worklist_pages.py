@@ -26,7 +26,8 @@ from generator._internal.audit.site.worklist_pages import WorklistPages
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
 from generator._internal.model.village import Township, Village
 from generator._internal.records.find_files import County
-from generator._internal.site.renderer import TEMPLATES, Renderer
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.templating.built_in_templates import TEMPLATES
 from tests.support.counties import sample_config
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.pages.parsing import Parsed

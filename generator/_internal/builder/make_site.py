@@ -35,7 +35,8 @@ from generator._internal.site.downloads.data_zip import NAME as ZIP
 from generator._internal.site.load_village import load_village
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.public_receipts import receipt_file
-from generator._internal.site.renderer import TEMPLATES, Renderer
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.templating.built_in_templates import TEMPLATES
 from generator._internal.site.village.period.receipt_list import receipt_paths
 from generator._internal.site.village.related_villages import VillageLink
 from generator._internal.site.village.shown_aspects import ShownAspects

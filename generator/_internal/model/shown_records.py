@@ -54,6 +54,8 @@ BUILT_IN = "built_in"
 OWN_ITEMS = "own_items"
 # The aspect of a village that has the digest of the county's own schema files. Versions up to 0.6 lack it.
 SCHEMAS = "schemas"
+# The aspect of a village that has the digest of the county's edited templates. Versions up to 0.7 lack it.
+TEMPLATES = "templates"
 # The aspect of a document in Markdown, plain text or CSV: a digest of everything that was read from it.
 TEXT = "text"
 # The aspect of a record whose file an error stops, so that the page shows the version before it.

@@ -219,8 +219,6 @@ class SummaryDetails(NamedTuple):
     rates: Sequence[HeadlineRate] = ()
     # In a demonstration, the addresses that a first visitor is led to.
     starts: Mapping[str, str] = MappingProxyType({})
-    # If ``books`` are neutral, the same books with the sums of version 0.4, for custom templates.
-    released_books: Sequence[NewestBooks] = ()
     kinds: Sequence[KindFigures] = ()
     # The fields that hold finished sentences, again for the audit site's English edition if there is one.
     english_late: Sequence[LateRecord] = ()
@@ -252,7 +250,6 @@ _LISTS = {
     "news": CorrectionNews,
     "per_household": HouseholdFigure,
     "books": NewestBooks,
-    "released_books": NewestBooks,
     "unpublished": UnpublishedItem,
     "rates": HeadlineRate,
     "spending": YearSpending,

@@ -81,7 +81,7 @@ def test_the_built_in_styles_come_before_a_replaced_sheet(root: Path, settings: 
 
 
 @pytest.mark.parametrize(("name", "is_loaded"), [("README.md", False), ("home.html.j2", True)])
-def test_only_custom_templates_load_the_released_styles(
+def test_only_custom_templates_load_the_styles_for_added_footer_lines(
     root: Path, settings: Settings, tmp_path: Path, name: str, is_loaded: bool
 ):
     shutil.copy(root / "mkdocs.yml", tmp_path)
@@ -90,7 +90,7 @@ def test_only_custom_templates_load_the_released_styles(
 
     theme = PageRenderer(tmp_path, settings).config.theme
 
-    assert (b".cw-path" in content_of(theme, "assets/cunwu.css")) == is_loaded
+    assert (b".cw-foot>*" in content_of(theme, "assets/cunwu.css")) == is_loaded
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 
 from generator._internal.site.templating.own_assets import PACKAGE_THEME, compact
 
-SHEETS = sorted(path for path in PACKAGE_THEME.rglob("*.css") if path.stem not in ("tokens", "released"))
+SHEETS = sorted(path for path in PACKAGE_THEME.rglob("*.css") if path.stem != "tokens")
 COLOUR = re.compile(r"#[0-9a-f]{3,8}\b|\b(?:rgb|hsl)a?\(|\b(?:white|black)\b")
 # 1rem is the body text. A size in em or vw only scales a token, and paper is measured in points.
 SIZE = re.compile(r"(?<![\d.])(?!1rem)[\d.]+(?:rem|px)")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.site.village.home_subjects import subject_facts
+from generator._internal.site.village.home_subjects import home_subjects
 from generator._internal.site.village_data import VillageData
 
 
@@ -22,5 +22,7 @@ def rules_fact(village: VillageData) -> tuple[str, str, str] | None:
 
 
 def _fact(village: VillageData, subject: str) -> tuple[str, str, str] | None:
-    [fact] = (fact for _name, icon, fact in subject_facts(village) if icon == subject)
-    return (fact.title, fact.note, fact.url) if fact.url else None
+    for card in home_subjects(village, None):
+        if card.icon == subject:
+            return card.fact.title, card.fact.note, card.fact.url
+    return None

@@ -156,8 +156,6 @@ class VillageView(NamedTuple):
     gone: Sequence[GoneView] = ()
     ledger: str = ""
     not_compared: Sequence[tuple[str, str]] = ()
-    # Always empty; a county's own template may still read it.
-    minutes: Sequence[tuple[str, Sequence[str]]] = ()
     spot_check: SpotCheck | None = None
     gaps: GapsView | None = None
 

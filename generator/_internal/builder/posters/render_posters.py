@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
-from functools import partial
 from pathlib import Path
 
 from generator._internal.checks.receipt_checks import read_with_receipts
@@ -23,7 +22,6 @@ from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.load_village import load_village, read_history
 from generator._internal.site.mkdocs.poster_pdf import pdf_of
 from generator._internal.site.public_table import is_on_display
-from generator._internal.site.released_sums import Views, views_of
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.poster_page import (
     MOST_ROWS,
@@ -70,9 +68,8 @@ class Posters:
     ) -> Iterator[Poster]:
         """Yield a PDF for each disclosure of the period; raises SetupError where no PDF can be made."""
         for resource in resources_for(self.village_data, file_stem, items):
-            views = self._views(resource, most_rows)
-            view = views.neutral_view
-            pdf = pdf_of(self._scanned_html(resource, views, paper))
+            view = self._view(resource, most_rows)
+            pdf = pdf_of(self._scanned_html(resource, view, paper))
             yield Poster(
                 title=view.page.title,
                 file=File(f"{self._file_stem(resource, paper)}.pdf", pdf.content),
@@ -88,15 +85,13 @@ class Posters:
 
     def html_of(self, resource: Resource) -> str:
         """Return one poster for A4 as a page that a browser can print; raises SetupError for a leak."""
-        return self._scanned_html(resource, self._views(resource, MOST_ROWS), "a4")
+        return self._scanned_html(resource, self._view(resource, MOST_ROWS), "a4")
 
-    def _views(self, resource: Resource, most_rows: int) -> Views[PosterView]:
-        make = partial(poster_view, resource=resource, most_rows=most_rows, log_head=self.log_head)
-        return views_of(self.village_data, self.renderer, make)
+    def _view(self, resource: Resource, most_rows: int) -> PosterView:
+        return poster_view(self.village_data, resource, most_rows=most_rows, log_head=self.log_head)
 
-    def _scanned_html(self, resource: Resource, views: Views[PosterView], paper: str) -> str:
-        view = views.neutral_view
-        html = poster_html(views.view, self.renderer, paper, view)
+    def _scanned_html(self, resource: Resource, view: PosterView, paper: str) -> str:
+        html = poster_html(view, self.renderer, paper)
         # Remove the hashes before the scan: printed in groups of four, they can look like phone or card
         # numbers.
         scanned = html.replace(view.log_head, "").replace(view.proof.short if view.proof else "", "")

@@ -6,13 +6,14 @@ The "engine" is this program, whose version a county's repository pins.
 from __future__ import annotations
 
 import difflib
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
 import click
 
 from generator._internal.commands.common_options import county_here, effective_date
+from generator._internal.commands.county.upgrade_theme import copy_deletions, template_failures
 from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
@@ -108,7 +109,8 @@ def upgrade(
         )
     try:
         config = upgraded_config(folder, plan)
-        records = plan_records(config, effective_date(None, config.settings.as_of))
+        as_of = effective_date(None, config.settings.as_of)
+        records = plan_records(config, as_of)
         problem = None
         if for_editor := tuple(editor_steps(config)):
             say(
@@ -119,6 +121,12 @@ def upgrade(
                 ).format(count=len(for_editor))
             )
             plan = replace(plan, steps=(*plan.steps, *for_editor))
+        copies = tuple(copy_deletions(folder))
+        for line in _copy_lines(copies):
+            say(line)
+        plan = replace(plan, steps=(*plan.steps, *copies))
+        for line in template_failures(folder, as_of):
+            say(line)
     except SetupError as error:
         records = RecordsUpgrade()
         problem = error
@@ -211,6 +219,13 @@ def _schedule_lines(plan: Upgrade) -> Iterator[str]:
             "make the same changes here, and keep the same concurrency group in both. To let a push enable "
             "the nightly run again, your workflow needs the job enable-nightly; see cunwu upgrade --diff"
         ).format(nightly=NIGHTLY_WORKFLOW)
+
+
+def _copy_lines(deletions: Sequence[UpgradeStep]) -> Iterator[str]:
+    if deletions:
+        yield _("These unedited copies of built-in templates are no longer used, and are deleted:")
+    for step in deletions:
+        yield "  " + step.path
 
 
 def _record_lines(records: RecordsUpgrade) -> Iterator[str]:

@@ -62,6 +62,8 @@ class PageTransition:
     has_refilled_columns: bool = False
     # Whether version 0.6 or earlier wrote the log entry. The corrections that it published stay as they are.
     is_of_earlier_release: bool = False
+    # The digests of the county's edited templates before and after the entry; "" if the log has none.
+    templates: tuple[str, str] = ("", "")
 
     @property
     def last(self) -> Aspects:
@@ -118,7 +120,7 @@ class PageTransition:
             names.remove("cells")
         if APART in names and self._only_explains_more():
             names.remove(APART)
-        if "look" in names and self._is_template_retired():
+        if "look" in names and (self._is_template_retired() or self._has_same_templates()):
             names.remove("look")
         yield from names
         if READ_ASPECTS.isdisjoint(names) and self._has_other_text() and self.is_reread([TEXT]):
@@ -159,6 +161,19 @@ class PageTransition:
         An upgrade from a version before 0.5 keeps the corrections that it has published.
         """
         return self.has_new_reader and self.had_neutral_sums and "look" not in self.after
+
+    def _has_same_templates(self) -> bool:
+        """Return whether the county's templates are unchanged, so that only their effect on the page is new.
+
+        An upgrade can make an edited copy differ from the built-in page, or make the copy fail.
+        """
+        before, after = self.templates
+        if not after:
+            return False
+        if before:
+            return before == after
+        # Up to 0.7, the log had a digest of the templates only for the pages that they changed.
+        return self.has_new_reader and "look" not in self.before
 
     def _has_other_text(self) -> bool:
         """Return whether the digest of the text has changed. Releases before 0.5 logged no such digest."""

@@ -60,6 +60,7 @@ from generator._internal.model.shown_records import (
     NEWLY,
     NIL,
     READER,
+    TEMPLATES,
     UNSEALED,
     VILLAGE,
     WAITS,
@@ -390,6 +391,7 @@ class _VillageCorrections:
             # Neutral sums came with the first release that logged the edition of its readers.
             had_neutral_sums=READER in old_village,
             is_of_earlier_release=OPTIONAL not in new_village,
+            templates=(old_village.get(TEMPLATES, ""), new_village.get(TEMPLATES, "")),
             has_upgraded_schema=item is not None and has_upgraded_schema(item.name, old_village, new_village),
         )
         if is_away(after):

@@ -103,11 +103,6 @@ class Answer(NamedTuple):
     uncompared: str = ""
     # What a card prints of the sentence; None for all of it, and for nothing beside a main figure.
     brief: str | None = None
-    # Always empty; counties' templates may name them.
-    shares: str = ""
-    note: str = ""
-    long_note: str = ""
-    aside: str = ""
     # The page's rows say what its lines do, so these are only shared and spoken.
     is_listed: bool = False
     # Each of the ``details`` that a schema declares, with its declaration.
@@ -140,16 +135,6 @@ class Answer(NamedTuple):
     def is_in_doubt(self) -> bool:
         """Return whether the records give a reason to think that the fact is false."""
         return any(isinstance(remark, Doubt) for remark in self.remarks)
-
-    @property
-    def omissions(self) -> tuple[str, ...]:
-        """Return ``remarks``, for counties' templates."""
-        return self.remarks
-
-    @property
-    def beside_figure(self) -> tuple[str, ...]:
-        """Return ``remarks``, for counties' templates."""
-        return self.remarks
 
     @property
     def with_details(self) -> str:

@@ -15,7 +15,6 @@ from generator._internal.model.table import ZERO
 from generator._internal.records.find_files import LEDGER
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.counted_books import counted_books
-from generator._internal.site.answers.figures import number
 from generator._internal.site.answers.ledger_payments import LARGE, largest_unsorted, refunds_among
 from generator._internal.site.answers.ledger_wording import (
     Ledgers,
@@ -33,8 +32,6 @@ from generator._internal.site.answers.time_spans import (
     covered_days,
     covered_span,
     dated,
-    months_of,
-    months_text,
     unfinished_gaps,
     year_gaps,
 )
@@ -45,11 +42,9 @@ from generator._internal.site.answers.year_comparison import (
     not_compared,
 )
 from generator._internal.site.item_coverage import item_coverage
-from generator._internal.site.ledger_summary import LedgerSummary, category_name, sum_periods
-from generator._internal.site.money_sums import MoneySums
-from generator._internal.site.parts.number_text import YUAN, join_sentences, money_text
+from generator._internal.site.ledger_summary import category_name
+from generator._internal.site.parts.number_text import join_sentences, money_text
 from generator._internal.site.village_data import VillageData
-from generator._internal.subjects.finance.totals import EntityTotals
 
 _MOST_LINES = 12
 
@@ -116,23 +111,6 @@ def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator
     yield _large(wording, title)
     yield from _categories(wording, title)
     yield from _entities(wording, title)
-
-
-def entity_sentence(year: int, account: EntityTotals, summaries: Sequence[LedgerSummary]) -> str:
-    """Return what one entity received and spent in the months of a year that ``summaries`` cover."""
-    months = months_text(months_of(summary.resource.period for summary in summaries))
-    sums = MoneySums(summaries)
-    totals = next((one for one in sum_periods(sums.summaries) if one.entity == account.entity), account)
-    income, expense = (
-        number(value, summaries[-1].unit or YUAN).text for value in (totals.income, totals.expense)
-    )
-    span = _("{name} ({unit})").format(
-        name=_("{months} {year}").format(year=year, months=months), unit=book_name(account.entity)
-    )
-    wording = sums.choose(
-        _("income was {income} and spending {expense}."), _("{income} came in and {expense} went out.")
-    )
-    return dated(wording.format(income=income, expense=expense), span)
 
 
 def _against_last_year(village_data: VillageData, item: str, year: int) -> tuple[str, str]:

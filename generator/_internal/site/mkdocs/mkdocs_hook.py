@@ -20,14 +20,15 @@ from generator._internal.config.settings import load_settings
 from generator._internal.messages import _, translate_message
 from generator._internal.model.site import Page, Site
 from generator._internal.site.mkdocs.assets import content_styles, linked_files
-from generator._internal.site.mkdocs.material_base import add_material_base
-from generator._internal.site.mkdocs.mkdocs_config import load_configuration, short_name
+from generator._internal.site.mkdocs.material_base import frame_loader
+from generator._internal.site.mkdocs.mkdocs_config import load_configuration, short_name, theme_folder
 from generator._internal.site.mkdocs.mkdocs_export import (
     document_nav,
     document_pages,
     document_path,
     front_matter,
 )
+from generator._internal.site.templating.county_theme import CountyTheme
 from generator._internal.system.template_messages import EnglishMessages
 
 _PAGE_LINK = re.compile(r'href="([^"#?:]+/)["#?]')
@@ -38,6 +39,7 @@ class OneVillage:
 
     site: Site
     theme: Theme
+    custom_theme: CountyTheme
     contents: dict[str, str]
 
     def on_config(self, config: MkDocsConfig) -> None:
@@ -52,13 +54,14 @@ class OneVillage:
         for key in ("theme", "site_url", "repo_url", "repo_name", "extra", "extra_css", "extra_javascript"):
             config[key] = ours[key]
         self.theme = ours.theme
+        self.custom_theme = CountyTheme(theme_folder(ours, root))
         config.site_name = self.site.name
         config.extra.update(name=short_name(self.site), home=self.site.url)
         config.nav = document_nav(self.site)
 
     def on_env(self, env: jinja2.Environment, **_others: object) -> None:
         """Give the templates the translation function and Material's base template."""
-        add_material_base(env, self.theme)
+        env.loader = frame_loader(self.theme, self.custom_theme)
         env.add_extension(EnglishMessages)
         env.globals["_"] = translate_message
 

@@ -33,8 +33,8 @@ from generator._internal.site.mkdocs.site_menu import (
 from generator._internal.site.mkdocs.theme_folder import words_file
 from generator._internal.site.mkdocs.theme_template import ThemeTemplate, base_of, context_of, home_of
 from generator._internal.site.parts.place_names import latin_name
+from generator._internal.site.templating.county_theme import CountyTheme
 from generator._internal.site.templating.escaping import escape_html
-from generator._internal.site.templating.template_sandbox import has_custom_templates
 from generator._internal.system.cache_file import read_cache, write_cache
 
 if TYPE_CHECKING:
@@ -156,7 +156,7 @@ class PageRenderer:
     def _has_stock_theme(self) -> bool:
         """Return whether the county is known to have no templates, without loading MkDocs."""
         folder = self.own_site.values["theme"].get("custom_dir", THEME)
-        return folder == THEME and not has_custom_templates(self._root / THEME)
+        return folder == THEME and not CountyTheme(self._root / THEME).used
 
     def _load_template(self) -> ThemeTemplate:
         return ThemeTemplate.of(self._root, self._settings, self._cache, self.own_site)

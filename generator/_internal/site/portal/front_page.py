@@ -115,9 +115,6 @@ def front_page(
             "portal.html.j2",
             "",
             table=village_table(townships, villages_of(summaries), news["accounts"]),
-            # Only custom templates read these two.
-            townships=[(t.name, f"{t.folder}/", lines.get(t.folder, [])) for t in townships],
-            typed={line.title: typed(line.title) for links in lines.values() for line in links},
             **common,
         )
     return made_of([Page("", title, title, content, section="")])

@@ -26,8 +26,6 @@ from generator._internal.messages import N_, _, translate_message
 from generator._internal.messages.translate import LazyText, lazy_messages
 from generator._internal.model.finding import SetupError
 
-# Files that only make git keep an otherwise empty folder.
-_PLACEHOLDER_FILES = frozenset({"README.md", ".gitkeep"})
 # A template may call methods of these types only; of other objects it may only read attributes.
 _VALUES = (str, Markup, int, float, Decimal, datetime.date, datetime.datetime, dict, MappingProxyType)
 _CONTAINERS = (list, tuple, frozenset, Cycler, Joiner, Namespace, LoopContext, TemplateModule)
@@ -146,35 +144,8 @@ class SandboxedTemplates(ImmutableSandboxedEnvironment):
         return super().is_safe_callable(obj) and (not isinstance(obj, type) or obj in _CALLABLE_CLASSES)
 
 
-def has_custom_templates(theme: Path) -> bool:
-    """Return whether the county put anything into its folder of templates; raises SetupError.
-
-    Symbolic links are refused, because a link would put its target on a page.
-    """
-    entries = sorted(theme.rglob("*")) if theme.is_dir() else []
-    for path in (theme, *entries):
-        if path.is_symlink():
-            display_path = path.relative_to(theme.parent.parent).as_posix()
-            with lazy_messages():
-                raise SetupError(
-                    _("the theme folder must not contain links; copy the file into it instead"),
-                    file=display_path,
-                )
-    return any(path.is_file() and path.name not in _PLACEHOLDER_FILES for path in entries)
-
-
-def environment_kind(theme: Path) -> type[jinja2.Environment]:
-    """Return the environment class: the sandbox if the county has templates; raises SetupError.
-
-    The package's templates need no sandbox, which costs time on every page.
-    """
-    return SandboxedTemplates if has_custom_templates(theme) else jinja2.Environment
-
-
-def sandboxed(environment: jinja2.Environment, theme: Path) -> jinja2.Environment:
-    """Return ``environment``, or a sandboxed copy of it if the county has templates."""
-    if not has_custom_templates(theme):
-        return environment
+def sandboxed(environment: jinja2.Environment) -> jinja2.Environment:
+    """Return a sandboxed copy of ``environment``."""
     sandbox = SandboxedTemplates(
         loader=environment.loader, auto_reload=False, extensions=tuple(environment.extensions)
     )

@@ -100,9 +100,6 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
         is_shallow=village_data.corrections.is_shallow,
         feed=feed_url(url),
         questions=question_line(village_data),
-        # Counties' copies of earlier templates use these two.
-        entries=tuple(views[id(correction)] for correction in corrections),
-        home=village_data.url,
     )
     title = _("Corrections log")
     description = _("What {village} changed after publication").format(

@@ -82,8 +82,6 @@ class PosterView:
     reference: str
     contacts: tuple[tuple[str, str, str], ...]
     log_head: str = ""
-    # Always empty; counties' templates may name it.
-    remarks: tuple[str, ...] = ()
 
 
 def resources_for(village_data: VillageData, file_stem: str, items: Sequence[str] = ()) -> Iterator[Resource]:
@@ -159,11 +157,9 @@ def poster_view(
     )
 
 
-def poster_html(
-    view: PosterView, renderer: Renderer, paper: str, neutral_view: PosterView | None = None
-) -> str:
+def poster_html(view: PosterView, renderer: Renderer, paper: str) -> str:
     """Return the sheet as a document of its own, for the printer of ``paper`` (one of PAPERS)."""
-    return renderer.content("poster.html.j2", "", view=view, neutral_view=neutral_view or view, paper=paper)
+    return renderer.content("poster.html.j2", "", neutral_view=view, paper=paper)
 
 
 def _row_count(resource: Resource) -> int:

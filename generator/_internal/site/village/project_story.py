@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from decimal import Decimal
-from itertools import accumulate
 from typing import NamedTuple
 
 from generator._internal.checks.books.meetings import Result
@@ -66,13 +65,6 @@ class ProjectStory:
     # Whether there is a single tender, and its winner is the builder in the project's row.
     is_built_by_winner: bool
     other_works: tuple[ListLink, ...]
-
-    @property
-    def share_ends(self) -> tuple[int, ...]:
-        """Return where each of the funding's shares ends on one bar, in per cent, for custom templates."""
-        length = self.progress.percent if self.progress else 100
-        values = [share.value or ZERO for share in self.funding.shares]
-        return tuple(round(length * subtotal / sum(values)) for subtotal in accumulate(values))
 
     @property
     def thumbnail(self) -> SmallPicture | None:

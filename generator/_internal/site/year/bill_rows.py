@@ -20,9 +20,7 @@ from generator._internal.site.parts.number_text import day, short_day
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_bars import BillBars
-from generator._internal.site.year.bill_parts import BillRow
 from generator._internal.site.year.ledger_icons import icon_of
-from generator._internal.site.year.released_bill import openings_fold, transfers_fold
 from generator._internal.subjects.finance.ledger_file import LedgerFile
 from generator._internal.subjects.finance.rows import EntryKind
 
@@ -89,15 +87,6 @@ class BillRows:
             for one in self._summary.resource.item.schema.fields
             if one.role
         }
-
-    @property
-    def folds(self) -> dict[str, BillRow]:
-        """Return, for released templates, the buttons that select rows by a class."""
-        folds = {
-            "kept": openings_fold(self._openings, self._summary.unit),
-            "moved": transfers_fold(self._files, self._summary.unit),
-        }
-        return {name: fold for name, fold in folds.items() if fold and self.bars}
 
     def marks(
         self, village_data: VillageData, resource: Resource, replied: Iterable[int]

@@ -27,10 +27,7 @@ from generator._internal.site.parts.owner_scope import with_scope
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import (
     BillRow,
-    EntityPart,
     category_name,
-    entity_parts,
-    equation_of,
     payment_row,
     previous_balance,
     side_rows,
@@ -43,7 +40,6 @@ from generator._internal.site.year.money_kinds import money_kinds
 from generator._internal.site.year.month_books import MonthBooks, OwnerMoney, books_in, month_books
 from generator._internal.site.year.month_sum import SumLine, total_sum
 from generator._internal.site.year.owner_summary import OwnerSummary, owner_summary
-from generator._internal.site.year.released_bill import category_texts, kind_rows
 from generator._internal.subjects.finance.totals import SIDES
 
 _LARGEST = 3
@@ -214,33 +210,6 @@ class MonthBill:
         """Return the link to a category's page. Only the ledger of the annual statement has any."""
         target = money_kinds(self._village_data).label_url(side, label) if self._year_url else ""
         return target and f"../../{target.removeprefix(self._village_data.url)}"
-
-    # Only released templates read the remaining properties.
-
-    @cached_property
-    def equation(self) -> tuple[tuple[str, str], ...]:
-        """Return (label, figure) from the opening to the closing balance."""
-        return equation_of(self._village_data, self._summaries)
-
-    @cached_property
-    def parts(self) -> tuple[EntityPart, ...]:
-        """Return each entity's share of the sum."""
-        return entity_parts(self._summaries)
-
-    @cached_property
-    def categories(self) -> tuple[tuple[str, str], ...]:
-        """Return each side with its categories in words."""
-        return tuple(category_texts(self.sums))
-
-    @cached_property
-    def kinds(self) -> tuple[tuple[str, tuple[BillRow, ...]], ...]:
-        """Return each side with its categories as rows, whose addresses are relative to the month's page."""
-        return tuple(kind_rows(self.sums, self._kind_url))
-
-    @property
-    def repeats_rows(self) -> bool:
-        """Return whether the ``largest`` payments are all that there are."""
-        return self.rows is not None and len(self._payments) <= _LARGEST
 
 
 def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | None:

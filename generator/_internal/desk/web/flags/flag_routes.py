@@ -45,7 +45,8 @@ from generator._internal.model.flag import Flag, short_digest
 from generator._internal.model.receipt import SHA256, stored_name
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
-from generator._internal.site.renderer import TEMPLATES, Renderer
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.templating.built_in_templates import TEMPLATES
 
 flags = Blueprint("flags", __name__)
 _LONGEST = 1000

@@ -345,7 +345,7 @@
       drawing = cunwuCards(words, say, make);
       ranking = cunwuRanking(got[0], got[1].name, plain, self.cunwuTotals && cunwuTotals(got[0], say));
       ranking.add(got[1], "../", "", got[2]);
-      // An entry on unclassified money is replaced by those that say 进账 and 出账.
+      // An entry on unclassified money has its figures under the key "neutral".
       var answers = [].concat.apply([], (got[3] || []).map(function (answer) { return answer.neutral || answer; }));
       answers = answers.concat(got[4], got[5]);
       ranking.addAnswers(answers, cunwuToday());
