@@ -7,11 +7,14 @@ import threading
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 
 import pytest
 
 from generator._internal.commands.county.comment import CommentError, MergeRequest, put_comment
+from tests.support.cli import cunwu
 from tests.support.web import SHUTDOWN_POLL
+from tests.support.web_answers import answering
 
 MARK = "<!-- cunwu-check -->"
 TOKEN = "secret-token"
@@ -131,6 +134,31 @@ def test_a_host_that_refuses_is_quoted_without_the_token(host: Host):
 def test_a_host_that_is_not_there_is_one_message():
     with pytest.raises(CommentError, match="连不上"):
         put_comment(MergeRequest("github", "http://127.0.0.1:9", "a/b", 1), f"{MARK}\n", TOKEN)
+
+
+@pytest.mark.parametrize(
+    "answer",
+    [
+        b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n40\r\n[{",
+        b"Service unavailable\r\n",
+        b'HTTP/1.0 200 OK\r\n\r\n["text"]',
+        b'HTTP/1.0 200 OK\r\n\r\n[{"body": "<!-- cunwu-check -->"}]',
+    ],
+    ids=["dropped chunk", "no status line", "list of texts", "comment without an id"],
+)
+def test_a_broken_answer_is_a_warning_and_does_not_fail_the_pipeline(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, answer: bytes
+):
+    monkeypatch.setenv("CUNWU_TOKEN", TOKEN)
+    report = tmp_path / "comment.md"
+    report.write_text(f"{MARK}\n", "utf-8")
+    request = ("--host", "gitlab", "--repository", "7", "--number", "3")
+
+    with answering(lambda handler: handler.wfile.write(answer)) as api:
+        done = cunwu("comment", report, "--api", api, *request, "--lang", "en")
+
+    assert done.returncode == 0
+    assert done.stderr.startswith("No comment was posted")
 
 
 def test_a_comment_that_github_would_not_take_is_cut_at_a_line(host: Host):

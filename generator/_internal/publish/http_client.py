@@ -71,14 +71,18 @@ def http_request(
     request = urllib.request.Request(  # noqa: S310 (nothing but the web, see above)
         address, content, dict(headers or {}), method=method
     )
-    with opener.open(request, timeout=seconds) as response:
-        body: bytes = response.read(largest + 1)
-        if len(body) > largest:
-            raise ResponseTooLargeError(address)
-        # A limited read does not report a dropped connection; ``length`` is the bytes still missing.
-        if response.length:
-            raise ConnectionResetError(f"{len(body)}/{len(body) + response.length}")
-        return HttpResponse(body, response.headers["Content-Encoding"] or "")
+    try:
+        with opener.open(request, timeout=seconds) as response:
+            body: bytes = response.read(largest + 1)
+    except http.client.HTTPException as error:
+        # The error's own text may quote whatever the host sent.
+        raise ConnectionError(type(error).__name__) from error
+    if len(body) > largest:
+        raise ResponseTooLargeError(address)
+    # A limited read does not report a dropped connection; ``length`` is the bytes still missing.
+    if response.length:
+        raise ConnectionResetError(f"{len(body)}/{len(body) + response.length}")
+    return HttpResponse(body, response.headers["Content-Encoding"] or "")
 
 
 def is_web_address(address: str) -> bool:

@@ -129,7 +129,7 @@ def _earlier_comment(merge_request: MergeRequest, marker: str, request: _Request
         comments = request(
             "GET", f"{merge_request.comments}?per_page={_PER_PAGE}&limit={_PER_PAGE}&page={page}", None
         )
-        if not isinstance(comments, list):
+        if not isinstance(comments, list) or not all(map(_is_comment, comments)):
             raise CommentError(
                 _("The response from {host} could not be parsed").format(host=merge_request.host)
             )
@@ -140,6 +140,10 @@ def _earlier_comment(merge_request: MergeRequest, marker: str, request: _Request
         if len(comments) < _PER_PAGE or merge_request.host == "gitea":
             return None
     return None
+
+
+def _is_comment(entry: object) -> bool:
+    return isinstance(entry, dict) and isinstance(entry.get("id"), int)
 
 
 def _api_client(host: str, token: str) -> _Request:
