@@ -76,7 +76,7 @@ def check_push(
     tip = _commit_named(repository, new)
     if tip is None:
         # The push deletes the branch.
-        return [Finding.of("push-rewrites", Place(PEOPLE), old=old[:_SHORT])]
+        return [Finding.of("push-rewrites", Place(prefix + PEOPLE), old=old[:_SHORT])]
     before = old_tip or _branch_point(repository, tip)
     if before is None:
         # The first push creates the county, so there are no rules yet.
@@ -107,7 +107,7 @@ def _check_rules(push: _Push, permissions: Permissions) -> list[Finding]:
         return []
     people = permissions.people
     if push.user and people.is_listed and not push.is_desk and not people.named(push.user):
-        return [Finding.of("user-unknown", Place(PEOPLE), user=push.user)]
+        return [Finding.of("user-unknown", Place(push.prefix + PEOPLE), user=push.user)]
     purges = new_purges(push.repository, push.before, push.tip, push.prefix)
     base = _base_or_refusal(push, purges)
     if isinstance(base, Finding):
@@ -133,10 +133,10 @@ def _base_or_refusal(push: _Push, purges: Sequence[str]) -> str | Finding:
         if rewritten:
             return rewritten
         code = "push-unproved" if purges else "push-rewrites"
-        return Finding.of(code, Place(PURGES), old=before[:_SHORT], problem=problem)
+        return Finding.of(code, Place(prefix + PURGES), old=before[:_SHORT], problem=problem)
     if not push.is_proposed and (problem := why_purge_is_unproved(repository, tip, prefix, purges)):
         # Once in the publication log, an unproved purge record would fail every later verification.
-        return Finding.of("push-unproved", Place(PURGES), old=before[:_SHORT], problem=problem)
+        return Finding.of("push-unproved", Place(prefix + PURGES), old=before[:_SHORT], problem=problem)
     return before
 
 
@@ -315,5 +315,5 @@ def _unsigned_commit_findings(
         allowed = repository.read([f"{parent}:{prefix}{SIGNERS}"])[0]
         allowed = current if allowed == at_base else allowed
         if len(commit.parents) < 2 and not repository.signer_of(commit.id, allowed or b""):
-            path = commit.changes[0].path if commit.changes else SIGNERS
+            path = commit.changes[0].path if commit.changes else prefix + SIGNERS
             yield Finding.of("commit-unsigned", Place(path), commit=commit.short)

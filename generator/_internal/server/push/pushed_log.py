@@ -33,7 +33,7 @@ def foreign_log_lines(repository: Repository, before: str, tip: str, prefix: str
     in_work_tree = _lines_at(Path(work or "", prefix, LOG))
     if any(new[count:] == known[count : len(new)] for known in (old, in_work_tree)):
         return []
-    return [Finding.of("push-log", Place(LOG, count + 1))]
+    return [Finding.of("push-log", Place(prefix + LOG, count + 1))]
 
 
 def _lines_at(path: Path) -> list[bytes]:
