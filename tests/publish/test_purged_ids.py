@@ -93,6 +93,18 @@ def test_a_purge_fails_until_the_host_has_dropped_the_old_commits(county: Repo, 
     assert leaked not in object_ids(county)
 
 
+def test_the_map_for_gitlab_s_cleanup_pairs_each_old_commit_with_its_successor(county: Repo):
+    old = county.git("rev-list", "-2", "HEAD").split()
+
+    done = purge(county.root, "--push")
+
+    # The last commit adds the purge's record.
+    new = county.git("rev-list", "-2", "HEAD^").split()
+    (commit_map,) = county.root.parent.glob("cunwu-commit-map-*.txt")
+    assert commit_map.read_text("ascii").splitlines() == [f"{old[1]} {new[1]}", f"{old[0]} {new[0]}"]
+    assert re.search(f"GitLab.*Repository maintenance.*{commit_map.name}", done.stderr)
+
+
 def test_a_host_that_will_not_answer_proves_nothing_but_a_county_s_server_answers(county: Repo, host: Repo):
     purge(county.root, "--push")
     forget(host)
@@ -169,7 +181,8 @@ def test_two_purges_after_a_pipeline_leave_no_replaced_id_in_public(tmp_path: Pa
     blob = clone.git("rev-parse", f"HEAD:{LEDGER}")
     clone.write("notes.md", f"见提交 {leaked[:12]}，文件 {blob}\n")
     clone.commit(f"补记{leaked[:7]}")
-    clone.git("revert", "--no-edit", clone.commit("试", trial="1"))
+    clone.write("trial.md", "1")
+    clone.git("revert", "--no-edit", clone.commit("试"))
     clone.git("tag", "--annotate", "--message", f"到 {leaked} 为止", "audited")
     clone.git("remote", "add", "origin", host.root)
     clone.git("push", "--quiet", "--tags", "--set-upstream", "origin", "main")

@@ -22,12 +22,14 @@ from generator._internal.system.atomic_write import write_atomic
 # so a host that has none of these has lost the whole old history.
 _FIRST = "first-changed"
 _PRIVATE = 0o600
+_LIST_PREFIX = "cunwu-purge-"
+_MAP_PREFIX = "cunwu-commit-map-"
 
 
 def list_path(root: Path, record: Path) -> Path:
     """Return the file for the commits that ``record`` replaced; clones in one folder share that file."""
     digest = hashlib.sha256(record.read_bytes()).hexdigest()
-    return _folder_outside(root) / f"cunwu-purge-{record.stem}-{digest[:8]}.txt"
+    return _folder_outside(root) / f"{_LIST_PREFIX}{record.stem}-{digest[:8]}.txt"
 
 
 def write_list(root: Path, record: Path, successors: Mapping[str, str | None]) -> Path:
@@ -49,10 +51,30 @@ def write_list(root: Path, record: Path, successors: Mapping[str, str | None]) -
     return path
 
 
+def write_commit_map(root: Path, id_list: Path) -> Path:
+    """Write the commits of ``id_list`` as the lines "OLD NEW" that GitLab's cleanup reads; return the path.
+
+    NEW is all zeros for a commit without a successor, as in the map that git-filter-repo writes.
+    """
+    replacements = Replacements(readable_records(root).values())
+    present = by_digest(git_lines(root, "rev-list", "--all", "--"))
+    lines = []
+    for old, *_marks in _listed_words(id_list):
+        new = replacements.current(old, present) or "0" * len(old)
+        lines.append(f"{old} {new}\n")
+    path = id_list.with_name(id_list.name.replace(_LIST_PREFIX, _MAP_PREFIX, 1))
+    write_atomic(path, "".join(lines).encode(), mode=_PRIVATE)
+    return path
+
+
 def first_changed(path: Path) -> list[str]:
     """Return the earliest of the replaced commits in the file at ``path``."""
-    lines = (line.split() for line in path.read_text("utf-8-sig", "replace").splitlines())
-    return [words[0] for words in lines if words[1:] == [_FIRST]]
+    return [words[0] for words in _listed_words(path) if words[1:] == [_FIRST]]
+
+
+def _listed_words(path: Path) -> list[list[str]]:
+    lines = path.read_text("utf-8-sig", "replace").splitlines()
+    return [line.split() for line in lines if line.strip()]
 
 
 def drop_fetched_again(root: Path) -> None:

@@ -2,11 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from generator._internal.git.purge.purge_record import list_records
-from generator._internal.git.purge.replaced_commits import first_changed, list_path, published_ids, write_list
+from generator._internal.git.purge.replaced_commits import (
+    first_changed,
+    list_path,
+    published_ids,
+    write_commit_map,
+    write_list,
+)
 from generator._internal.git.remote.probe_commit import Presence, Probe, probe_commit
 from generator._internal.messages import _
 from generator._internal.publish.mirrors.known_mirrors import without_credentials
@@ -17,7 +23,7 @@ def host_has_forgotten(root: Path, remote: str, console: Console) -> bool:
     """Return False, and say what to do, if ``remote`` may still serve a commit that any purge replaced."""
     _list_published_ids(root)
     problems = []
-    is_served = False
+    commit_maps = []
     for record in list_records(root):
         path = list_path(root, record)
         if not path.is_file():
@@ -28,11 +34,11 @@ def host_has_forgotten(root: Path, remote: str, console: Console) -> bool:
         if probe.presence is not Presence.GONE:
             problems.append(_problem(probe, remote, path))
         if probe.presence is Presence.SERVED:
-            is_served = True
+            commit_maps.append(write_commit_map(root, path))
     for problem in problems:
         console.warn(_("Not fully purged: {problem}").format(problem=problem))
-    if is_served:
-        for step in _removal_steps():
+    if commit_maps:
+        for step in _removal_steps(commit_maps):
             console.warn("  " + step)
     return not problems
 
@@ -65,15 +71,17 @@ def _problem(probe: Probe, remote: str, path: Path) -> str:
     ).format(remote=remote, problem=without_credentials(probe.problem), file=path)
 
 
-def _removal_steps() -> Iterator[str]:
+def _removal_steps(commit_maps: Iterable[Path]) -> Iterator[str]:
     yield _(
         "GitHub: send GitHub Support the repository's name and that file, "
         "and ask them to remove the commits, cached views and references from pull requests"
     )
+    # GitLab keeps a hidden ref for every commit that had a pipeline, and only its cleanup deletes those refs.
     yield _(
-        "GitLab: delete the merge requests and pipelines of those commits. Under Settings > General > "
-        "Advanced, choose Run housekeeping, wait 30 minutes, then choose Prune unreachable objects"
-    )
+        "GitLab: wait 30 minutes after the push. Under Settings > Repository > Repository maintenance, "
+        "upload {files} and choose Start cleanup. GitLab also caches files in its database; "
+        "if a merge request still shows the old content, delete it and ask GitLab's administrator or support"
+    ).format(files=_(", ").join(map(str, commit_maps)))
     yield _(
         "Gitea or a bare repository: delete the pull requests, branches and tags of those commits. In the "
         "repository's folder on the host, run git reflog expire --expire=now --all and git gc --prune=now"
