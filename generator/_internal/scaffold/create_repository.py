@@ -28,6 +28,8 @@ from generator._internal.scaffold.editor_schemas import editor_files
 from generator._internal.scaffold.engine_lock import FILE as LOCK
 from generator._internal.scaffold.engine_lock import EngineLock, lock_of
 from generator._internal.scaffold.english_files import in_language
+from generator._internal.scaffold.ignore_file import FILE as IGNORE_FILE
+from generator._internal.scaffold.ignore_file import ignore_rules
 from generator._internal.scaffold.init_answers import CountyAnswers, TownshipAnswer, VillageAnswer
 from generator._internal.scaffold.sample_history import replay_sample
 from generator._internal.scaffold.template_files import (
@@ -76,6 +78,7 @@ def engine_files(engine: EngineVersion) -> dict[str, bytes]:
     for path, lock in _LOCKS.items():
         files[path] = in_language(lock, locked_packages(lock), engine.language).encode()
     files[ENGINE] = f"{engine.requirement}\n".encode()
+    files[IGNORE_FILE] = ignore_rules(engine.language)
     return files
 
 
@@ -87,6 +90,8 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     # The sample uses nearly every item, and has a copy of each schema to look at.
     engine = replace(engine, uses_built_in=answers is not None)
     files = engine_files(engine)
+    if answers is None:
+        files[IGNORE_FILE] = ignore_rules(engine.language, commits_lists=True)
     files[LOCK] = engine.lock(files).content()
     catalogue = shipped_catalogue(() if answers is None else FIRST_ITEMS)
     files |= editor_files(catalogue.latest())
@@ -115,13 +120,6 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
         files[SETTINGS] = _fill_template("county.yaml", settings, engine.language)
     files[PEOPLE] = template_text("people.yaml", engine.language).encode()
     files["README.md"] = _fill_template("readme.md", values, engine.language)
-    ignored = template_text("gitignore", engine.language)
-    if answers is None:
-        # The made-up lists lie beside the records, so that a clone works.
-        lines = ignored.splitlines(keepends=True)
-        index = lines.index("/content_private/\n")
-        ignored = "".join(lines[: index - 1] + lines[index + 1 :])
-    files[".gitignore"] = ignored.encode()
     owners = code_owners(People(), "content", "github")
     files["CODEOWNERS"] = in_language("CODEOWNERS", owners, engine.language).encode()
     return dict(sorted(files.items()))

@@ -31,6 +31,8 @@ from generator._internal.scaffold.engine_lock import (
     sha256,
 )
 from generator._internal.scaffold.engine_wheel import CarriedWheel, carried_wheels, wheel_to_carry
+from generator._internal.scaffold.ignore_file import FILE as IGNORE_FILE
+from generator._internal.scaffold.ignore_file import unlocked_digest, upgraded_ignore_rules
 from generator._internal.scaffold.nightly_workflow import (
     PublishingWorkflow,
     needs_nightly,
@@ -108,7 +110,7 @@ class Upgrade:
         """Return whether the files come from another engine than the one that the pipelines will install."""
         if self.old.requirement != self.new.requirement:
             return False
-        return _without_nightly(self.old) != _without_nightly(self.new)
+        return _without_varying_files(self.old) != _without_varying_files(self.new)
 
     @property
     def adds_nightly_beside_edits(self) -> bool:
@@ -163,7 +165,10 @@ def plan_upgrade(root: Path, installed: str, wanted: str = "", *, carries: bool 
         requirement = requirement_for(wanted, installed)
     engine = EngineVersion(installed, requirement, old.hosts, old.language, old.uses_built_in)
     files = engine_files(engine)
+    files[IGNORE_FILE] = upgraded_ignore_rules(root, old.language)
     locked = dict(old.files)
+    if digest := unlocked_digest(root):
+        locked[IGNORE_FILE] = digest
     workflows: tuple[PublishingWorkflow, ...] = ()
     if NIGHTLY_WORKFLOW in files:
         workflows = publishing_workflows(root, _written_files(_steps(root, locked, files)))
@@ -180,9 +185,11 @@ def plan_upgrade(root: Path, installed: str, wanted: str = "", *, carries: bool 
     )
 
 
-def _without_nightly(lock: EngineLock) -> EngineLock:
-    """Return ``lock`` without the one file that comes and goes while the engine stays the same."""
-    files = {path: digest for path, digest in lock.files.items() if path != NIGHTLY_WORKFLOW}
+def _without_varying_files(lock: EngineLock) -> EngineLock:
+    """Return ``lock`` without the files that change with the county while the engine stays the same."""
+    files = {
+        path: digest for path, digest in lock.files.items() if path not in (NIGHTLY_WORKFLOW, IGNORE_FILE)
+    }
     return replace(lock, files=files)
 
 

@@ -23,7 +23,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 SCHEMAS = "schemas/"
 SHEET_FORMATS = ("csv", "tsv", "xlsx", "xlsm", "xlsb", "xltx", "xls", "et", "ods", "fods", "numbers")
-_OFFICE_FORMATS = (*SHEET_FORMATS, "docx", "docm", "doc", "wps", "odt", "rtf")
+OFFICE_FORMATS = (*SHEET_FORMATS, "docx", "docm", "doc", "wps", "odt", "rtf")
 _SETUP = lazy_regex(rf"(.*/)?(?:{SETTINGS}|{LOCK}|{SCHEMAS}[^/]+\.(?:ya?ml|json))")
 _VOCABULARY = lazy_regex(rf"(.*/)?{SCHEMAS}{VOCABULARY_PATH.pattern}")
 _COUNTY_FOLDER = "_county"
@@ -97,7 +97,7 @@ class CountyLayout:
         around = next((county for county in self._counties if path.startswith(county.top)), None)
         if around is None or (around.demo_lists and lowered.startswith(around.demo_lists)):
             return Placement(Use.EXEMPT)
-        return Placement(Use.LOOSE_TABLE if format_of(path) in _OFFICE_FORMATS else Use.OTHER, around.top)
+        return Placement(Use.LOOSE_TABLE if format_of(path) in OFFICE_FORMATS else Use.OTHER, around.top)
 
     def versions(self, item: str) -> Sequence[SchemaFile]:
         """Return the schemas of an item; none for an unknown one."""
@@ -132,7 +132,7 @@ class CountyLayout:
         village_depth = 1 if folders[:1] == [_COUNTY_FOLDER] else 2
         item = next((folder for folder in reversed(folders[1:]) if folder in self._schemas), "")
         suffix = format_of(name)
-        if name.startswith(_FOLDER_FILES) and suffix not in _OFFICE_FORMATS:
+        if name.startswith(_FOLDER_FILES) and suffix not in OFFICE_FORMATS:
             return Use.OTHER, item
         if item and self.is_private(item):
             return Use.OTHER if name.endswith(COMMITMENT_SUFFIX) else Use.AMONG_LISTS, item
