@@ -15,6 +15,8 @@ from tests.support.browser.web_servers import free_port
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.counties import changed
 from tests.support.desk.running import running
+from tests.support.git.repositories import Repo
+from tests.support.new_counties import QINGXI, init_county
 from tests.support.previews import wait_for
 
 LEDGER = "content/qingxi/qingshi/finance/2026-03.csv"
@@ -57,6 +59,20 @@ def test_only_a_demonstration_s_audit_site_is_served(small: Path, tmp_path: Path
         pages = [wait_for(url, "青石村") for url in re.findall(r"审计页在 (\S+)", said.read_text("utf-8"))]
 
     assert pages == [(small / "site-audit/index.html").read_text("utf-8")] * count
+
+
+@pytest.mark.soak
+def test_serving_a_fresh_clone_installs_its_hooks(tmp_path: Path):
+    clone = tmp_path / "clone"
+    Repo(init_county(tmp_path / "county", *QINGXI)).git("clone", "--quiet", ".", clone)
+    port = free_port()
+    program = Path(sys.executable).with_name("cunwu")
+
+    with running([program, "serve", "--root", clone, "--port", str(port)], tmp_path / "said"):
+        wait_for(f"http://127.0.0.1:{port}/", "示范县")
+
+    assert (clone / ".git/hooks/pre-commit").is_file()
+    assert (tmp_path / "said").read_text("utf-8").count("装好 git 钩子") == 1
 
 
 def test_the_address_that_is_printed_is_of_the_user_s_edition_if_there_is_one(tmp_path: Path):

@@ -150,7 +150,6 @@ def sync_with_drive(computer: Computer, usb: Path) -> None:
 def import_ledger(computer: Computer) -> None:
     (computer.folder / "november.csv").write_bytes(as_excel_saves(NOVEMBER))
     assert "--root county" in computer.run("cmd", "/c", r".\cunwu.cmd", "check", code=3)
-    computer.at_prompt("cunwu privacy install-hook")
     computer.at_prompt(r"cunwu import ..\november.csv")
     assert "错误 0" in computer.at_prompt("cunwu check")
     computer.at_prompt("git add --all")

@@ -14,6 +14,7 @@ from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.common_options import as_of_option, effective_date, root_option
 from generator._internal.commands.county.build import print_report
+from generator._internal.commands.county.clone_hooks import ensure_hooks
 from generator._internal.commands.terminal import draw_progress, in_user_edition, say, warn
 from generator._internal.config.own_site.mkdocs_file import MkDocsFile
 from generator._internal.config.settings import load_settings
@@ -56,9 +57,11 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
             warn(_("Error in the settings: {problem}").format(problem=error))
 
     sources = preview().sources
+    settings = load_settings(root)
+    ensure_hooks(settings)
     address = f"http://127.0.0.1:{port}/{in_user_edition(paths.site, '')}"
     say(_("Open {address} in a browser; press Ctrl+C to stop").format(address=address))
-    with serving_audit_site(paths.audit, say) if load_settings(root).is_demo else nullcontext():
+    with serving_audit_site(paths.audit, say) if settings.is_demo else nullcontext():
         serve_output(paths.site, sources, rebuild, ("127.0.0.1", port))
 
 

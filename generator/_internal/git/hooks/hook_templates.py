@@ -17,6 +17,13 @@ from generator._internal.system.text_templates import render_template
 MARKER = "# cunwu privacy hook"
 CHAINED = ".chained"
 NIGHT = "cunwu-night"
+# The hooks of a clone, with their templates.
+CLONE_HOOKS = {
+    "pre-commit": "pre-commit",
+    "pre-merge-commit": "pre-commit",
+    "commit-msg": "commit-msg",
+    "pre-push": "pre-push",
+}
 _TEMPLATES = Path(__file__).with_name("templates")
 
 
@@ -25,10 +32,10 @@ def scripts(is_server: bool) -> Iterator[tuple[str, str]]:
     if is_server:
         yield _script("pre-receive")
         return
-    yield _script("pre-commit")
-    yield _script("pre-merge-commit", template="pre-commit")
-    yield _script("commit-msg")
-    yield _script("pre-push", carried_note=CARRIED_NOTE, list_status=LIST_STATUS, receipt_mark=RECEIPT_MARK)
+    for name, template in CLONE_HOOKS.items():
+        yield _script(
+            name, template, carried_note=CARRIED_NOTE, list_status=LIST_STATUS, receipt_mark=RECEIPT_MARK
+        )
 
 
 def publishing_script(publish: Path) -> tuple[str, str]:

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from generator._internal.git.hooks.hook_templates import (
     CHAINED,
+    CLONE_HOOKS,
     MARKER,
     list_scripts,
     nightly_script,
@@ -49,6 +50,30 @@ def install_hooks(folder: Path, *, is_server: bool, force: bool) -> list[Install
     hooks = _hooks_folder(folder)
     hooks.mkdir(parents=True, exist_ok=True)
     return [_install(hooks / name, script, force=force) for name, script in scripts(is_server)]
+
+
+def lacks_hooks(folder: Path) -> bool:
+    """Return whether the clone around ``folder`` uses git's default hooks folder, and a hook is not in it."""
+    hooks = git_output(folder, "rev-parse", "--git-path", "hooks")
+    if hooks is None or all(os.path.lexists(folder / hooks / name) for name in CLONE_HOOKS):
+        return False
+    return git_output(folder, "config", _HOOKS_PATH) is None
+
+
+def add_missing_hooks(folder: Path) -> list[str]:
+    """Write the hooks that the clone around ``folder`` lacks; raises OSError.
+
+    Existing hooks are not touched. Returns the names of those among them that another program wrote.
+    """
+    hooks = _hooks_folder(folder)
+    foreign = []
+    for name, script in scripts(is_server=False):
+        path = hooks / name
+        if not os.path.lexists(path):
+            _write(path, script)
+        elif not _is_ours(path):
+            foreign.append(name)
+    return foreign
 
 
 def install_publisher(
