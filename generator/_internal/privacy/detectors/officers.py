@@ -11,14 +11,16 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 # A longer text is a sentence, which may end in such a word by chance.
 _LONGEST_LABEL = 60
-_POSTS = (
+CHINESE_POSTS = (
     "主任|书记|支书|主席|会计|出纳|文书|委员|理事|监事|干部|专干|代表|候选人|当选人|负责人|"
-    "[村组站所会连队镇乡]长|[理监]事长|(?:报账|网格|监督|调解|管理|联络)员"
+    "[村组站所会连队镇乡县]长|[理监]事长|(?:报账|网格|监督|调解|管理|联络)员"
 )
 _BODIES = "委员会|[理监]事会|[村居监]委会|两委|支部|班子|领导|(?:监督|理财|领导|工作)小组"
 _DUTIES = "联系|责任|主持|召集|记录|[监计唱]票|编制|核[实对]|审[定计]|调解|值班|理财|工作|维护|出席|列席|参会"
-_JOB_TITLE = lazy_regex(rf"(?:{_POSTS})$")
-_LABEL = lazy_regex(rf"(?:{_POSTS}|{_BODIES}|{_DUTIES})(?:组?成|人)?[人员者]?(?:名单|姓名|分工|方式)?$")
+_JOB_TITLE = lazy_regex(rf"(?:{CHINESE_POSTS})$")
+_LABEL = lazy_regex(
+    rf"(?:{CHINESE_POSTS}|{_BODIES}|{_DUTIES})(?:组?成|人)?[人员者]?(?:名单|姓名|分工|方式)?$"
+)
 # These may follow the word that says who is meant, as in "Committee members".
 _LAST_WORDS = ("member", "members", "name", "names", "list", "details", "us", "signature")
 

@@ -10,12 +10,12 @@ from generator._internal.model.item import Field
 from generator._internal.privacy.detectors.analyse_text import every_name
 from generator._internal.privacy.detectors.named_facts import is_official_column
 from generator._internal.privacy.detectors.normalise import plain_text
+from generator._internal.privacy.detectors.officers import CHINESE_POSTS
 from generator._internal.system.lazy_regex import lazy_regex
 
 # The patterns are for normalised text, which is in capitals.
 _OFFICE = (
-    "主任|书记|支书|委员|会计|出纳|文书|报账员|[组站所镇乡县村]长|干部|网格员|调解员|代表|"
-    "(?:候选|当选|监票|计票|唱票|经办|经手|批准|审批|审核|复核|证明|主持|记录|负责|联系)人|"
+    f"{CHINESE_POSTS}|(?:监票|计票|唱票|经办|经手|批准|审批|审核|复核|证明|主持|记录|联系)人|"
     "CHAIR(?:MAN|WOMAN|PERSON)?|SECRETARY|TREASURER|ACCOUNTANT|BOOKKEEPER|CASHIER|CLERK|DIRECTOR|DEPUTY|"
     "LEADER|MAYOR|COUNCILLOR|OFFICER|AUDITOR|INSPECTOR|REVIEWER|APPROVER|HANDLER|WITNESS|SCRUTINEER|TELLER|"
     "CANDIDATE|REPRESENTATIVE|MEDIATOR|COMMITTEE MEMBER|CONTACT"
