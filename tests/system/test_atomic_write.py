@@ -62,3 +62,22 @@ def test_a_killed_process_s_draft_is_removed_and_a_live_one_stays(tmp_path: Path
     remove_leftovers(tmp_path, "b.csv")
 
     assert sorted(entry.name for entry in tmp_path.iterdir()) == sorted(set(others))
+
+
+def test_a_file_is_flushed_before_its_name_and_the_names_of_its_new_folders(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    path = tmp_path / "a/b.csv"
+    flushed = []
+    flush = os.fsync
+
+    def noting_flush(descriptor: int) -> None:
+        flush(descriptor)
+        flushed.append((os.fstat(descriptor).st_ino, path.exists()))
+
+    monkeypatch.setattr(os, "fsync", noting_flush)
+
+    write_atomic(path, b"1")
+
+    file, folder, top = (entry.stat().st_ino for entry in (path, path.parent, tmp_path))
+    assert flushed == [(file, False), (folder, True), (top, True)]

@@ -20,6 +20,8 @@ from generator._internal.messages import _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.programs.run_program import environment, not_installed, run_program
 
+# What git flushes to disk before it reports success. By default, a power cut can lose a new commit.
+FLUSHED = "objects,reference"
 # These override the user's settings, so that git answers alike on every machine.
 _SETTINGS = (
     # How names, texts and ids are written.
@@ -41,6 +43,7 @@ _SETTINGS = (
     ),
     # What else is checked out or sent, and which signatures hold.
     *("submodule.recurse=false", "push.followTags=false", "gpg.minTrustLevel=undefined"),
+    f"core.fsync={FLUSHED}",
 )
 _FIXED_OPTIONS = ("--no-optional-locks", *(word for setting in _SETTINGS for word in ("-c", setting)))
 _PIECE = 65_536

@@ -7,13 +7,15 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from generator._internal.git.init_repository import hash_option
-from generator._internal.git.run_git import git_output, run_git
+from generator._internal.git.run_git import FLUSHED, git_output, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.run_program import run_program
 from generator._internal.system.atomic_write import write_atomic
 
 _GIT_SETTINGS = {
+    # The git that receives a push does not have the settings of our command line.
+    "core.fsync": FLUSHED,
     "receive.fsckObjects": "true",
     "receive.denyDeleteCurrent": "refuse",
     "receive.advertisePushOptions": "true",

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import errno
 import os
 import shutil
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from itertools import takewhile
 from pathlib import Path
 from typing import TypeVar
 
@@ -16,16 +18,34 @@ _Done = TypeVar("_Done")
 
 
 def write_atomic(path: Path, content: bytes, *, mode: int | None = None) -> None:
-    """Write ``content`` to ``path`` at once: a reader sees the old file or the new one, never a half.
+    """Write ``content`` to ``path`` at once, and flush it to disk, so that it survives a power cut.
 
-    Folders that are missing are made. ``mode`` are its permissions, where they are not the usual ones.
+    A reader sees the old file or the new one, never a half. Folders that are missing are made. ``mode`` are
+    its permissions, where they are not the usual ones.
     """
+    missing = list(takewhile(lambda folder: not folder.exists(), path.parents))
+    with _replacing_file(path, mode) as file:
+        write_all(file, content)
+        os.fsync(file)
+    # A name is stored in its folder, and so is the name of each new folder.
+    for entry in (path, *missing):
+        flush_folder(entry.parent)
+
+
+def write_unflushed(path: Path, content: bytes) -> None:
+    """Write like ``write_atomic``, but without waiting for the disk: for a file that can be regenerated."""
+    with _replacing_file(path, None) as file:
+        write_all(file, content)
+
+
+@contextmanager
+def _replacing_file(path: Path, mode: int | None) -> Iterator[int]:
     path.parent.mkdir(parents=True, exist_ok=True)
     temporary = path.with_name(f".{path.name}.{os.getpid()}")
     with replacing(str(path), str(temporary)) as file:
-        write_all(file, content)
         if mode is not None:
             temporary.chmod(mode)
+        yield file
 
 
 @contextmanager
@@ -80,6 +100,22 @@ def remove_leftovers(folder: Path, names: str) -> None:
 
 if sys.platform != "win32":
 
+    def flush_folder(folder: Path) -> None:
+        """Flush the names in a folder to disk, after a file was created, renamed or deleted there."""
+        try:
+            descriptor = os.open(folder, os.O_RDONLY)
+        except PermissionError:
+            # A folder may be writable without being readable.
+            return
+        try:
+            os.fsync(descriptor)
+        except OSError as error:
+            # Some shared folders cannot be flushed.
+            if error.errno not in (errno.EINVAL, errno.ENOTSUP):
+                raise
+        finally:
+            os.close(descriptor)
+
     def _is_gone(writer: int) -> bool:
         if writer == os.getpid():
             # The file is an earlier process's: in a container every run has the same process id.
@@ -93,6 +129,9 @@ if sys.platform != "win32":
         return False
 
 else:
+
+    def flush_folder(folder: Path) -> None:
+        """Do nothing: Python cannot open a folder on Windows, where NTFS keeps names in its own journal."""
 
     def _is_gone(_writer: int) -> bool:
         # On Windows os.kill would end the process; but there an open file cannot be removed anyway.

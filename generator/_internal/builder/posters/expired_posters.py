@@ -12,7 +12,7 @@ from pathlib import Path
 from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.config.county_config import load_config
 from generator._internal.publish.display_periods import PublicationRegisters
-from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import write_unflushed
 
 # A JSON file in the posters' folder: path to SHA-256 for each poster of a list ("" if it has no names).
 NOTE = ".lists"
@@ -21,7 +21,7 @@ NOTE = ".lists"
 def note_poster(root: Path, path: Path, *, has_names: bool) -> None:
     """Record that a poster of a list of persons was written to ``path``, so that it can be deleted later."""
     notes = _notes(root) | {str(path.resolve()): _sha256(path) if has_names else ""}
-    write_atomic(BuildPaths.below(root).posters / NOTE, json.dumps(notes, sort_keys=True).encode())
+    write_unflushed(BuildPaths.below(root).posters / NOTE, json.dumps(notes, sort_keys=True).encode())
 
 
 def clear_posters(root: Path, today: date) -> Iterator[Path]:

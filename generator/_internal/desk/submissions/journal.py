@@ -22,7 +22,7 @@ from generator._internal.git.repository import GitRefusedError, Repository, busy
 from generator._internal.git.run_git import git_lines
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.system.atomic_write import remove_leftovers, write_atomic
+from generator._internal.system.atomic_write import flush_folder, remove_leftovers, write_atomic
 from generator._internal.system.file_lock import file_lock
 
 # In the main repository's git directory.
@@ -82,7 +82,9 @@ def write_files(files: Mapping[Path, bytes | None]) -> None:
     """Write files in roots without git; None deletes one."""
     for path, content in files.items():
         if content is None:
-            path.unlink(missing_ok=True)
+            with suppress(FileNotFoundError):
+                path.unlink()
+                flush_folder(path.parent)
         else:
             write_atomic(path, content)
 
@@ -109,6 +111,8 @@ def _made_at(path: Path) -> int:
 def _close(store: Path) -> None:
     (store / _FILES).unlink(missing_ok=True)
     (store / _JOURNAL).unlink(missing_ok=True)
+    # A journal that came back after a power cut would undo the write that has been acknowledged.
+    flush_folder(store)
 
 
 def _refs_of(repository: Repository) -> _Refs:

@@ -25,7 +25,7 @@ from generator._internal.importer.staging.table_csv import (
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.records.find_files import ANSWERS, INVOICES
-from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import flush_folder, write_atomic
 from generator._internal.system.deletions import Deletions
 
 
@@ -226,6 +226,9 @@ class SubmissionContents:
                 path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 write_atomic(path, content)
                 path.chmod(0o600)
+                # The folders were made above, so their own names have not been flushed yet.
+                for parent in path.relative_to(self._home).parents[1:]:
+                    flush_folder(self._home / parent)
 
 
 def done_ref(kind: str, number: str) -> str:

@@ -42,7 +42,7 @@ from generator._internal.messages.translate import ngettext
 from generator._internal.model.finding import HaltError
 from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.server.sync.carry_along import CarryAlong, lists_address
-from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import write_unflushed
 
 _HEADS = "refs/heads/"
 _BUNDLE_REMOTE = "carried"
@@ -150,7 +150,7 @@ class Sync:
             path.unlink(missing_ok=True)
             return
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        write_atomic(path, "\n".join(without_status(output)[-_OUTPUT_LINES:]).encode("utf-8"))
+        write_unflushed(path, "\n".join(without_status(output)[-_OUTPUT_LINES:]).encode("utf-8"))
 
     def unpublished(self) -> str:
         """Return why the server did not publish the last push, or "" if it did."""

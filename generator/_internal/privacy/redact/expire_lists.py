@@ -22,6 +22,7 @@ from generator._internal.records.held_displays import key_of, waiting_postings
 from generator._internal.records.list_versions import ListVersions
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, SALT_SUFFIX
+from generator._internal.system.atomic_write import write_atomic
 
 
 @frozen
@@ -75,12 +76,11 @@ def write_commitment(
     commitment = new_commitment(resource, salt)
     if not resource.salt:
         # The salt is written first: a commitment without its salt proves nothing.
-        _private_file(config, village, resource, SALT_SUFFIX).write_bytes(f"{salt}\n".encode("ascii"))
+        write_atomic(_private_file(config, village, resource, SALT_SUFFIX), f"{salt}\n".encode("ascii"))
     path = (
         config.settings.content / village.folder / resource.item.name / f"{resource.stem}{COMMITMENT_SUFFIX}"
     )
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_bytes(commitment_text(commitment, config.settings.language).encode())
+    write_atomic(path, commitment_text(commitment, config.settings.language).encode())
     return CommittedList(village.name + " " + resource.title, config.display_path(path), commitment.rows)
 
 

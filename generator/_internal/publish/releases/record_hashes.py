@@ -16,7 +16,7 @@ from generator._internal.publish.log_file import LogFile
 from generator._internal.publish.storage.release_folders import RELEASES
 from generator._internal.records.standing_files import logged_file, logged_paths, standing_file
 from generator._internal.records.stored_files import CONTENT_README, book_in_name, canonical_path
-from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import write_unflushed
 
 # A cache file in the publishing folder. It links a log entry to the git tree of the records it published.
 _LOGGED_TREE = f"{RELEASES}/.records"
@@ -98,7 +98,7 @@ def save_logged_tree(config: CountyConfig, target: Path, log: LogFile, tree: str
     """Record below ``target`` that the newest entry of ``log`` published the records in the git ``tree``."""
     number = len(log.entries)
     note = [number, tree, _key(config, log, number, tree, moment)]
-    write_atomic(target / _LOGGED_TREE, json.dumps(note).encode())
+    write_unflushed(target / _LOGGED_TREE, json.dumps(note).encode())
 
 
 def _key(config: CountyConfig, log: LogFile, number: int, tree: str, moment: datetime) -> str:

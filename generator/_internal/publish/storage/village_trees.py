@@ -23,7 +23,7 @@ from generator._internal.publish.storage.release_folders import (
     kept_releases,
     remove_unfinished,
 )
-from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import write_unflushed
 
 TREES = "villages"
 _FILES = "files"
@@ -99,7 +99,7 @@ class VillageTree:
         )
         stored = {_STORED_KEYS.get(key, key): value for key, value in asdict(tree.metadata).items()}
         content = json.dumps(stored, ensure_ascii=False).encode()
-        write_atomic(self.folder / _METADATA, content)
+        write_unflushed(self.folder / _METADATA, content)
         return tree
 
     def git_tree_ids(self) -> dict[str, str]:
@@ -114,7 +114,7 @@ class VillageTree:
         """Save the git tree id of each top folder; the files of a placed tree never change."""
         tree_ids = {top_folder: names[top_folder] for top_folder in self.metadata.tops if top_folder in names}
         if tree_ids != self.git_tree_ids():
-            write_atomic(self.folder / _GIT, json.dumps(tree_ids, ensure_ascii=False).encode())
+            write_unflushed(self.folder / _GIT, json.dumps(tree_ids, ensure_ascii=False).encode())
 
 
 def begin_tree(

@@ -36,7 +36,7 @@ from generator._internal.server.backups.former_places import remember_destinatio
 from generator._internal.server.backups.published_lists import save_published
 from generator._internal.server.backups.waiting_lists import save_waiting
 from generator._internal.server.server_state import ServerState
-from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import write_atomic, write_unflushed
 
 KEPT_DAYS = 14
 # Each run verifies one subset of the earlier backups: about this many bytes, in at most this many subsets.
@@ -219,7 +219,7 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
     extra_key = {parts.GIVEN_KEY: state.key} if git_output(state.repository, "config", "cunwu.key") else {}
     for name, path in (parts.single_files(state, home_folder) | extra_key).items():
         if path.is_file():
-            write_atomic(stage / parts.FILES / name, path.read_bytes())
+            write_unflushed(stage / parts.FILES / name, path.read_bytes())
     damaged = _gather_receipts(state, stage / parts.RECEIPTS)
     return BackupSummary(
         log_lines=0,

@@ -17,7 +17,7 @@ from generator._internal.records.find_files import walk_county
 from generator._internal.records.list_versions import ListVersions
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.stored_files import SALT_SUFFIX, record_stem
-from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import write_unflushed
 
 
 def save_published(config: CountyConfig, top: Path, folder: Path) -> None:
@@ -31,9 +31,9 @@ def save_published(config: CountyConfig, top: Path, folder: Path) -> None:
             if merged is None or merged is stored or merged.is_forgotten:
                 continue
             path = folder / versions.folder_of(stored).resolve().relative_to(top) / Path(stored.path).name
-            write_atomic(path, versions.content_of(merged))
+            write_unflushed(path, versions.content_of(merged))
             if merged.salt:
-                write_atomic(_salt_beside(path), f"{merged.salt}\n".encode())
+                write_unflushed(_salt_beside(path), f"{merged.salt}\n".encode())
 
 
 @contextmanager

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from generator._internal.git.remote.remote_sync import refs_below, refs_holding
 from generator._internal.git.run_git import git_output, git_text, run_git
-from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import write_unflushed
 
 _BRANCHES = "refs/heads/desk/"
 _INDEX = "branches.json"
@@ -31,14 +31,14 @@ def save_waiting(lists: Path, tip: str, folder: Path) -> int:
         files = {path: change.split()[2:4] for change, path in zip(fields[::2], fields[1::2], strict=False)}
         for _before, blob in files.values():
             if blob.strip("0"):
-                write_atomic(folder / blob, run_git(lists, "cat-file", "blob", blob))
+                write_unflushed(folder / blob, run_git(lists, "cat-file", "blob", blob))
         head, _blank, message = (
             run_git(lists, "cat-file", "commit", commit).decode("latin-1").partition("\n\n")
         )
         people = "".join(f"{line}\n" for line in head.split("\n") if line.startswith(_KEPT_HEADERS))
         branches[ref] = {"files": files, "text": f"{people}\n{message}"}
     if branches:
-        write_atomic(folder / _INDEX, json.dumps(branches).encode())
+        write_unflushed(folder / _INDEX, json.dumps(branches).encode())
     return len(branches)
 
 

@@ -91,8 +91,8 @@ class OriginalStore:
         """Complete an original with its sheets and the ``contents`` of its files."""
         folder = self._folder_of(original.submission)
         for number, content in enumerate(contents):
-            (folder / f"{number}.bin").write_bytes(content)
-        (folder / _SHEETS).write_bytes(encoded(sheets))
+            write_atomic(folder / f"{number}.bin", content)
+        write_atomic(folder / _SHEETS, encoded(sheets))
         write_atomic(folder / _STATE, encoded(original))
 
     def find(self, submission: str) -> Original | None:
