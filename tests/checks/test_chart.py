@@ -16,8 +16,11 @@ from generator._internal.checks.check_village import check_village
 from generator._internal.checks.derived_cells import complete_package
 from generator._internal.config.catalogue.chart import read_title
 from generator._internal.model.resource import Package, Resource, WordLine
-from generator._internal.records.edit_csv import read_rows, set_receipts
+from generator._internal.records.canonical_rows import read_rows
+from generator._internal.records.editing.edit_table import edited_table
+from generator._internal.records.editing.next_version import NextVersion
 from generator._internal.records.record_path import parse_record_path
+from generator._internal.records.table_reader import TableReader
 from generator._internal.reports.sub_accounts import sub_account_findings
 from generator._internal.site.readings.record_readings import Readings
 from generator._internal.subjects.finance.ledger_file import LedgerFile
@@ -319,8 +322,13 @@ def test_a_receipt_changes_neither_the_accounts_nor_what_stored_digests_were_mad
     before = committed(content).table
     receipt = "发票 sha256:" + "ab" * 32
 
-    after = committed(set_receipts(read_rows(content, before.schema), {0: receipt})).table
+    stored = read_rows(content, before.schema)
+    rows = stored.by_column()
+    rows[0]["票据"] = receipt
 
+    edited = edited_table(content, NextVersion(stored.header, rows), "", TableReader(before.schema))
+
+    after = committed(edited).table
     assert after.texts["票据"][0] == receipt
     assert after.digested_categories == before.digested_categories
     assert after.written_accounts == before.written_accounts

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.cli import chinese_in, cunwu
+from tests.support.cli import cunwu
 from tests.support.counties import county_at, written
 
 pytestmark = pytest.mark.slow
@@ -84,31 +84,28 @@ def test_the_change_of_one_later_month_is_reported_in_english(tmp_path: Path):
     assert "opening 700.00 → 680.00, closing 750.00 → 730.00" in printed
 
 
-def test_a_replaced_csv_file_stays_english_and_states_its_closing_balance(tmp_path: Path):
+@pytest.mark.parametrize("language", ["en", "zh-Hans"])
+@pytest.mark.parametrize(
+    ("name", "text"), [("2026-01.csv", JANUARY_CSV), ("2026-01.yaml", JANUARY_YAML)], ids=["csv", "yaml"]
+)
+def test_a_replaced_file_changes_only_in_its_amounts(tmp_path: Path, language: str, name: str, text: str):
+    root = county(tmp_path, language, {name: text})
+
+    replace_january(root)
+
+    assert ledger(root, name) == text.replace("300", "320").replace("700", "680")
+
+
+def test_a_sheet_without_a_closing_balance_does_not_overwrite_the_stated_one(tmp_path: Path):
     root = county(tmp_path, "en", {"2026-01.csv": JANUARY_CSV})
+    written(tmp_path, "new.csv", JANUARY_CSV.replace("300", "320").rpartition("2026-01-31")[0])
+    where = ("--village", "xi", "--item", "finance", "--period", "2026-01")
 
-    replace_january(root)
+    done = cunwu("import", tmp_path / "new.csv", *where, "--replace", "--root", root)
 
-    text = ledger(root, "2026-01.csv")
-    assert text.startswith("Date,Description,Income,Expense")
-    assert text.endswith("2026-01-31,Closing balance,,,680.00\n")
-    assert chinese_in(text) == []
-
-
-def test_a_replaced_yaml_file_changes_only_in_its_amounts(tmp_path: Path):
-    root = county(tmp_path, "en", {"2026-01.yaml": JANUARY_YAML})
-
-    replace_january(root)
-
-    assert ledger(root, "2026-01.yaml") == JANUARY_YAML.replace("300", '"320.00"').replace("700", '"680.00"')
-
-
-def test_a_chinese_county_stores_a_replaced_csv_file_in_the_canonical_form(tmp_path: Path):
-    root = county(tmp_path, "zh-Hans", {"2026-01.csv": JANUARY_CSV})
-
-    replace_january(root)
-
-    assert ledger(root, "2026-01.csv").startswith("序号,日期,")
+    assert done.returncode == 1
+    assert "a closing balance of 700.00, but the new rows give 680.00" in done.stdout
+    assert ledger(root, "2026-01.csv") == JANUARY_CSV
 
 
 def test_the_standard_column_of_a_yearly_rent_needs_no_answer(tmp_path: Path):
@@ -121,3 +118,14 @@ def test_the_standard_column_of_a_yearly_rent_needs_no_answer(tmp_path: Path):
     done = cunwu("import", tmp_path / "leases.csv", *where, "--root", root)
 
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_a_sheet_without_a_title_stays_in_the_book_that_the_stored_title_names(tmp_path: Path):
+    title = "村委会2026年1月收支\n"
+    root = county(tmp_path, "en", {"2026-01.csv": title + JANUARY_CSV})
+
+    replace_january(root)
+
+    assert ledger(root, "2026-01.csv") == title + JANUARY_CSV.replace("300", "320").replace("700", "680")
+    where = ("--village", "xi", "--item", "finance", "--period", "2026-01")
+    assert cunwu("import", tmp_path / "new.csv", *where, "--root", root).returncode == 0

@@ -8,6 +8,7 @@ import pytest
 
 from tests.support.cli import cunwu
 from tests.support.counties import changed, written
+from tests.support.git.repositories import Repo
 from tests.support.receipts import county_with_store, photograph
 from tests.support.yaml_tables import converted
 
@@ -68,7 +69,7 @@ def test_replacing_writes_the_new_rows_as_yaml(root: Path):
 
     text = run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace")
 
-    assert '摘要: "修四组路灯"' in text
+    assert "摘要: 修四组路灯" in text
     assert text.endswith("# 完\n")
 
 
@@ -83,8 +84,14 @@ def test_replacing_an_earlier_month_carries_its_balance_into_the_yaml_file(root:
     assert text == before.replace("250.00", "240.00").replace("150.00", "140.00")
 
 
-def test_replacing_a_broken_file_writes_yaml(root: Path):
+def test_a_broken_file_is_replaced_only_once_git_has_a_copy(root: Path):
     written(root, FEBRUARY, "- [\n")
+    refused = cunwu("import", root.parent / "2026-02.csv", *WHERE, "--replace", "--root", root)
+    assert "[file-not-edited]" in refused.stdout
+    assert (root / FEBRUARY).read_text("utf-8") == "- [\n"
+
+    repository = Repo(root)
+    repository.commit()
 
     assert run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace").startswith("- 序号: ")
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.config.catalogue.schemas import Catalogue
-from generator._internal.records.english_register import empty_register, in_language_of
+from generator._internal.records.editing.register_file import edited_register
+from generator._internal.records.english_register import empty_register
 from generator._internal.records.publications_file import kept_register, read_register
 from generator._internal.records.table_reader import TableReader
 from generator._internal.scaffold.template_files import shipped_catalogue
@@ -28,13 +29,13 @@ def header(catalogue: Catalogue, language: str) -> bytes:
 def test_a_new_row_of_an_english_register_is_english(catalogue: Catalogue):
     english = header(catalogue, "en")
 
-    assert in_language_of(english, header(catalogue, "") + CHINESE_ROW, catalogue) == english + ENGLISH_ROW
+    assert edited_register(english, header(catalogue, "") + CHINESE_ROW, catalogue) == english + ENGLISH_ROW
 
 
 def test_a_chinese_register_keeps_its_headings(catalogue: Catalogue):
     chinese = header(catalogue, "")
 
-    assert in_language_of(chinese, chinese + CHINESE_ROW, catalogue) == chinese + CHINESE_ROW
+    assert edited_register(chinese, chinese + CHINESE_ROW, catalogue) == chinese + CHINESE_ROW
 
 
 def test_both_forms_are_read_as_the_same_publication(catalogue: Catalogue):
@@ -51,4 +52,17 @@ def test_both_forms_are_read_as_the_same_publication(catalogue: Catalogue):
 def test_an_existing_row_is_written_back_unchanged(catalogue: Catalogue, row: bytes):
     original = header(catalogue, "en") + row
 
-    assert in_language_of(original, kept_register(original, catalogue), catalogue) == original
+    assert edited_register(original, kept_register(original, catalogue), catalogue) == original
+
+
+def test_a_new_line_leaves_the_title_and_the_extra_column_of_a_register(catalogue: Catalogue):
+    lines = [
+        b"Register\n",
+        header(catalogue, "en").rstrip() + b",Folder\n",
+        ENGLISH_ROW.rstrip() + b",blue\n",
+    ]
+    stored = b"".join(lines)
+    canonical = kept_register(stored, catalogue) + CHINESE_ROW.replace(b",1,", b",2,")
+
+    new_line = ENGLISH_ROW.replace(b",1,", b",2,").rstrip() + b",\n"
+    assert edited_register(stored, canonical, catalogue) == stored + new_line

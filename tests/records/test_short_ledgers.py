@@ -10,6 +10,7 @@ from frictionless import Package
 
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, county_at, lean, verdict_on, written
+from tests.support.git.repositories import Repo
 
 pytestmark = pytest.mark.slow
 
@@ -68,12 +69,15 @@ def test_vouchers_of_several_kinds_may_count_through_together(root: Path, last: 
     assert [finding.code for finding in verdict.findings] == codes
 
 
-def test_only_fix_rewrites_a_file_and_only_one_without_findings(root: Path):
+def test_only_fix_rewrites_a_file_and_only_a_committed_one_without_findings(root: Path):
     wrong = f"{HEAD},上月结转,5000,\n1月9日,收承包费,800,\n注：另有 50 元下月入账\n"
     before = (written(root, JANUARY, wrong) / FEBRUARY).read_bytes()
 
     cunwu("check", "--workers", "1", cwd=root)
     assert (root / FEBRUARY).read_bytes() == before
+    assert "请先提交这个文件" in cunwu("check", "--fix", "--workers", "1", cwd=root).stderr
+    assert (root / FEBRUARY).read_bytes() == before
+    Repo(root).commit()
     cunwu("check", "--fix", "--workers", "1", cwd=root)
 
     assert (root / JANUARY).read_text("utf-8") == wrong

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from difflib import SequenceMatcher
 from typing import Any
 
@@ -12,6 +12,9 @@ from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import Span, YamlPath
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
+
+# Text that needs no quotation marks. Other programs would read 001 as a number, and null as nothing.
+_PLAIN = r"(?!0[0-9]|(?i:null)$)-?\w(?:[\w./ ()（）-]*[\w)）])?"
 
 
 def values_in(content: bytes | None) -> dict[str, Any]:
@@ -40,10 +43,11 @@ def with_values(content: bytes, values: Mapping[str, object]) -> bytes:
     return changed
 
 
-def with_entries(text: str, key: str | None, edits: Mapping[int, Sequence[Mapping[str, str]]]) -> str:
-    """Return a list, alone or under ``key``, in which ``edits`` replace the entries at their indexes.
+def with_entries(text: str, key: str | None, edits: Mapping[int, Mapping[str, str]]) -> str:
+    """Return a list, alone or under ``key``, with other cells in the entries at the indexes of ``edits``.
 
-    The caller must read the result, because an unusual layout can make it invalid.
+    An empty cell removes its key. The caller must read the result, because an unusual layout can make it
+    invalid.
     """
     if not edits:
         return text
@@ -51,16 +55,23 @@ def with_entries(text: str, key: str | None, edits: Mapping[int, Sequence[Mappin
     entries = document if key is None else document[key]
     editor = _Editor(text)
     for index in sorted(edits, reverse=True):
-        path = (index,) if key is None else (key, index)
-        editor.replace_entry(path, entries[index], [dict(entry) for entry in edits[index]])
+        editor.change_cells((index,) if key is None else (key, index), entries[index], edits[index])
     return editor.text
 
 
-def list_text(entries: Sequence[Mapping[str, str]], key: str | None = None) -> str:
-    """Return a YAML file that is a list of ``entries``, alone or under ``key``."""
-    if key is not None:
-        return _entry(key, [dict(entry) for entry in entries], "") + "\n"
-    return "".join(_item(dict(entry), "") + "\n" for entry in entries) or "[]\n"
+def with_cells(text: str, cells: Mapping[str, str]) -> str:
+    """Return a mapping with other ``cells`` at its top level, as ``with_entries`` does for a list."""
+    if not cells:
+        return text
+    editor = _Editor(text)
+    editor.change_cells((), read_yaml(text).value, cells)
+    return editor.text
+
+
+def entry_text(cells: Mapping[str, str], line_start: str | None) -> str:
+    """Return a list's entry with each key on a new line after ``line_start``, or else within braces."""
+    pairs = [_cell_text(key, cell) for key, cell in cells.items()]
+    return "{" + ", ".join(pairs) + "}" if line_start is None else line_start.join(pairs)
 
 
 def differs_only_in(before: bytes | None, after: bytes | None, keys: Iterable[str]) -> bool:
@@ -86,6 +97,14 @@ def _merged(mapping: Mapping[str, Any], values: Mapping[str, object]) -> dict[st
         inner = merged[key] if isinstance(merged.get(key), dict) else {}
         merged[key] = (_merged(inner, {rest: value}) or None) if rest else value
     return {key: value for key, value in merged.items() if value is not None}
+
+
+def _cell_text(key: str, cell: str) -> str:
+    return f"{_scalar(key)}: {_scalar(cell)}"
+
+
+def _scalar(text: str) -> str:
+    return text if re.fullmatch(_PLAIN, text) else _inline(text)
 
 
 def _inline(value: object) -> str:
@@ -135,41 +154,38 @@ class _Editor:
             comments = "".join(f"{comment}\n{indent}" for comment in self._comments_in(start, end))
             self._put(start, end, comments + _entry(path[-1], new, indent))
 
-    def replace_entry(self, path: YamlPath, old: dict[str, Any], new: Sequence[dict[str, str]]) -> None:
-        """Put the entries ``new`` in the place of the entry ``old`` of a list, in the style of that entry."""
-        span = self._spans.get(path)
-        if span is None or any((*path, key) not in self._spans for key in old):
+    def change_cells(self, path: YamlPath, entry: Mapping[str, Any], cells: Mapping[str, str]) -> None:
+        """Give the ``entry`` at ``path`` other ``cells``, in its own style. An empty cell removes its key."""
+        if any((*path, key) not in self._spans for key in entry):
             return
-        if not new:
-            self._remove(path)
-            return
-        indent = self._indent(path)
-        first, *added = new
-        if span.is_block:
-            self._add_after(span.end, [_item(entry, indent) for entry in added])
-        else:
-            self._add_after(span.end, [f"{indent}- {_inline(entry)}" for entry in added])
-        self._change_cells(path, old, first)
-
-    def _change_cells(self, path: YamlPath, old: dict[str, Any], new: dict[str, str]) -> None:
         start, end, is_block = self._spans[path]
-        column = start - self.text.rfind("\n", 0, start) - 1
-        separator = "\n" + " " * column if is_block else ", "
-        if not new.keys() >= old.keys():
-            comments = "".join(f"{comment}{separator}" for comment in self._comments_in(start, end))
-            cells = separator.join(_entry(key, cell, "") for key, cell in new.items())
-            self._put(start, end, comments + cells if is_block else _inline(new))
-            return
-        added = [_entry(key, cell, "") for key, cell in new.items() if key not in old]
+        spans = [self._spans[(*path, key)] for key in entry]
+        added = [_cell_text(key, cell) for key, cell in cells.items() if cell and key not in entry]
         if is_block:
-            self._add_after(end, [" " * column + cell for cell in added])
+            indent = " " * (start - self.text.rfind("\n", 0, start) - 1)
+            self._add_after(end, [indent + cell for cell in added])
         else:
-            last_end = self._spans[(*path, next(reversed(old)))].end
-            self._put(last_end, last_end, "".join(separator + cell for cell in added))
-        for key in reversed(old):
-            if new[key] != old[key]:
-                cell_start, cell_end, _is_block = self._spans[(*path, key)]
-                self._put(cell_start, cell_end, _entry(key, new[key], ""))
+            self._put(spans[-1].end, spans[-1].end, "".join(f", {cell}" for cell in added))
+        for position, key in reversed(list(enumerate(entry))):
+            span = spans[position]
+            if key not in cells or cells[key] == entry[key]:
+                continue
+            # The first key stays, because its line may begin a list's entry.
+            if cells[key] or not position:
+                self._put_value(span, key, cells[key])
+            elif is_block:
+                self._remove((*path, key))
+            else:
+                self._put(spans[position - 1].end, span.end, "")
+
+    def _put_value(self, span: Span, key: str, cell: str) -> None:
+        """Replace the value in ``span``. The key keeps its spelling, and a quoted value stays quoted."""
+        written = self.text[span.start : span.end]
+        head = re.match(rf"""["']?{re.escape(key)}["']?\s*:""", written)
+        value = _inline(cell) if written.endswith('"') else _scalar(cell)
+        if written.endswith("'") and cell.isprintable():
+            value = "'" + cell.replace("'", "''") + "'"
+        self._put(span.start, span.end, f"{head[0] if head else _scalar(key) + ':'} {value}")
 
     def _change_items(self, path: YamlPath, old: list[Any], new: list[Any]) -> None:
         indent = self._indent((*path, 0))

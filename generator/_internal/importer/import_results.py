@@ -14,7 +14,6 @@ from generator._internal.importer.account.cell_dispositions import CellSpan
 from generator._internal.importer.account.source_lines import SourceLine
 from generator._internal.importer.links.link_entries import LinkOffer
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.staging.final_content import stated_closing_row
 from generator._internal.importer.staging.import_target import ImportState, TargetFile
 from generator._internal.importer.staging.preview_checks import StagedTable
 from generator._internal.importer.staging.register_entry import DraftRegisterLine, register_line_text
@@ -27,7 +26,6 @@ from generator._internal.model.reading import Reading
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Package, RegisterKind, WordLine
 from generator._internal.model.village import Village
-from generator._internal.records.edit_csv import StoredFile, in_stored_format
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding, SkippedCells
 
 
@@ -61,13 +59,13 @@ class ImportedTable:
     words: tuple[WordLine, ...] = ()  # what the clerk has just answered about its own words
     retyped: set[int] = field(default_factory=set)  # the lines of a document's source that were typed over
     reading: Reading | None = None  # set by ``add_readings``, for a report that prints it
-    keeps_layout: bool = True  # False for a later table whose file had to be regenerated
+    edited: bytes | None = None  # the existing file with the rows of ``target``, set by ``edit_files``
 
     @property
     def staged(self) -> StagedTable:
         """Return the file that would be written."""
         draft, target = self.draft, self.target
-        return StagedTable(draft.item, draft.period, draft.slug, target.display_path, target.content)
+        return StagedTable(draft.item, draft.period, draft.slug, target.display_path, self.file_content())
 
     @property
     def is_proved(self) -> bool:
@@ -115,15 +113,8 @@ class ImportedTable:
         self.findings += (CellFinding(reason, self.draft.sheet) for reason in reasons)
 
     def file_content(self) -> bytes:
-        """Return the bytes to store, which keep the format of the file that they replace."""
-        target = self.target
-        # A document is already in the format of its file.
-        if self.draft.item.is_document or not target.content:
-            return target.content
-        existing = target.path.read_bytes() if target.path.is_file() else b""
-        stored = StoredFile(existing, target.display_path, target.mappings, target.stays_english)
-        closing = stated_closing_row(self.draft) if target.stays_english else {}
-        return in_stored_format(target.content, stored, self.draft.item.schema, closing)
+        """Return the bytes to store."""
+        return self.target.content if self.edited is None else self.edited
 
     def rows(self) -> list[dict[str, str]]:
         """Return the records with the target file's columns; hidden cells hold a placeholder."""

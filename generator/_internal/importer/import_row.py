@@ -25,6 +25,7 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.import_target import ImportState, is_outside, target_of
 from generator._internal.importer.staging.preview_checks import public_phone_numbers
 from generator._internal.importer.staging.table_csv import difference, parse_table_rows
+from generator._internal.importer.write.edit_files import edit_files
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.row_references import referred_keys
 from generator._internal.messages import _, ngettext, npgettext, translate_term
@@ -143,6 +144,7 @@ def import_row(
     check_tables(
         report, county, config, as_of, lambda text: bool(detect(text, offices=offices)), read_package
     )
+    edit_files(report, are_own_files=True)
     follow_corrections(report, read_package, config, as_of, replaces=True)
     table.findings = list(_of_row(table.findings, index + 2))
     if meanwhile:

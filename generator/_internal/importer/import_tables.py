@@ -39,6 +39,7 @@ from generator._internal.importer.recognise.quiet_months import with_quiet_month
 from generator._internal.importer.recognise.shared_answers import with_shared_answers
 from generator._internal.importer.recognise.stored_groups import with_stored_groups
 from generator._internal.importer.sheet_words import reword_findings
+from generator._internal.importer.write.edit_files import edit_files
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.keep_parties import keep_parties
 from generator._internal.importer.write.whole_sheets import hold_refused_sheets
@@ -89,6 +90,7 @@ def import_tables(
     compare_given(report.placed, options.figures)
     _complete_workbooks(report)
     check_tables(report, county, config, as_of, run.context.hides, run.stored_package)
+    edit_files(report, are_own_files=options.has_own_files)
     hold_refused_sheets(report, options)
     follow_corrections(report, run.stored_package, config, as_of, replaces=options.replaces)
     hold_refused_sheets(report, options)  # the step above may have held back more tables

@@ -37,6 +37,7 @@ from generator._internal.importer.recognise.published_rows import Cells, rows_by
 from generator._internal.importer.staging.import_target import ImportState, is_outside, path_of, target_of
 from generator._internal.importer.staging.register_entry import entry_for, open_finding, register_path
 from generator._internal.importer.staging.verdict import TableVerdict
+from generator._internal.importer.write.keep_book import with_book_of_stored_title
 from generator._internal.importer.write.keep_numbers import with_kept_numbers
 from generator._internal.importer.write.masked_wording import with_masked_names
 from generator._internal.importer.write.row_limit import with_row_limit
@@ -138,6 +139,7 @@ def _as_stored(
 ) -> tuple[ParsedTable, list[CellFinding]]:
     """Return ``draft`` with the wording, numbers and optional columns of the table that it corrects."""
     draft = with_row_limit(draft, file)
+    draft = with_book_of_stored_title(draft, config)
     draft = with_masked_names(draft, config, as_of) if options.masks_names else draft
     draft = with_kept_numbers(
         draft, config, referred, _reverted(draft, config, options), is_own_file=options.has_own_files

@@ -82,10 +82,13 @@ def committed_tables(
 
 def committed_lines(text: str, vocabulary: Vocabulary) -> tuple[str, ...]:
     """Return the unparsed text of each row of the file's grid; nothing if the file is not valid CSV."""
-    text = _SEPARATOR_LINE.sub("", text)
-    columns = len(vocabulary.schema.columns_of(()))
-    separator, _matches = _separator(text[:_HEAD_CHARACTERS], vocabulary.field_called, columns)
-    return written_rows(text, separator)
+    return written_rows(_SEPARATOR_LINE.sub("", text), committed_separator(text, vocabulary))
+
+
+def committed_separator(text: str, vocabulary: Vocabulary) -> str:
+    """Return the separator at which the reader splits the rows of a file."""
+    head = _SEPARATOR_LINE.sub("", text)[:_HEAD_CHARACTERS]
+    return _separator(head, vocabulary.field_called, len(vocabulary.schema.columns_of(())))[0]
 
 
 def account_sheets(grid: Grid, tables: list[SheetTable], vocabulary: Vocabulary) -> list[AccountSheet]:

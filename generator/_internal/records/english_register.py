@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import csv
 import io
+from collections.abc import Mapping
 
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.formats.csv_text import format_csv
@@ -42,24 +43,27 @@ def with_canonical_markers(content: bytes) -> bytes:
     return format_csv([map(canonical_marker, row) for row in rows]).encode()
 
 
-def in_language_of(original: bytes, canonical: bytes, catalogue: Catalogue) -> bytes:
-    """Return the register ``canonical`` in its English form, if ``original`` has English headings."""
-    first_line = original.removeprefix(codecs.BOM_UTF8).partition(b"\n")[0].strip(b", \r")
-    if not first_line or not first_line.isascii():
-        return canonical
-    header, *rows = _rows(canonical.decode("utf-8-sig"))
-    present = set(map(tuple, _rows(original.decode("utf-8-sig", "replace"))))
+def is_english(register: bytes) -> bool:
+    """Return whether a register has English headings."""
+    first_line = register.removeprefix(codecs.BOM_UTF8).partition(b"\n")[0].strip(b", \r")
+    return bool(first_line) and first_line.isascii()
+
+
+def english_cells(row: Mapping[str, str], catalogue: Catalogue) -> dict[str, str]:
+    """Return a canonical line of the register with its item and its markers in English."""
     items = {version.title: name for name, versions in catalogue.versions.items() for version in versions}
-    english_rows = [_english_header(header, catalogue.register.schema)]
+    cells = {column: _ENGLISH_MARKERS.get(cell, cell) for column, cell in row.items()}
+    cells["项目"] = items.get(cells["项目"], cells["项目"])
+    return cells
+
+
+def in_english(canonical: bytes, catalogue: Catalogue) -> bytes:
+    """Return a canonical register with English headings and kinds. Its other cells stay as they are."""
+    header, *rows = _rows(canonical.decode("utf-8-sig"))
+    kind = header.index("类型")
     for row in rows:
-        cells = dict.fromkeys(header, "") | dict(zip(header, row, strict=False))
-        cells["类型"] = english_word(cells["类型"])
-        # A row that the file already has with Chinese cells stays as it is.
-        if tuple(cells.values()) not in present:
-            cells = {column: _ENGLISH_MARKERS.get(cell, cell) for column, cell in cells.items()}
-            cells["项目"] = items.get(cells["项目"], cells["项目"])
-        english_rows.append(list(cells.values()))
-    return format_csv(english_rows).encode()
+        row[kind] = english_word(row[kind])
+    return format_csv([_english_header(header, catalogue.register.schema), *rows]).encode()
 
 
 def _english_header(header: list[str], schema: TableSchema) -> list[str]:

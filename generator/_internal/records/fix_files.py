@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.resource import Resource
 from generator._internal.records.csv_file import canonical_csv, read_csv
-from generator._internal.records.english_register import in_language_of
+from generator._internal.records.editing.edit_table import has_only_entries
+from generator._internal.records.english_register import in_english, is_english
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.source_file import SourceFile
@@ -16,7 +18,16 @@ from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 
 
-def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator[tuple[SourceFile, bytes]]:
+class FixedFile(NamedTuple):
+    """A file with its bytes ``before`` and ``after`` the conversion, which may remove some of its text."""
+
+    file: SourceFile
+    before: bytes
+    after: bytes
+    removes_text: bool
+
+
+def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator[FixedFile]:
     """Yield each CSV file that is not in the canonical form, with its canonical bytes.
 
     ``below`` restricts the search to these paths. A file with findings is skipped, because rewriting it could
@@ -41,15 +52,17 @@ def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator
             schema = schemas.get(file.display_path)
             if schema is not None and isinstance(before, bytes):
                 after = canonical_csv(before, schema, file.display_path, file.mappings)
-                if file is listing.publications:
-                    after = in_language_of(before, after, config.catalogue)
+                if file is listing.publications and is_english(before):
+                    after = in_english(after, config.catalogue)
                 # Rewriting drops the total row, which may be the only proof that another row is an entry and
                 # not a total. Skip the file if a row would become ambiguous.
                 if after != before and not any(
                     one.code == "row-doubt"
                     for one in read_csv(after, file.display_path, TableReader(schema))[1]
                 ):
-                    yield file, after
+                    table_reader = TableReader(schema, mappings=file.mappings)
+                    is_lossless = has_only_entries(before, file.display_path, table_reader)
+                    yield FixedFile(file, before, after, removes_text=not is_lossless)
 
 
 def _can_be_rewritten(resource: Resource) -> bool:

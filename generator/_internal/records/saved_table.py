@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import field
 from itertools import filterfalse
+from typing import TYPE_CHECKING
 
 from generator._internal.formats.cells.amounts import is_money
 from generator._internal.formats.cells.cell_parser import ParseOptions
@@ -18,6 +19,10 @@ from generator._internal.records.column_parsers import KEPT
 from generator._internal.records.stored_files import record_stem
 from generator._internal.records.table_reader import TableReader
 from generator._internal.tables.spellings import spell, spell_period, with_fen
+
+if TYPE_CHECKING:
+    from generator._internal.tables.row_data.row_records import Record
+    from generator._internal.tables.table_reading import TableReading
 
 _OPTIONS = ParseOptions()
 
@@ -49,6 +54,9 @@ class SavedTable:
     signed_amount: SignedAmount | None = None
     titles: TableTitles = NO_TITLES
     written_accounts: Mapping[int, WrittenAccount] = field(default_factory=dict)
+    # Where the full reader found the tables and each row. Editing a file in place needs both.
+    readings: Sequence[TableReading] = ()
+    records: Sequence[Record] = ()
 
     @property
     def is_canonical(self) -> bool:

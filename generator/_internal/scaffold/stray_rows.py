@@ -12,7 +12,10 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
-from generator._internal.records.edit_csv import EditableCsv, read_rows, written_rows
+from generator._internal.records.canonical_rows import CanonicalRows, read_rows
+from generator._internal.records.editing.edit_table import edited_table
+from generator._internal.records.editing.next_version import EditError, NextVersion
+from generator._internal.records.table_reader import TableReader
 
 _REMARK = "备注"
 
@@ -53,7 +56,11 @@ def without_stray_rows(resource: Resource) -> bytes | None:
             texts = (cells[whole][column], _remark(rows, part, whole, labels[part]))
             cells[whole][column] = "；".join(filter(None, texts))
             del cells[part]
-    return written_rows(rows, [rows.header, *cells.values()])
+    version = NextVersion(rows.header, [dict(zip(rows.header, row, strict=True)) for row in cells.values()])
+    try:
+        return edited_table(resource.committed or b"", version, resource.path, TableReader(table.schema))
+    except EditError:
+        return None
 
 
 def _labels(resource: Resource, code: str) -> dict[int, str]:
@@ -86,7 +93,7 @@ def _is_within(table: Table, part: int, whole: int) -> bool:
     return all(ZERO <= (amounts[part] or ZERO) <= (amounts[whole] or ZERO) for amounts in money)
 
 
-def _remark(rows: EditableCsv, part: int, whole: int, label: str) -> str:
+def _remark(rows: CanonicalRows, part: int, whole: int, label: str) -> str:
     """Return the label of row ``part`` with its figures, and whatever else differs from row ``whole``."""
     details = (
         f"{field.name} {text} {field.unit}".rstrip()

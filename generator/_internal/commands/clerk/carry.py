@@ -79,5 +79,3 @@ def _change_lines(table: CaughtUp) -> Iterator[str]:
         )
         if changes := [word + f" {money(was)} → {money(now)}" for word, was, now in figures if was != now]:
             yield account_prefix(table.old, old) + pgettext("clauses", ", ").join(changes)
-    if not table.keeps_layout:
-        yield _("Rewritten in the canonical form: {path}").format(path=table.old.path)

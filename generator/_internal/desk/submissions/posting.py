@@ -24,7 +24,7 @@ from generator._internal.desk.submissions.submission_message import (
 from generator._internal.desk.submissions.submission_status import LapsedError, find_submission, list_beside
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
-from generator._internal.records.english_register import in_language_of
+from generator._internal.records.editing.register_file import edited_register
 from generator._internal.records.publications_file import kept_register
 from generator._internal.records.stored_files import record_key
 
@@ -110,7 +110,7 @@ def posted_registers(
         before = kept_register(original, catalogue)
         after = with_posting(before, location, cells, replaces=request.is_again)
         if after is not None and after != before:
-            registers[register] = in_language_of(original, after, catalogue)
+            registers[register] = edited_register(original, after, catalogue)
             posted.add((path, name))
     if not posted:
         raise LapsedError(

@@ -28,7 +28,8 @@ from generator._internal.model.resource import RegisterKind, Resource
 from generator._internal.model.table import Table
 from generator._internal.records.commitment_file import commitment_text, read_commitment, read_salt
 from generator._internal.records.csv_file import read_csv
-from generator._internal.records.english_register import empty_register, in_language_of
+from generator._internal.records.editing.register_file import edited_register
+from generator._internal.records.english_register import empty_register
 from generator._internal.records.publications_file import kept_register
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, SALT_SUFFIX, format_of
 from generator._internal.records.table_reader import TableReader
@@ -95,7 +96,7 @@ def with_publication_lines(
                     "ask the administrator to correct it first"
                 ).format(path=display_path)
             )
-        registers[path] = in_language_of(original, content, catalogue)
+        registers[path] = edited_register(original, content, catalogue)
     return registers
 
 

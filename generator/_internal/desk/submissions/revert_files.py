@@ -24,7 +24,7 @@ from generator._internal.importer.write.later_tables import CarriedTable, Conseq
 from generator._internal.messages import _
 from generator._internal.model.period import read_stem
 from generator._internal.model.resource import Package, RegisterKind
-from generator._internal.records.english_register import in_language_of
+from generator._internal.records.editing.register_file import edited_register
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.publications_file import kept_register
 from generator._internal.records.stored_files import SALT_SUFFIX
@@ -65,7 +65,7 @@ def _restored_in(
             rest = without_lines(*(kept_register(one, catalogue) for one in versions))
             if rest is None:
                 raise _changed_since()
-            before = in_language_of(now, rest, catalogue)
+            before = edited_register(now, rest, catalogue)
         elif now != after:
             raise _changed_since()
         yield root.folder / name, before
@@ -184,4 +184,4 @@ def _with_cells(record_roots: RecordRoots, path: Path, register: bytes, cells: M
             "ask the administrator to correct it first"
         )
         raise GitRefusedError(text.format(path=record_roots.display_path(path)))
-    return in_language_of(register, content, catalogue)
+    return edited_register(register, content, catalogue)

@@ -138,6 +138,11 @@ def proposed_role(label: str, month: int | None = None) -> Role | None:
     return Role.TOTAL if _TOTAL.search(label) else None
 
 
+def is_running_total(label: str) -> bool:
+    """Return whether a label names a sum that includes earlier periods and this one."""
+    return _YEAR_TO_DATE.search(label) is not None and not _EARLIER.match(label)
+
+
 def balance_role(label: str) -> Role | None:
     """Return the role of a label that names a balance and nothing else, such as 上月结转; else None."""
     if len(label) > _LONGEST_LABEL or not _BALANCE.search(label) or _BALANCE_WORDS.sub("", label):

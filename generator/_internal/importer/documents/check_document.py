@@ -23,6 +23,7 @@ from generator._internal.importer.staging.preview_checks import (
     public_phone_numbers,
 )
 from generator._internal.importer.staging.register_entry import entry_for
+from generator._internal.importer.write.edit_files import require_copy_in_git
 from generator._internal.importer.write.masked_wording import masked_fields
 from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import Finding, Place
@@ -37,6 +38,7 @@ from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.document_yaml import DocumentText, document_text, fields_of
+from generator._internal.records.editing.next_version import EditError
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.standing_files import stored_file
@@ -72,11 +74,12 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
     asked -= {schema.name_of("votes") for schema in draft.item.parts.values()}
     document = document_text(draft.item, draft.fields, asked)
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
-    target = _target(table, document, config)
+    target, refusals = _target(table, document, config)
     office_phones = public_phone_numbers(draft.village, county.townships, config)
     leaks = list(_leak_findings(draft.item, document, target, office_phones, config, as_of))
     findings = [
         *_line_findings(draft.lines, target, office_phones),
+        *refusals,
         *leaks,
         *_check_findings(table, document, target, config, as_of),
     ]
@@ -141,19 +144,30 @@ def _line_findings(
         yield CellFinding(finding)
 
 
-def _target(table: ParsedTable, document: DocumentText, config: CountyConfig) -> TargetFile:
+def _target(
+    table: ParsedTable, document: DocumentText, config: CountyConfig
+) -> tuple[TargetFile, list[CellFinding]]:
+    """Return the file of a document, and the reason why an existing one cannot take it, if any."""
     base = config.settings.content
     path = _path(table, config)
     existing = path.read_bytes() if path.is_file() and not is_outside(path, base) else None
     state = ImportState.NEW if existing is None else ImportState.DIFFERENT
-    content = document.content
-    if existing is not None:
-        fields = fields_of(table.item, content)
-        if fields_of(table.item, existing, path.name) == fields:
-            state = ImportState.SAME
-        if format_of(path.name) != "yaml":
-            content = in_format_of(path.name, existing, table.item, fields) or b""
-    return TargetFile(path, config.display_path(path), content, state)
+    target = TargetFile(path, config.display_path(path), document.content, state)
+    if existing is None:
+        return target, []
+    fields = fields_of(table.item, document.content)
+    stored_fields = fields_of(table.item, existing, path.name)
+    if stored_fields == fields:
+        target = replace(target, state=ImportState.SAME)
+    try:
+        if not stored_fields:
+            require_copy_in_git(target, existing)
+        content = in_format_of(target.display_path, existing, table.item, fields)
+    except EditError as error:
+        return target, [CellFinding(error.finding)]
+    if content is None and format_of(path.name) == "yaml":
+        return target, []
+    return replace(target, content=content or b""), []
 
 
 def _as_yaml(target: TargetFile) -> str:

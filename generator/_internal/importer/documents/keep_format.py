@@ -1,16 +1,23 @@
-"""Writes a corrected document in the format of its file: Markdown, plain text or a tally's CSV."""
+"""Writes a corrected document in the format of its file: YAML, Markdown, plain text or a tally's CSV."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping
 
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_reader import read_spans
 from generator._internal.formats.cells.article_numbers import UNNUMBERED, usual_label
-from generator._internal.formats.csv_text import format_csv
+from generator._internal.formats.csv_text import format_csv, split_table
 from generator._internal.formats.decode_text import decode_or_none, encoded_like
+from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
-from generator._internal.records.document_keys import main_list
+from generator._internal.records.document_file import known_values
+from generator._internal.records.document_keys import field_for, main_list
 from generator._internal.records.document_yaml import document_text, fields_of, rows_of
+from generator._internal.records.editing.edit_document import edited_document
+from generator._internal.records.editing.next_version import EditError
+from generator._internal.records.full_form import full_form
 from generator._internal.records.stored_files import format_of
 
 _Fields = Mapping[str, str]
@@ -19,14 +26,60 @@ _MOST_REPLACED = 12
 
 
 def in_format_of(name: str, existing: bytes, item: DisclosureItem, fields: _Fields) -> bytes | None:
-    """Return the file ``name`` so that it reads back as exactly ``fields``; None if its format cannot."""
+    """Return the file ``name`` so that it reads back as exactly ``fields``; None if its format cannot.
+
+    Raises EditError if the file would lose a comment or an extra key.
+    """
 
     def read(text: str) -> _Fields:
         return fields_of(item, text.encode(), name)
 
-    edited = _edited((decode_or_none(existing) or "").removeprefix("\ufeff"), fields, read)
-    anew = [_tally(item, fields)] if format_of(name) == "csv" else _texts(item, fields)
-    return next((encoded_like(text, existing) for text in (edited, *anew) if read(text) == fields), None)
+    stored = decode_or_none(existing) or ""
+    for text in _versions(stored, name, item, fields, read):
+        if read(text) == fields:
+            return encoded_like(text, existing)
+    return None
+
+
+def _versions(
+    stored: str, name: str, item: DisclosureItem, fields: _Fields, read: Callable[[str], _Fields]
+) -> Iterator[str]:
+    """Yield the texts that the file may get, beginning with those that change it least."""
+    if format_of(name) == "yaml":
+        yield edited_document(stored, item, read(stored), fields)
+    yield _edited(stored, fields, read)
+    if _has_other_text(stored, name, item, read(stored)):
+        why = _("its comments, totals or extra columns do not fit the new content")
+        raise EditError(name, why, _("Make this change in the file itself"))
+    if format_of(name) == "yaml":
+        yield document_text(item, fields).content.decode()
+    elif format_of(name) == "csv":
+        yield _tally(item, fields)
+    else:
+        yield from _texts(item, fields)
+
+
+def _has_other_text(stored: str, name: str, item: DisclosureItem, fields: _Fields) -> bool:
+    """Return whether a readable document has text that is not among its ``fields``, or their names."""
+    if not fields:
+        return False
+    if format_of(name) == "yaml":
+        record = full_form(read_yaml(stored), item.schema, item.parts, name).value
+        return bool(read_spans(stored)[1]) or known_values(record, item.schema, item.parts) != record
+    table = split_table(stored) if format_of(name) == "csv" else None
+    if table is None:
+        return False
+    _separator, rows, heading = table
+    # A row without a candidate is a total or a note, and a column without a field is the clerk's own.
+    part = main_list(item.parts)
+    names = {row.get(name) for row in rows_of(fields, part) for name in item.parts[part].primary_key}
+    schemas = (item.schema, *item.parts.values())
+
+    def is_known(label: str) -> bool:
+        return not label.strip() or any(field_for(label, schema) for schema in schemas)
+
+    other_rows = (row for row in rows[heading + 1 :] if names.isdisjoint(map(str.strip, row)))
+    return not all(map(is_known, rows[heading])) or not all(is_known(row[0]) for row in other_rows if row)
 
 
 def _edited(text: str, fields: _Fields, read: Callable[[str], _Fields]) -> str:

@@ -48,8 +48,9 @@ from generator._internal.privacy.redact.receipt_format import (
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.stored_names import always_new
-from generator._internal.records.edit_csv import EditableCsv, read_rows, set_receipts
-from generator._internal.records.english_register import in_language_of
+from generator._internal.records.canonical_rows import CanonicalRows, read_rows
+from generator._internal.records.editing.edit_table import edited_table
+from generator._internal.records.editing.next_version import EditError, NextVersion
 from generator._internal.records.find_files import County, stored_table, walk_county
 from generator._internal.records.invoice_file import Invoices
 from generator._internal.records.mapping_versions import (
@@ -64,6 +65,7 @@ from generator._internal.records.receipt_store import (
 )
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.records.source_file import read_bytes
+from generator._internal.records.table_reader import TableReader
 
 __all__ = [
     "FILE_LIMIT",
@@ -123,7 +125,7 @@ class AttachResult:
 class _Cell:
     """The receipts cell of a target: its table and its row."""
 
-    rows: EditableCsv
+    rows: CanonicalRows
     index: int
 
     @property
@@ -254,9 +256,13 @@ def attach_files(
             added.append(receipt)
     if len(receipts_text((*cell.receipts, *added))) > CELL_LIMIT:
         return replace(outcome, findings=(Finding.of("attach-too-many", place, count=len(attached)),))
-    for receipt, (kind, content) in cleaned_files.items():
-        _store_receipt(store, receipt.sha256, kind, content)
-    return _with_receipts(config, replace(outcome, invoices=invoices), cell, (*cell.receipts, *added), added)
+    outcome = _with_receipts(
+        config, replace(outcome, invoices=invoices), cell, (*cell.receipts, *added), added
+    )
+    if not outcome.has_errors:
+        for receipt, (kind, content) in cleaned_files.items():
+            _store_receipt(store, receipt.sha256, kind, content)
+    return outcome
 
 
 def detach_receipt(
@@ -323,7 +329,7 @@ def _find_cell(
     return outcome, _Cell(rows, index)
 
 
-def _register_row(rows: EditableCsv, location: ReceiptTarget, config: CountyConfig) -> int | None:
+def _register_row(rows: CanonicalRows, location: ReceiptTarget, config: CountyConfig) -> int | None:
     """Return the newest line of the register about a period, or None."""
     names = {location.item.name, *(v.title for v in config.catalogue.versions[location.item.name])}
     matching = [
@@ -438,7 +444,14 @@ def _with_receipts(
 ) -> AttachResult:
     if not changed:
         return replace(outcome, receipts=tuple(receipts))
-    content = set_receipts(cell.rows, {cell.index: receipts_text(receipts)})
-    if outcome.path.name == _REGISTER:
-        content = in_language_of(outcome.before, content, config.catalogue)
+    schema = cell.rows.schema
+    rows = cell.rows.by_column()
+    rows[cell.index][cell.rows.column] = receipts_text(receipts)
+    # The column of receipts is written only while some row names a receipt.
+    header = [name for name in cell.rows.header if name != cell.rows.column]
+    reader = TableReader(schema, mappings=mappings_of(parse_record_path(outcome.display_path, config)))
+    try:
+        content = edited_table(outcome.before, NextVersion(header, rows), outcome.display_path, reader)
+    except EditError as error:
+        return replace(outcome, findings=(*outcome.findings, error.finding))
     return replace(outcome, content=content, receipts=tuple(receipts), added=tuple(changed))

@@ -14,7 +14,7 @@ from generator._internal.messages import WordedError, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import ONLINE, UNREGISTERED, RegisterKind
-from generator._internal.records.english_register import in_language_of
+from generator._internal.records.editing.register_file import edited_register
 from generator._internal.records.publications_file import item_by_name, kept_register, read_register
 from generator._internal.records.table_reader import TableReader
 from generator._internal.reports.finding_text import line_with_file
@@ -83,7 +83,7 @@ def with_statement(
     newest.update(cells)
     _require_coherent(newest)
     after = format_csv([header, *([row.get(name, "") for name in header] for row in rows)]).encode()
-    after = in_language_of(before, after, catalogue)
+    after = edited_register(before, after, catalogue)
     _require_readable(after, file, catalogue)
     return after
 

@@ -370,8 +370,6 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
         text = text.format(path=table.target.display_path, rows=_changed_row_count(table))
         yield _("{title}: {text}").format(title=title, text=text)
-        if table.is_sound and not is_dry and not table.keeps_layout:
-            yield "  " + _("Rewritten in the canonical form: {path}").format(path=table.target.display_path)
         if table.is_registered:
             yield "  " + _("Disclosure register: {line}").format(line=table.register)
         elif table.entry is not None and table.entry.is_demanded:

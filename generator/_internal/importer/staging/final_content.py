@@ -10,9 +10,7 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Collection
-from decimal import Decimal
 
-from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.import_target import TargetFile
@@ -52,7 +50,7 @@ def final_content(
 ) -> tuple[bytes, list[Finding]]:
     """Return the bytes to store, and the errors that reading them still gives."""
     reader = TableReader(draft.item.schema, hides_values=draft.item.is_private)
-    emptied = changes.computed if target.stays_english else changes.computed | changes.redundant
+    emptied = changes.computed | changes.redundant
     marked = set(changes.to_mark)
     while True:
         content = _edited(target.content, draft, emptied, marked)
@@ -68,21 +66,6 @@ def final_content(
             marked |= misread
         else:
             return content, errors
-
-
-def stated_closing_row(draft: ParsedTable) -> dict[str, str]:
-    """Return an English row for the closing balance that a sheet states, or {} if it states none."""
-    schema = draft.item.schema
-    day = schema.name_of("date")
-    lead = schema.name_of("lead")
-    balance = schema.name_of("balance")
-    if not (day and lead and balance and draft.records):
-        return {}
-    closing = draft.records[-1].cells[balance]
-    stated = [claim.amount for claim in draft.claims if claim.role in (Role.CLOSING, Role.BALANCE)]
-    if not closing or Decimal(closing) not in stated:
-        return {}
-    return {day: draft.period.end.isoformat(), lead: "Closing balance", balance: closing}
 
 
 def _edited(content: bytes, draft: ParsedTable, emptied: Cells, marked: Collection[int]) -> bytes:

@@ -18,13 +18,11 @@ from generator._internal.importer.staging.table_csv import (
     header_of,
     parse_table_rows,
 )
-from generator._internal.messages.languages import ENGLISH
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.entry_mark import REMARKS, has_mark, without_mark
 from generator._internal.model.frozen import frozen
 from generator._internal.records.csv_file import canonical_csv
 from generator._internal.records.find_files import stored_table
-from generator._internal.records.own_wording import are_english, headings_of
 from generator._internal.records.village_mappings import item_mappings
 from generator._internal.tables.schema_roles import ledger_sides
 
@@ -45,9 +43,8 @@ class ImportState(StrEnum):
 class TargetFile:
     """The file of a draft: absolute ``path``, ``display_path`` as findings name it, its new ``content``.
 
-    The content of a table is canonical CSV. It is converted to the format of its file when it is stored.
+    The content of a table is canonical CSV. ``edit_files`` puts its rows into an existing file.
     A later table whose balances are recomputed already has the bytes of its file.
-    A public table with English headings ``stays_english`` in an English county, and keeps stated balances.
     """
 
     path: Path
@@ -56,7 +53,6 @@ class TargetFile:
     state: ImportState
     difference: RowsDiff = NO_DIFFERENCE
     mappings: Sequence[ColumnMapping] = ()
-    stays_english: bool = False
 
 
 def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
@@ -91,13 +87,11 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     if existing is None:
         return TargetFile(path, display_path, content, ImportState.NEW)
     changes = difference(draft.item.schema, _unmarked(before or [], draft), draft.rows, draft.item)
-    is_english_county = config.settings.language == ENGLISH
-    stays_english = is_english_county and not draft.item.is_private and are_english(headings_of(existing))
     state = ImportState.DIFFERENT
     if existing == content or (before is not None and not changes):
         state = ImportState.SAME
         changes = NO_DIFFERENCE
-    return TargetFile(path, display_path, content, state, changes, mappings, stays_english)
+    return TargetFile(path, display_path, content, state, changes, mappings)
 
 
 def _unmarked(rows: list[Row], draft: ParsedTable) -> list[Row]:

@@ -161,24 +161,22 @@ def check_drafts(
     derivable = derivable_cells(with_drafts)
     changes = {
         target.display_path: _file_changes(
-            draft, target, derivable[target.display_path], is_shortened=draft.item.name in shortened
+            draft, derivable[target.display_path], is_shortened=draft.item.name in shortened
         )
         for draft, target in drafts
     }
     return package, found, changes
 
 
-def _file_changes(
-    draft: ParsedTable, target: TargetFile, derivable: DerivableCells, *, is_shortened: bool
-) -> FileChanges:
+def _file_changes(draft: ParsedTable, derivable: DerivableCells, *, is_shortened: bool) -> FileChanges:
     # A stated closing could be computed too, but it is the proof of the entries above it.
-    redundant = derivable.redundant - _closing_cells(draft, target) if is_shortened else frozenset()
+    redundant = derivable.redundant - _closing_cells(draft) if is_shortened else frozenset()
     if not can_be_marked(draft):
         # Without remarks, only a balance can show that a doubtful row is an entry.
         return FileChanges(
-            frozenset(), redundant | (derivable.redundant & _computed_cells(draft, target)), frozenset()
+            frozenset(), redundant | (derivable.redundant & _computed_cells(draft)), frozenset()
         )
-    computed = derivable.cells & _computed_cells(draft, target)
+    computed = derivable.cells & _computed_cells(draft)
     unproved = derivable.rows_like_balances & {row for _name, row in computed}
     return FileChanges(computed, redundant, unproved | _rows_to_mark(draft))
 
@@ -211,20 +209,17 @@ def locate_in_sheet(findings: Iterable[Finding], draft: ParsedTable) -> list[Cel
     return [_locate(finding, draft, lines) for finding in findings]
 
 
-def _computed_cells(draft: ParsedTable, target: TargetFile) -> set[tuple[str, int]]:
+def _computed_cells(draft: ParsedTable) -> set[tuple[str, int]]:
     """Return the cells (column, row) of the balances that no sheet states."""
     column = draft.item.schema.name_of("balance") if draft.item.has_check(RunningBalance) else None
     if column is None:
         return set()
     cells = {(column, row) for row, record in enumerate(draft.records) if not record.has_balance}
-    return cells - _closing_cells(draft, target)
+    return cells - _closing_cells(draft)
 
 
-def _closing_cells(draft: ParsedTable, target: TargetFile) -> set[tuple[str, int]]:
+def _closing_cells(draft: ParsedTable) -> set[tuple[str, int]]:
     """Return the cells (column, row) of the closings that a sheet or a trial balance states."""
-    # An English file has a row for the stated closing. Any other keeps it as the book's last balance.
-    if target.stays_english:
-        return set()
     column = draft.item.schema.ledger_columns.balance
     return {(column, row) for row, record in enumerate(draft.records) if record.has_stated_closing}
 

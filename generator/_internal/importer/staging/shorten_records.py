@@ -7,8 +7,8 @@ from collections.abc import Collection, Iterator
 from generator._internal.checks.derived_cells import redundant_cells
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.item import TableSchema
+from generator._internal.records.canonical_rows import canonical_bytes, read_rows
 from generator._internal.records.csv_file import read_csv
-from generator._internal.records.edit_csv import read_rows, written_rows
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.stored_files import format_of
@@ -20,11 +20,10 @@ def shorten_table(content: bytes, schema: TableSchema, cells: Collection[tuple[s
     rows = read_rows(content, schema) if cells else None
     if rows is None:
         return content
-    shorter = (
-        ["" if (name, index) in cells else cell for name, cell in zip(rows.header, row, strict=True)]
-        for index, row in enumerate(rows.rows)
-    )
-    shortened = written_rows(rows, [rows.header, *shorter])
+    shorter = rows.by_column()
+    for name, index in cells:
+        shorter[index][name] = ""
+    shortened = canonical_bytes(rows.header, shorter)
     # A balance may be all that tells an entry from a total.
     is_doubtful = any(finding.is_error for finding in read_csv(shortened, "", TableReader(schema))[1])
     return content if is_doubtful else shortened

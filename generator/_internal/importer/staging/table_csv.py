@@ -16,7 +16,7 @@ from generator._internal.formats.yaml_table import as_csv
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
-from generator._internal.records.edit_csv import read_rows
+from generator._internal.records.canonical_rows import read_rows
 
 Row = tuple[str, ...]
 

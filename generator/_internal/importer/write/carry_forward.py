@@ -25,8 +25,8 @@ from generator._internal.checks.check_context import rows_where
 from generator._internal.formats.cells.amounts import written
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
+from generator._internal.records.canonical_rows import canonical_bytes, read_rows
 from generator._internal.records.csv_file import read_csv
-from generator._internal.records.edit_csv import edited_rows, read_rows, written_rows
 from generator._internal.records.table_reader import TableReader
 
 # A cell by column and row.
@@ -37,7 +37,7 @@ Figures = Mapping[Spot, Decimal]
 def carried_contents(
     before: Package, after: Package, movable: Container[str], changed_items: Container[str]
 ) -> dict[str, bytes]:
-    """Return by path the new bytes of each ``movable`` table that has to follow from ``before`` to ``after``.
+    """Return by path each ``movable`` table that follows from ``before`` to ``after``, as canonical CSV.
 
     A figure follows only if it agreed with its source before. In ``changed_items`` it also follows a source
     that is new: the month that is handed in late.
@@ -99,7 +99,7 @@ def _follow(
     updated = _updated_figures(
         completed, _derived_figures(completed, *former), known, follows_new=follows_new
     )
-    content = _rewrite_csv(completed, updated, _derived_figures(completed, *known))
+    content = _canonical_with(completed, updated, _derived_figures(completed, *known))
     return _with_figures(completed, updated), content
 
 
@@ -207,8 +207,8 @@ def _shifted_closings(table: Resource, now: Figures, recomputed: Sequence[Spot])
     return shifted
 
 
-def _rewrite_csv(table: Resource, figures: Figures, derivable: Container[Spot]) -> bytes | None:
-    """Return a table's bytes with ``figures``, or None when no cell changes; empty cells stay empty."""
+def _canonical_with(table: Resource, figures: Figures, derivable: Container[Spot]) -> bytes | None:
+    """Return a canonical table with ``figures``, or None when no cell changes; empty cells stay empty."""
     schema = table.item.schema
     cells = {
         position: written(Decimal(amount), schema.field_named(position[0])) or f"{amount:f}"
@@ -224,11 +224,11 @@ def _rewrite_csv(table: Resource, figures: Figures, derivable: Container[Spot]) 
     )
     if rows is None:
         return None
-    lines = (
-        [cells.get((name, index), cell) for name, cell in zip(rows.header, row, strict=True)]
-        for index, row in enumerate(rows.rows)
-    )
-    return edited_rows(rows, rows.header, lines)
+    lines = rows.by_column()
+    for (name, index), cell in cells.items():
+        if name in rows.header:
+            lines[index][name] = cell
+    return canonical_bytes(rows.header, lines)
 
 
 def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resource:
@@ -246,7 +246,7 @@ def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resou
     if rows is None or len(schema.primary_key) != 1:
         return summary
     key, label = schema.primary_key[0], check.label
-    lines = [dict(zip(rows.header, row, strict=True)) for row in rows.rows]
+    lines = rows.by_column()
     number = max((int(line[key]) for line in lines if line[key].isdecimal()), default=0)
     for cells in missing:
         total = {**cells, label: check.total}
@@ -254,9 +254,7 @@ def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resou
         if index is not None:
             number += 1
             lines.insert(index, {**cells, key: str(number), check.amount: "0"})
-    content = written_rows(
-        rows, [rows.header, *([line.get(name, "") for name in rows.header] for line in lines)]
-    )
+    content = canonical_bytes(rows.header, lines)
     table, findings = read_csv(content, summary.path, TableReader(schema))
     if any(finding.is_error for finding in findings):
         return summary

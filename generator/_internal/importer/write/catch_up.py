@@ -21,6 +21,7 @@ from generator._internal.importer.write.later_tables import CarriedTable, carrie
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package, Resource
+from generator._internal.records.editing.next_version import EditError
 
 # How many of a village's commits are searched for the figures that a table was written from.
 _COMMITS = 50
@@ -33,7 +34,6 @@ class CaughtUp:
     old: Resource
     new: Resource
     content: bytes
-    keeps_layout: bool
 
 
 def catch_up(package: Package, config: CountyConfig, as_of: date) -> tuple[list[CaughtUp], list[Finding]]:
@@ -53,6 +53,7 @@ def catch_up(package: Package, config: CountyConfig, as_of: date) -> tuple[list[
         yield from (sources[path] for sources in history() if path in sources)
 
     done = []
+    refusals = {}
     errors = _errors(package, config, as_of)
     for table in sorted(tables, key=lambda table: table.item.has_check(CrossTotal)):
         if not errors[table.path] or table.is_held_back:
@@ -65,15 +66,20 @@ def catch_up(package: Package, config: CountyConfig, as_of: date) -> tuple[list[
             if content is None or content in tried:
                 continue
             tried.add(content)
-            carried = carried_table(table, content)
+            try:
+                carried = carried_table(table, content)
+            except EditError as error:
+                refusals[table.path] = [error.finding]
+                continue
             after = with_staged(package, [staged_table(carried)], ())
             if not (left := _errors(after, config, as_of))[table.path]:
                 old, new = (_completed(state, table.path) for state in (package, after))
-                done.append(CaughtUp(old, new, carried.content, carried.keeps_layout))
+                done.append(CaughtUp(old, new, carried.content))
                 package, errors = after, left
+                refusals.pop(table.path, None)
                 break
     paths = dict.fromkeys(table.path for table in (*tables, *quoting) if not table.item.is_private)
-    return done, [finding for path in paths for finding in errors[path]]
+    return done, [finding for path in paths for finding in (*errors[path], *refusals.get(path, ()))]
 
 
 def _errors(package: Package, config: CountyConfig, as_of: date) -> dict[str, list[Finding]]:

@@ -187,7 +187,6 @@ def _follow_up_table(
     table = ImportedTable(
         cause.file, draft, target, ImportState.REPLACED if is_written else ImportState.DIFFERENT
     )
-    table.keeps_layout = carried.keeps_layout
     entry = entry_for(
         draft, package.publications, is_correction=True, config=config, hides=lambda _text: False
     )

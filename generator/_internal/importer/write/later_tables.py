@@ -15,30 +15,29 @@ from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.staging.preview_checks import StagedTable, with_staged
 from generator._internal.importer.write.carry_forward import carried_contents
-from generator._internal.importer.write.keep_layout import in_own_layout
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Package, Publication, Resource
+from generator._internal.records.canonical_rows import rows_by_column
+from generator._internal.records.editing.edit_table import edited_table
+from generator._internal.records.editing.next_version import EditError, NextVersion
+from generator._internal.records.table_reader import TableReader
 
 
 @frozen
 class CarriedTable:
-    """An existing table, and its bytes once its balances and sums have followed.
-
-    Unless it ``keeps_layout``, the file was regenerated, and has lost its titles, totals and comments.
-    """
+    """An existing table, and its bytes once its balances and sums have followed."""
 
     resource: Resource
     content: bytes
-    keeps_layout: bool = True
 
 
 def carried_table(table: Resource, recomputed: bytes) -> CarriedTable:
-    """Return a table with the figures of ``recomputed``. Only numbers change in its file, where possible."""
-    if edited := in_own_layout(table, recomputed):
-        return CarriedTable(table, edited)
-    return CarriedTable(table, recomputed, keeps_layout=table.table.written is None)
+    """Return a table whose file has the figures of the canonical table ``recomputed``. Raises EditError."""
+    version = NextVersion(*rows_by_column(recomputed))
+    reader = TableReader(table.item.schema, mappings=table.mappings)
+    return CarriedTable(table, edited_table(table.committed or b"", version, table.path, reader))
 
 
 @frozen
@@ -73,11 +72,17 @@ def consequences_of(
     items = {change.item.name for change in changes}
     after = _with_changes(before, changes)
     contents = carried_contents(before, after, valid, items)
-    carried = [carried_table(valid[path], content) for path, content in contents.items()]
+    carried = []
+    refusals = {}
+    for path, content in contents.items():
+        try:
+            carried.append(carried_table(valid[path], content))
+        except EditError as error:
+            refusals[path] = error.finding
     while True:
         errors = _errors(_with_changes(after, map(staged_table, carried)), config, as_of)
         broken = [
-            BrokenTable(resource, finding, resource.item.name in items)
+            BrokenTable(resource, refusals.get(path, finding), resource.item.name in items)
             for path, (resource, finding) in errors.items()
             if path in valid or (path in paths and finding.code in ("continuity", "cross-total"))
         ]

@@ -8,7 +8,8 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.register_entry import register_path, with_line
-from generator._internal.records.english_register import empty_register, in_language_of
+from generator._internal.records.editing.register_file import edited_register
+from generator._internal.records.english_register import empty_register
 from generator._internal.records.publications_file import kept_register
 from generator._internal.system.atomic_write import write_atomic
 
@@ -38,4 +39,4 @@ def write_register_lines(tables: Sequence[ImportedTable | EmptyPeriod], config: 
             if text is None:
                 imported.is_registered = False
             else:
-                write_atomic(path, in_language_of(original, text, config.catalogue))
+                write_atomic(path, edited_register(original, text, config.catalogue))

@@ -466,6 +466,14 @@ CONSEQUENCES: dict[str, Wording] = {
         ),
         example="all=2026年10月 财务收支 | change=村集体 现金：期初 1,266.50 → 1,356.50，期末 806.50 → 896.50 | title=2026年10月 财务收支",
     ),
+    "file-not-edited": Wording(
+        N_("This file was left as it is, because it cannot be changed without losing something: {why}"),
+        N_(
+            "Make this change in the file itself. Or commit the file, delete its titles and totals, and try again"
+        ),
+        at_desk=N_("Ask the county to make this change in the file itself"),
+        example="finance/2026-02.csv | why=读不出其中的记录",
+    ),
     "sheet-later-wrong": Wording(
         N_(
             "With this table, the existing “{title}” would be wrong even if its balances were recalculated: {problem}"

@@ -88,8 +88,8 @@ def _masked_yaml_table(
         if len(row) != len(table.keys):
             return None
         cells = dict(zip(table.keys, row, strict=True))
-        if any(cells[key] != cell for key, cell in entry.items()):
-            edits[index] = [table.as_written(index, {key: cells[key] for key in entry})]
+        if changed := {key: cells[key] for key, cell in entry.items() if cells[key] != cell}:
+            edits[index] = table.as_written(index, changed)
     masked = masked_document(name, with_entries(text, table.title, edits), is_allowed, offices)
     result = yaml_table(masked or "")
     return masked if result is not None and result.csv_text() == masked_csv else None
