@@ -41,7 +41,7 @@ def test_check_installs_the_hooks_and_reports_that_once_beside_valid_json(clone:
 
 
 def test_the_installed_hooks_refuse_a_phone_number(clone: Repo):
-    ensure_hooks(load_settings(clone.root))
+    ensure_hooks(clone.root, load_settings(clone.root))
     clone.write("README.md", f"电话 {mobile(Random(23))}\n")
 
     done = clone.attempt("commit", "--all", "--message", "说明")
@@ -53,8 +53,8 @@ def test_the_installed_hooks_refuse_a_phone_number(clone: Repo):
 def test_another_program_s_hook_stays_and_is_reported_once(clone: Repo, capsys: pytest.CaptureFixture[str]):
     foreign = clone.write(".git/hooks/pre-commit", "#!/bin/sh\nlint\n")
 
-    ensure_hooks(load_settings(clone.root))
-    ensure_hooks(load_settings(clone.root))
+    ensure_hooks(clone.root, load_settings(clone.root))
+    ensure_hooks(clone.root, load_settings(clone.root))
 
     assert foreign.read_text("utf-8") == "#!/bin/sh\nlint\n"
     assert hooks(clone) == HOOKS
@@ -69,7 +69,7 @@ def test_another_program_s_hook_stays_and_is_reported_once(clone: Repo, capsys: 
 def test_a_clone_that_is_configured_otherwise_gets_no_hooks(clone: Repo, key: str, value: str):
     clone.git("config", key, value)
 
-    ensure_hooks(load_settings(clone.root))
+    ensure_hooks(clone.root, load_settings(clone.root))
 
     assert hooks(clone) == set()
 
@@ -78,7 +78,7 @@ def test_a_demo_gets_no_hooks(clone: Repo):
     settings = clone.root / "site_config/county.yaml"
     settings.write_bytes(settings.read_bytes() + b'demo: "true"\n')
 
-    ensure_hooks(load_settings(clone.root))
+    ensure_hooks(clone.root, load_settings(clone.root))
 
     assert hooks(clone) == set()
 
@@ -86,7 +86,7 @@ def test_a_demo_gets_no_hooks(clone: Repo):
 def test_a_pipeline_gets_no_hooks(clone: Repo, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setenv("CI", "true")
 
-    ensure_hooks(load_settings(clone.root))
+    ensure_hooks(clone.root, load_settings(clone.root))
 
     assert hooks(clone) == set()
 
@@ -94,7 +94,7 @@ def test_a_pipeline_gets_no_hooks(clone: Repo, monkeypatch: pytest.MonkeyPatch):
 def test_a_repository_that_does_not_track_the_county_gets_no_hooks(clone: Repo):
     clone.git("rm", "--quiet", "--cached", "-r", ".")
 
-    ensure_hooks(load_settings(clone.root))
+    ensure_hooks(clone.root, load_settings(clone.root))
 
     assert hooks(clone) == set()
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path, PurePosixPath
 
+from generator._internal.config.catalogue.county_words import FILE as SETTINGS
 from generator._internal.config.config_reader import load_section
-from generator._internal.config.settings import FILE as SETTINGS
 from generator._internal.model.finding import SetupError
 from generator._internal.privacy.scan.admission.county_layout import OFFICE_FORMATS
 from generator._internal.scaffold.engine_lock import sha256

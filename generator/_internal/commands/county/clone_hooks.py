@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import os
+from pathlib import Path
 
 from generator._internal.commands.terminal import warn
-from generator._internal.config.settings import FILE as SETTINGS
+from generator._internal.config.catalogue.county_words import FILE as SETTINGS
 from generator._internal.config.settings import Settings
 from generator._internal.git.hooks.install_hooks import add_missing_hooks, lacks_hooks
 from generator._internal.git.remote.receipt_refs import GATE
@@ -13,9 +14,8 @@ from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 
 
-def ensure_hooks(settings: Settings) -> None:
+def ensure_hooks(root: Path, settings: Settings) -> None:
     """Install the missing hooks of a person's clone, and report that on standard error."""
-    root = settings.root
     if settings.is_demo or os.environ.get("CI") or not lacks_hooks(root):
         return
     # A county that git does not track may be inside an unrelated repository.

@@ -58,7 +58,7 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
 
     sources = preview().sources
     settings = load_settings(root)
-    ensure_hooks(settings)
+    ensure_hooks(root, settings)
     address = f"http://127.0.0.1:{port}/{in_user_edition(paths.site, '')}"
     say(_("Open {address} in a browser; press Ctrl+C to stop").format(address=address))
     with serving_audit_site(paths.audit, say) if settings.is_demo else nullcontext():
