@@ -488,7 +488,7 @@ def _field(section: Section, privacy: Mapping[str, str], missing: tuple[str, ...
         unit=section.text("unit", ""),
         step=section.decimal("step"),
         may_be_finer=section.flag("finer"),
-        example=descriptor.get("example", ""),
+        example=str(descriptor.get("example", "")),
         description=section.text("description", ""),
         aliases=section.texts("aliases"),
         fillers=section.texts("fillers"),
