@@ -270,3 +270,12 @@ def test_only_a_name_or_alias_allows_a_column_of_people(heading: str, schema: st
 @pytest.mark.parametrize(("name", "is_refused"), [("Canal repair", False), ("Edith Crowther", True)])
 def test_a_ledger_may_call_its_description_a_name(name: str, is_refused: bool):
     assert bool(kinds(REGISTER_PATH, f"date,name,amount\n2026-10-20,{name},-300\n")) == is_refused
+
+
+def test_a_record_in_two_encodings_is_refused_when_new_and_blocks_nothing_when_stored(tmp_path: Path):
+    repo = county(tmp_path)
+    content = "日期,摘要,支出\n".encode("gbk") + "2026-10-02,修路费用,300\n".encode()
+    repo.write(REGISTER_PATH, content)
+
+    assert pushed_leaks(repo) == [(REGISTER_PATH, "unreadable", True)]
+    assert [(leak.kind, leak.is_error) for leak in scan_path(repo.root)] == [("unreadable", False)]

@@ -13,6 +13,7 @@ from functools import lru_cache
 
 from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.formats.text_piece import (
+    ENCODING,
     LEFT_TO_A_PERSON,
     TOO_LARGE,
     TOO_MANY_ROWS,
@@ -97,10 +98,7 @@ class LeakScanner:
             if isinstance(extracted, Notice) and extracted.kind == UNSEEN:
                 self.unseen += 1
             elif isinstance(extracted, Notice):
-                # Only a warning: many receipts have faint writing, and a person reviews them.
-                is_error = extracted.kind != UNREADABLE or (
-                    is_content and not extracted.where.endswith(LEFT_TO_A_PERSON)
-                )
+                is_error = _stops_file(extracted, is_content=is_content, is_new=is_new)
                 severity = Severity.ERROR if is_error else Severity.WARNING
                 found.append(
                     Leak(
@@ -248,6 +246,17 @@ class LeakScanner:
             if hit.is_error:
                 text = starred(text, hit)
         return text
+
+
+def _stops_file(notice: Notice, *, is_content: bool, is_new: IsNew) -> bool:
+    """Return whether a notice about a file is an error."""
+    if notice.kind != UNREADABLE:
+        return True
+    # Many receipts have faint writing, and a person reviews them.
+    if not is_content or notice.where.endswith(LEFT_TO_A_PERSON):
+        return False
+    # A damaged text is searched in every encoding, so a stored one need not hold up its village.
+    return not notice.where.endswith(ENCODING) or is_new(notice.where)
 
 
 def _as_table(extracted: Piece | Row) -> str:
