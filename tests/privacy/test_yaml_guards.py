@@ -144,7 +144,7 @@ def test_masking_changes_only_the_cell_and_the_comment_that_name_a_person():
 
     masked = masked_file("2026-10.yaml", text.encode(), lambda _column, _kind: False)
 
-    assert masked == '# 低保户某某\n- {日期: 2026-10-08, 摘要: "慰问低保户某某", 支出: 300}\n'.encode()
+    assert masked == "# 低保户某某\n- {日期: 2026-10-08, 摘要: 慰问低保户某某, 支出: 300}\n".encode()
 
 
 @pytest.mark.parametrize(

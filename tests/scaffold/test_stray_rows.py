@@ -21,12 +21,12 @@ def folded(folder: Path, name: str, text: str) -> bytes | None:
 
 
 def test_several_parts_follow_the_remark_of_their_row(tmp_path: Path):
-    parts = "B02,村委会,其中：文书,1,100.00,月,3,300.00,,\nB03,村委会,其中委员,2,100.00,月,3,600.00,,兼任\n"
+    parts = "B2,村委会,其中：文书,1,100,月,3,300,,\nB3,村委会,其中委员,2,100,月,3,600,,兼任\n"
 
     (row,) = folded(tmp_path, "cadre_pay/2026Q1", PAY + parts).decode().splitlines()[1:]
 
     assert row.startswith("B01,村委会,村干部,4,100.00,月,3,1200.00,,按季发；其中：文书（")
-    assert "发放金额 300.00 元）；其中委员（" in row and row.endswith("发放金额 600.00 元，备注 兼任）")
+    assert "发放金额 300 元）；其中委员（" in row and row.endswith("发放金额 600 元，备注 兼任）")
 
 
 def test_a_row_that_is_larger_than_the_one_above_is_no_part_of_it(tmp_path: Path):

@@ -99,7 +99,7 @@ class RecordVersion:
         # Imported late, because most villages have no mappings.
         from generator._internal.records.village_mappings import own_mappings
 
-        return "".join(one.digest for one in own_mappings(self.content, mappings))
+        return "".join(one.digest for one in own_mappings(self.content, mappings, self.subject.schema))
 
     def with_tables(self, tables: Tables | CompareProblem) -> RecordVersion:
         """Return a copy that is compared by ``tables``."""

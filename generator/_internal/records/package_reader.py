@@ -398,7 +398,7 @@ class PackageReader:
         if file.mappings:
             from generator._internal.records.village_mappings import own_mappings
 
-            found = replace(found, mappings=own_mappings(content, file.mappings))
+            found = replace(found, mappings=own_mappings(content, file.mappings, item.schema))
         decoded = decode(content)
         resource = replace(
             found,

@@ -9,6 +9,7 @@ from pathlib import Path
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.column_mapping import ColumnMapping, shared_answers, with_shared
 from generator._internal.model.finding import Finding
+from generator._internal.model.item import TableSchema
 from generator._internal.model.resource import MAPPING_FILE, Resource
 from generator._internal.records.csv_file import table_text
 from generator._internal.records.mapping_file import ItemMappings, read_mappings
@@ -44,17 +45,21 @@ def stored_mappings(config: CountyConfig, folder: str) -> tuple[ItemMappings, Fi
     return usable_mappings(read_bytes(str(path), file), file, config)
 
 
-def own_mappings(content: bytes, mappings: Sequence[ColumnMapping]) -> tuple[ColumnMapping, ...]:
+def own_mappings(
+    content: bytes, mappings: Sequence[ColumnMapping], schema: TableSchema
+) -> tuple[ColumnMapping, ...]:
     """Return the one mapping that has all the answers with which a file is read, or none."""
-    mapping = _saved_for(content, mappings) or shared_answers(mappings)
+    mapping = _saved_for(content, mappings, schema) or shared_answers(mappings)
     return (with_shared(mapping, mappings),) if mapping else ()
 
 
-def _saved_for(content: bytes, mappings: Sequence[ColumnMapping]) -> ColumnMapping | None:
+def _saved_for(
+    content: bytes, mappings: Sequence[ColumnMapping], schema: TableSchema
+) -> ColumnMapping | None:
     # The full table reader is slow to load, and villages without mappings may not need it.
-    from generator._internal.tables.columns.mapped_headings import matching, top_lines
+    from generator._internal.tables.columns.mapped_headings import saved_mapping, top_lines
 
-    return matching(top_lines(table_text(content)), mappings)
+    return saved_mapping(top_lines(table_text(content)), mappings, schema)
 
 
 def item_mappings(config: CountyConfig, folder: str, item: str) -> Sequence[ColumnMapping]:
@@ -64,4 +69,4 @@ def item_mappings(config: CountyConfig, folder: str, item: str) -> Sequence[Colu
 
 def records_read_with(mapping: ColumnMapping, records: Sequence[Resource]) -> list[Resource]:
     """Return the records whose committed files have the headings of ``mapping``."""
-    return [one for one in records if one.committed and _saved_for(one.committed, [mapping])]
+    return [one for one in records if one.committed and _saved_for(one.committed, [mapping], one.item.schema)]

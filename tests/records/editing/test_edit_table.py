@@ -10,6 +10,7 @@ import pytest
 
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.records.canonical_rows import read_rows
 from generator._internal.records.editing.capitals import in_capitals
 from generator._internal.records.editing.edit_table import edited_table, has_only_entries
@@ -307,3 +308,18 @@ def test_a_sum_in_capitals_reads_back(amount: str):
 )
 def test_a_file_with_only_entries_has_nothing_to_lose(text: str, is_bare: bool):
     assert has_only_entries(text.encode(), "2026-10.csv", reader_of("finance")) == is_bare
+
+
+def test_a_saved_mapping_still_applies_once_a_column_is_added():
+    columns = {"哪天": "日期", "干啥": "摘要", "进": "收入", "出": "支出"}
+    mappings = [ColumnMapping(columns=columns, headings=tuple(columns))]
+    schema = reader_of("finance").schema
+    content = "哪天,干啥,进,出\n2026-10-02,租金,100,\n2026-10-03,电费,,30\n".encode()
+    stored = read_rows(content, schema, "2026-10.csv", mappings)
+    rows = stored.by_column()
+    rows[1]["票据"] = RECEIPT
+
+    reader = TableReader(schema, mappings=mappings)
+    text = edited_table(content, NextVersion(stored.header, rows), "2026-10.csv", reader).decode()
+
+    assert text == f"哪天,干啥,进,出,票据\n2026-10-02,租金,100,,\n2026-10-03,电费,,30,{RECEIPT}\n"

@@ -7,6 +7,7 @@ title. Such a figure follows afterwards, when the reader reports that it no long
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
@@ -39,16 +40,19 @@ class Version:
 
     def __post_init__(self) -> None:
         self.positions = {row: position for position, row in enumerate(self.rows)}
+        self._in_sheet_order = sorted(range(len(self.entries)), key=self._position_of)
+
+    def _position_of(self, index: int) -> int:
+        return self.positions[self.entries[index].row]
 
     def within(self, span: _Span, book: Book | None = None) -> list[int]:
         """Return the indexes of the entries in ``span``, of one book or of all."""
         first = -1 if span[0] is None else self.positions[span[0]]
         last = len(self.rows) if span[1] is None else self.positions[span[1]]
-        return [
-            index
-            for index, entry in enumerate(self.entries)
-            if first < self.positions[entry.row] < last and book in (None, self.ledger.books[index])
-        ]
+        start = bisect_right(self._in_sheet_order, first, key=self._position_of)
+        end = bisect_left(self._in_sheet_order, last, key=self._position_of)
+        indexes = self._in_sheet_order[start:end]
+        return indexes if book is None else [index for index in indexes if self.ledger.books[index] == book]
 
     def total(self, span: _Span, signs: Mapping[str, int], book: Book | None = None) -> Decimal:
         """Return the sum of some fields in ``span``, each with its sign."""
@@ -81,6 +85,8 @@ class Totals:
         self._net = dict(zip(self._sides or (), (1, -1), strict=False))
         books = list(dict.fromkeys(old.ledger.books))
         self._books: list[Book | None] = [None, *books] if len(books) > 1 else [None]
+        lists = (entry.entry_list for entry in old.entries)
+        self._listed_books = set(zip(lists, old.ledger.books, strict=True))
         self._dividers = sorted(layout.totals, key=old.positions.__getitem__)
 
     def changed_closing(self) -> tuple[Decimal, Decimal] | None:
@@ -201,7 +207,12 @@ class Totals:
                 figure = next(self._column_sums(column, (None, row)))
                 self._write_sum(row, column, size, size + figure(self._new) - figure(self._old))
             return
-        for column, figure in max(map(matches, self._spans(row)), key=len).items():
+        best: dict[int, _Figure] = {}
+        for span in self._spans(row):
+            best = max(best, matches(span), key=len)
+            if len(best) == len(cells):
+                break
+        for column, figure in best.items():
             self._write_sum(row, column, figure(self._old), figure(self._new))
 
     def _write_sum(self, row: SheetRow, column: int, old: Decimal, new: Decimal) -> None:
@@ -225,11 +236,7 @@ class Totals:
         if len(fields) > 1:
             choices += [self._net, dict.fromkeys(fields, 1)]
         # Cash and bank may have columns of their own.
-        own_books = {
-            book
-            for entry, book in zip(self._old.entries, self._old.ledger.books, strict=True)
-            if column in entry.entry_list.columns.values()
-        }
+        own_books = {book for entry_list, book in self._listed_books if column in entry_list.columns.values()}
         books = self._books if len(own_books) != 1 or len(self._books) == 1 else list(own_books)
         for book in books:
             for signs in choices:

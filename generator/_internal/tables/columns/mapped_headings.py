@@ -1,4 +1,4 @@
-"""Finds the mapping that was saved for exactly the headings of a table."""
+"""Finds the mapping that was saved for the headings of a table."""
 
 from __future__ import annotations
 
@@ -11,8 +11,11 @@ from generator._internal.formats.cells.header_names import Vocabulary, heading_s
 from generator._internal.formats.cells.normalise_label import folded, normalise_label, without_brackets
 from generator._internal.formats.csv_layout import SEPARATORS, early_rows
 from generator._internal.model.column_mapping import ColumnMapping
+from generator._internal.model.english_names import english_columns
+from generator._internal.model.item import TableSchema
 from generator._internal.tables.columns.extra_columns import is_about_persons
 from generator._internal.tables.heading.split_tables import row_texts
+from generator._internal.tables.schema_roles import is_needed
 
 _HEAD_ROWS = 60
 _HEAD_CHARACTERS = 100_000
@@ -44,11 +47,36 @@ def mapping_for(
 
     Answers about columns of people are dropped, so that such a column is judged by its written heading.
     """
-    mapping = matching(rows, mappings) if mappings else None
+    mapping = saved_mapping(rows, mappings, vocabulary.schema) if mappings else None
     if mapping is None:
         return ColumnMapping()
     columns = {text: name for text, name in mapping.columns.items() if not heads_people(text, vocabulary)}
     return replace(mapping, columns=columns)
+
+
+def saved_mapping(
+    rows: Iterable[Sequence[str]], mappings: Sequence[ColumnMapping], schema: TableSchema
+) -> ColumnMapping | None:
+    """Return the mapping for the headings among ``rows``.
+
+    A mapping without which a table cannot be read still applies once a command has added columns to that
+    table, such as one for receipts.
+    """
+    rows = list(rows)
+    if exact := matching(rows, mappings):
+        return exact
+    vocabulary = Vocabulary(schema)
+    own_names = {*english_columns(schema).values(), *(field.name for field in schema.fields)}
+    needed = {field.name for field in schema.fields if is_needed(field, schema)}
+    for mapping in mappings:
+        if not any(
+            name in needed and not vocabulary.field_called(text) for text, name in mapping.columns.items()
+        ):
+            continue
+        added = own_names.difference(mapping.headings)
+        if matching(([cell for cell in row if cell not in added] for row in rows), [mapping]):
+            return mapping
+    return None
 
 
 def heads_people(heading: str, vocabulary: Vocabulary) -> bool:

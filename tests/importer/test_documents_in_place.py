@@ -43,5 +43,7 @@ def test_a_tally_keeps_its_extra_column_when_votes_change():
 
 
 def test_a_tally_is_not_regenerated_without_its_extra_column():
-    with pytest.raises(EditError):
+    with pytest.raises(EditError) as raised:
         corrected(TALLY, TALLY + "丙氏南塘,主任,12,\n", "2026-04-18.csv")
+
+    assert raised.value.finding.code == "file-not-edited"
