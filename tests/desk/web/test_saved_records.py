@@ -94,7 +94,8 @@ def test_replacing_a_month_changes_its_own_file_alone(county: Path, folder: Path
     imported(county, JANUARY.replace("800", "900"), "--replace", *book)
 
     assert sorted(path.name for path in folder.iterdir()) == ["2026-01.CSV", "2026-02.csv"]
-    assert ",900.00," in (folder / "2026-01.CSV").read_text("utf-8")
+    text = (folder / "2026-01.CSV").read_text("gb18030")
+    assert all(line in text for line in JANUARY.replace("800", "900").splitlines())
     assert (folder / "2026-02.csv").read_bytes() == FEBRUARY
 
 
@@ -116,14 +117,10 @@ def test_the_desk_corrects_one_cell_posts_it_and_takes_it_back(
     address = waiting(supervisor)
     supervisor.follow(supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}))
 
-    assert (folder / "2026-01.CSV").read_text("utf-8").splitlines()[2:] == [
-        "002,2026-01-09,,收承包费,,,,900.00,,,",
-        "003,2026-01-12,,电费,,,,,100.00,,",
-    ]
+    assert (folder / "2026-01.CSV").read_bytes() == JANUARY.replace("800", "900").encode("gb18030")
     assert (folder / "2026-02.csv").read_bytes() == FEBRUARY
 
     done, register = f"/done/{address[-16:]}", folder.with_name("publications.csv")
-    save_again(county, register)
     posting = {
         "posted_from": "2026-11-22",
         "posted_to": "2026-12-22",
@@ -131,9 +128,9 @@ def test_the_desk_corrects_one_cell_posts_it_and_takes_it_back(
         "passphrase": PASSWORD,
     }
     supervisor.follow(supervisor.post(f"{done}/posting", posting))
-    assert "东墙" in register.read_text("utf-8")
+    assert "东墙" in register.read_text("gb18030")
+    assert register.read_text("gb18030").startswith("公开登记簿")
 
-    save_again(county, register)
     asked = clerk.post(f"{done}/undo", {"reason": "改错了"}).onward
     supervisor.follow(supervisor.post(asked, {"passphrase": PASSWORD}))
 

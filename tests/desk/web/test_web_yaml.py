@@ -36,6 +36,6 @@ def test_rows_from_the_form_are_appended_to_the_yaml_file(clerk: Clerk, county: 
 
     after = (folder / "2026.yaml").read_text("utf-8")
     assert after.startswith(before)
-    assert '诉求: "路灯何时修"' in after
-    assert '诉求: "水费怎么算"' in after
+    assert "诉求: 路灯何时修" in after
+    assert "诉求: 水费怎么算" in after
     assert not (folder / "2026.csv").exists()
