@@ -9,10 +9,10 @@ from functools import cache
 import pytest
 
 from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.formats.cells.sums_in_capitals import in_capitals
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.records.canonical_rows import read_rows
-from generator._internal.records.editing.capitals import in_capitals
 from generator._internal.records.editing.edit_table import edited_table, has_only_entries
 from generator._internal.records.editing.next_version import EditError, NextVersion
 from generator._internal.records.table_reader import TableReader

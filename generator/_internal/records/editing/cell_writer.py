@@ -8,10 +8,10 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.formats.cells.normalise_label import listed_word
+from generator._internal.formats.cells.own_notation import Notation, date_like, number_in
 from generator._internal.model.english_names import english_columns, offered_choice
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.records.editing.layout import Entry, EntryList, Layout
-from generator._internal.records.editing.notation import Notation, date_like, number_in
 from generator._internal.records.editing.sheet import Sheet, SheetRow
 from generator._internal.tables.schema_roles import ledger_sides
 

@@ -13,14 +13,14 @@ from dataclasses import dataclass
 from decimal import Decimal
 from itertools import product
 
+from generator._internal.formats.cells.own_notation import Notation, number_in
 from generator._internal.formats.cells.row_words import Role
+from generator._internal.formats.cells.sums_in_capitals import with_sum_in_capitals
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import ZERO
-from generator._internal.records.editing.capitals import with_sum_in_capitals
 from generator._internal.records.editing.layout import Entry, Layout
 from generator._internal.records.editing.ledger_figures import Book, LedgerFigures
-from generator._internal.records.editing.notation import Notation, number_in
 from generator._internal.records.editing.sheet import SheetRow
 from generator._internal.tables.row_data.claim import Claim
 from generator._internal.tables.schema_roles import ledger_sides

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
 
+from generator._internal.formats.cells.own_notation import number_in
 from generator._internal.model.item import TableSchema
 from generator._internal.model.running_balance import filled_balances
 from generator._internal.model.table import ZERO
-from generator._internal.records.editing.notation import number_in
 from generator._internal.records.editing.pairing import Cells, meaning
 from generator._internal.tables.schema_roles import ledger_sides
 

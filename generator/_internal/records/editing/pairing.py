@@ -7,8 +7,8 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from difflib import SequenceMatcher
 
+from generator._internal.formats.cells.own_notation import number_in
 from generator._internal.model.item import Field, TableSchema
-from generator._internal.records.editing.notation import number_in
 
 Cells = Mapping[str, str]
 # Rows that neither their cells nor their keys pair are compared one by one, which takes quadratic time.

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
+from generator._internal.formats.cells.own_notation import number_in
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import Field
@@ -18,7 +19,6 @@ from generator._internal.records.editing.follow_totals import Totals, Version
 from generator._internal.records.editing.layout import Entry, Layout, read_layout
 from generator._internal.records.editing.ledger_figures import Book, LedgerFigures
 from generator._internal.records.editing.next_version import EditError, NextVersion
-from generator._internal.records.editing.notation import number_in
 from generator._internal.records.editing.pairing import meaning
 from generator._internal.records.editing.place_rows import RowPlacer
 from generator._internal.records.editing.sheet import Sheet, SheetRow
