@@ -51,6 +51,8 @@ def test_an_unshown_column_of_people_is_refused(heading: str, cells: list[str]):
         ("包村干部", ["杨秀芝"]),
         ("Remarks", ["Ann Lee"]),
         ("Shop", ["Green Valley Hardware", "Baker Street"]),
+        ("Supplier", ["Baker & Sons Hardware", "China Telecom", "Green Hill Quarry"]),
+        ("收款单位", ["宏达建材经营部", "中国电信", "金鑫广告", "供电所"]),
         ("地点", ["金山"]),
         ("所在", ["马家沟", "高桥", "金山", "李庄"]),
     ],
@@ -64,6 +66,37 @@ def test_a_saved_mapping_decides_whether_a_column_is_shown(column: str, expected
     files = {f"{VILLAGE}/mappings.yaml": f"finance:\n  - columns: {{Whom: {column}}}\n"}
 
     assert kinds(LEDGER, "date,Whom,expense\n2026-10-20,Ann Lee,300\n", files) == expected
+
+
+@pytest.mark.parametrize(
+    "payee", ["Zhang", "Okonkwo Adaeze", "阿依", "古丽努尔", "张三家属", "建材店（张大山）"]
+)
+def test_any_payee_that_is_not_a_firm_is_refused(payee: str):
+    assert kinds(LEDGER, ledger("Payee", "China Telecom", payee)) == ["party-column"]
+
+
+@pytest.mark.parametrize(
+    ("descriptions", "expected"),
+    [
+        (["甘启明", "童水生", "骆春花", "涂小毛", "饶细妹", "以上为务工工资"], ["person-list"]),
+        (["Edith Crowther", "Harold Pym", "Ann Lee"], ["person-list"]),
+        (["Ann Lee", "Canal repair", "Water Rates", "Office Paper"], []),
+        (["文具费", "周转金", "石料款", "路灯费", "张大山"], []),
+    ],
+)
+def test_a_ledger_whose_entries_are_mostly_bare_names_is_a_list(descriptions: list[str], expected: list[str]):
+    rows = "".join(f"2026-10-08,{description},450\n" for description in descriptions)
+
+    assert kinds(LEDGER, f"date,description,expense\n{rows}") == expected
+
+
+@pytest.mark.parametrize(
+    ("heading", "expected"), [("负责人", []), ("Handler", []), ("签字", ["unread-file"])]
+)
+def test_totals_may_name_their_officers(heading: str, expected: list[str]):
+    totals = f"补贴项目,户数,金额,{heading}\n稻谷补贴,6,9000,黎小燕\n高龄津贴,3,900,高建华\n"
+
+    assert kinds(f"{VILLAGE}/subsidy/2026Q3.csv", totals) == expected
 
 
 def test_a_list_below_a_ledger_is_refused_and_its_signatures_are_not():

@@ -37,7 +37,7 @@ def kind_of(file: str, text: str) -> str | None:
     [
         ("subsidy/2026Q4", LIST, "person-list"),
         ("subsidy_totals/2026Q4", LIST, "person-list"),
-        ("welfare_list/2026-10-08", TOTALS, "person-list"),
+        ("welfare_list/2026-10-08", TOTALS, "unread-file"),
         ("finance/2026-10", LIST, "person-list"),
         ("notice/2026-10-08", LIST, "person-list"),
         ("名单", LIST, "person-list"),

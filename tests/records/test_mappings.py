@@ -165,13 +165,14 @@ def test_a_mapping_serves_no_other_headings(config: CountyConfig):
 
 
 @pytest.mark.parametrize("column", ["note", "''"])
-def test_a_column_of_people_is_refused_whatever_it_is_mapped_to(config: CountyConfig, column: str):
+def test_a_column_of_people_is_unshown_whatever_it_is_mapped_to(config: CountyConfig, column: str):
     header = "date,description,income,expense,payee"
     saved = f"finance:\n  - headings: [{header}]\n    columns: {{payee: {column}}}\n"
 
     (ledger,) = ledgers(config, f"{header}\n2026-10-02,Paint,,300,Somebody\n", saved=saved)
 
-    assert errors(ledger) == ["header-personal"]
+    assert [finding.code for finding in ledger.findings] == ["extra-unshown"]
+    assert "Somebody" not in str(ledger.table.texts)
 
 
 @pytest.mark.parametrize(

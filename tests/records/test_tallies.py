@@ -533,9 +533,8 @@ def test_a_date_with_two_readings_is_refused():
     assert [(one.place.column, one.is_error) for one in findings] == [("选举日", True)]
 
 
-@pytest.mark.parametrize(("heading", "code"), [("Party", "extra-unshown"), ("Payee", "header-personal")])
-def test_a_party_in_a_tally_is_not_a_payee(heading: str, code: str):
-    assert [one.code for one in read(f"Candidate,{heading},Votes\nAnn,Green,30\n")[2]] == [code]
+def test_a_party_in_a_tally_is_left_off_the_page():
+    assert [one.code for one in read("Candidate,Party,Votes\nAnn,Green,30\n")[2]] == ["extra-unshown"]
 
 
 @pytest.mark.parametrize("header", ["Name,Station 1,Station 2,Total", "姓名,第一投票站,流动票箱,得票合计"])

@@ -26,6 +26,7 @@ LAST_LINE = ROW_LIMIT + 2
 def staged(folder: Path, file: str) -> Repo:
     repo = Repo(folder)
     repo.write("site_config/county.yaml", "content: content\n")
+    repo.write("schemas/finance.yaml", "fields: []\n")
     repo.commit()
     repo.write(file, TABLE)
     repo.git("add", "--all")
@@ -51,7 +52,7 @@ def test_a_commit_is_refused_even_if_unreadable_files_are_allowed(tmp_path: Path
 def test_a_staged_table_that_is_not_a_record_is_scanned_to_its_end(tmp_path: Path) -> None:
     leaks = scan_staged(staged(tmp_path, "docs/survey.csv").root)
 
-    assert [leak.line for leak in leaks] == [LAST_LINE]
+    assert [leak.line for leak in leaks if leak.kind != "unread-file"] == [LAST_LINE]
 
 
 def test_a_table_that_is_already_committed_is_scanned_to_its_end(tmp_path: Path) -> None:

@@ -48,8 +48,7 @@ def test_a_clerk_s_own_wrong_total_or_closing_never_passes_in_silence(kind: str,
 @pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
 def test_nineteen_in_twenty_ledgers_that_import_takes_are_taken_when_committed(count: int):
     taken = [one for _seed, one in sheets("ledger", USUAL, 3, count) if imported(one, is_csv=True) == RIGHT]
-    # Only an import can keep a column such as 收款人 out of the public repository.
-    records = [(one, record) for one in taken if "header-personal" not in codes(record := record_of(one))]
+    records = [(one, record_of(one)) for one in taken]
 
     assert len(records) > 0.8 * count
     assert sum(verdict(one, record) == RIGHT for one, record in records) >= 0.95 * len(records)

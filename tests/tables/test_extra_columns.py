@@ -26,6 +26,8 @@ def with_columns(heading: str, first: str, second: str) -> Resource:
         ("村名 石桥村 石桥村", []),
         ("天气,部门 晴,甲 雨,乙", ["extra-unshown"]),
         ("状态 已到账 已付", ["extra-unshown"]),
+        ("收款人 甲 乙", ["extra-unshown"]),
+        ("经手人/领款人 甲 乙", ["extra-unshown"]),
     ],
 )
 def test_a_record_is_the_same_with_a_column_too_many(column: str, reminders: list[str]):
@@ -38,13 +40,12 @@ def test_a_record_is_the_same_with_a_column_too_many(column: str, reminders: lis
 @pytest.mark.parametrize(
     ("column", "error"),
     [
+        ("身份证号 甲 乙", (1, "header-personal")),
         ("报销 0 20", (1, "header-unknown")),
         ("情况 已收 未付", (1, "header-unknown")),
         ("审批意见 同意 不同意", (1, "header-unknown")),
         ("类型 支出 支出", (1, "header-unknown")),
         ("currency CNY USD", (1, "header-unknown")),
-        ("收款人 甲 乙", (1, "header-personal")),
-        ("经手人/领款人 甲 乙", (1, "header-personal")),
         ("村名 石桥村 柳树村", (3, "title-village")),
     ],
 )

@@ -103,7 +103,7 @@ def test_a_receipt_of_about_last_month_s_balance_is_income():
 def test_a_column_too_many_does_not_hide_a_wrong_balance():
     text = with_column("余额", SEPTEMBER + 8000, SEPTEMBER + 8500, CLOSING, 99, last="2026-10-21,付电费,,40")
 
-    record = committed("".join(f"{line},{'甲' if n else '收款人'}\n" for n, line in enumerate(text.split())))
+    record = committed("".join(f"{line},{'甲' if n else '卡号'}\n" for n, line in enumerate(text.split())))
 
     assert sorted(errors_of(record)) == [(1, "header-personal"), (5, "running-balance")]
 

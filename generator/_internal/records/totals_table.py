@@ -10,6 +10,7 @@ import io
 from itertools import zip_longest
 
 from generator._internal.formats.cells.header_names import SERIAL, Vocabulary
+from generator._internal.formats.cells.party_headings import names_private_party, party_headed
 from generator._internal.formats.csv_layout import find_heading
 from generator._internal.formats.csv_text import listed_rows
 from generator._internal.formats.decode_text import decode_or_none
@@ -31,8 +32,9 @@ def totals_rows(
 ) -> list[list[tuple[Field | None, str]]] | None:
     """Return the non-empty cells of each row with their fields; None if this is not a table of totals.
 
-    In a table of totals, every heading belongs to ``schema``, and one column counts households or persons.
-    The header row is returned empty. ``lead_heading`` is a further heading for the column of subsidies.
+    In a table of totals, every heading belongs to ``schema`` or is for officers, and one column counts
+    households or persons. The header row and the officers' cells are left out. ``lead_heading`` is a further
+    heading for the column of subsidies.
     """
     text = as_csv(decode_or_none(content) or "")
     try:
@@ -50,7 +52,21 @@ def totals_rows(
     rows[start : start + 1] = [[]]
     fields = list(map(Vocabulary(schema).field_called, labels))
     unknown = {label for label, field in zip(labels, fields, strict=True) if field is None}
-    if unknown - {"", *SERIAL} or not any(map(is_count, filter(None, fields))):
+    of_officers = set(filter(_is_of_officers, unknown - {"", *SERIAL}))
+    if unknown - {"", *SERIAL, *of_officers} or not any(map(is_count, filter(None, fields))):
         return None
+    for row in rows[start:]:
+        for position, label in enumerate(labels[: len(row)]):
+            if label in of_officers:
+                row[position] = ""
     paired = (zip_longest(fields if number >= start else (), row) for number, row in enumerate(rows))
     return [[(field, cell.strip()) for field, cell in row if cell and cell.strip()] for row in paired]
+
+
+def _is_of_officers(heading: str) -> bool:
+    """Return whether a column says who handled or approved each row."""
+    from generator._internal.tables.columns.extra_columns import is_for_filing
+
+    # The recipients sign a list too, so a column of signatures is not enough.
+    is_officer = party_headed(heading) is not None or heading.endswith("人")
+    return is_officer and is_for_filing(heading) and not names_private_party(heading)

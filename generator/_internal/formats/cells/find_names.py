@@ -156,10 +156,12 @@ def _evidence(text: str, span: Span, starts: Container[int], ends: Container[int
     is_seldom_surname = surname not in _CLEAR_SURNAMES and surname not in _AMBIGUOUS_SURNAMES
     # In 补助金和……, 金 ends the word before it.
     is_ending = surname == "金" and text[start + 1] in _JOINING_CHARS and _is_han(before)
-    word_ends = {start, start + (is_ending or _is_word(before + surname))}
+    word_ends = {start, start + (is_ending or is_common_word(before + surname))}
     for at in range(start, end):
         # 林家 is a family, and 林家和 a name.
-        is_word = _is_word(text[at : at + 2]) and (at > start or text[at + 1] != "家" or is_seldom_surname)
+        is_word = is_common_word(text[at : at + 2]) and (
+            at > start or text[at + 1] != "家" or is_seldom_surname
+        )
         word_ends |= {at + (text[at] in _JOINING_CHARS), at + 2 * is_word} if at in word_ends else set()
     if max(word_ends) < end and not (is_seldom_surname and start + 2 in word_ends):
         return 2
@@ -251,9 +253,9 @@ def _name_weight(surname: str, given_name: str) -> int | None:
         return None
     known = sum(char in _GIVEN_NAME_CHARS or _is_rare(char) for char in given_name)
     weight += (-1, 1)[known] if len(given_name) == 1 else (-2, 0, 3)[known]
-    if _is_word(surname[-1] + given_name[0]):
+    if is_common_word(surname[-1] + given_name[0]):
         weight -= 4 if len(given_name) == 1 else 1 if known == 2 else 3
-    elif len(given_name) == 2 and (known < 2 or is_wordlike) and _is_word(given_name):
+    elif len(given_name) == 2 and (known < 2 or is_wordlike) and is_common_word(given_name):
         weight -= 1 if surname in _CLEAR_SURNAMES else 2
     return weight
 
@@ -263,7 +265,7 @@ def _left_weight(text: str, start: int, ends: Container[int]) -> int:
         return _PERSON_WORD_WEIGHT
     if not start or not _is_han(text[start - 1]):
         return 2
-    is_in_word = _is_word(text[start - 1 : start + 1])
+    is_in_word = is_common_word(text[start - 1 : start + 1])
     if start in ends or _has_cue(text, start):
         # 低保金, 救助金: this 金 ends the keyword and is not a surname.
         if text[start] == "金" and start in ends:
@@ -286,10 +288,10 @@ def _right_weight(text: str, end: int, starts: Container[int]) -> int:
     if end == len(text) or not _is_han(text[end]) or end in starts:
         return 2
     if _AFTER.match(text, end):
-        return 2 if not _is_word(text[end - 1 : end + 1]) or _is_word(text[end : end + 2]) else 1
-    if _is_word(text[end : end + 2]):
+        return 2 if not is_common_word(text[end - 1 : end + 1]) or is_common_word(text[end : end + 2]) else 1
+    if is_common_word(text[end : end + 2]):
         return 1
-    return -3 if _is_word(text[end - 1 : end + 1]) else 0
+    return -3 if is_common_word(text[end - 1 : end + 1]) else 0
 
 
 def _is_han(char: str) -> bool:
@@ -301,7 +303,8 @@ def _is_rare(char: str) -> bool:
     return "\u3400" <= char <= "\u4dbf" or "\U00020000" <= char <= "\U000323af"
 
 
-def _is_word(pair: str) -> bool:
+def is_common_word(pair: str) -> bool:
+    """Return whether two characters are an everyday word."""
     return len(pair) == 2 and pair[1] in _common_words().get(pair[0], "")
 
 

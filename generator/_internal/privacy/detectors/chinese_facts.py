@@ -49,6 +49,8 @@ _SENTENCE_END = lazy_regex("[。;!?\n]")
 _SAME_SUBJECT = lazy_regex(
     r"\s*(?:[其该他她因患系现属是为]|家|本人|身患|确诊|长期|目前|今年|[0-9]{1,2}周?岁)"
 )
+# A keyword before a count is a statistic, and says nothing of the people in an earlier sentence.
+_COUNTED = lazy_regex("[户人员]{0,2}[0-9]+[户人名]")
 _LIST_FOLLOWS = lazy_regex(r"(?::|如下[:。]?|名单[:。]?)\s*(?:[0-9]{1,2}[.、] ?)?$")
 # A word within this many characters of a name, in its sentence, is taken to be about that person.
 _MAX_DISTANCE = 40
@@ -117,6 +119,8 @@ def _is_about(text: str, start: int, end: int, fact: Match) -> bool:
         stops = list(_SENTENCE_END.finditer(text, end, max(end, fact.start)))
         is_served = _SERVES.fullmatch(text, end, fact.start)
         if is_served or (text[end : fact.start] in ("为", "给", "向") and _SERVICE.match(text, fact.end)):
+            return False
+        if stops and _COUNTED.match(text, fact.end):
             return False
         return all(_SAME_SUBJECT.match(text, stop.end()) for stop in stops)
     between = text[fact.end : start]

@@ -15,6 +15,9 @@ _NOTE = lazy_regex(r"[(（][^()（）]*[)）]")
 # A household may be called after its head.
 _HOUSEHOLD = lazy_regex("(?:一?家|户|等)$")
 _BESIDE_NAMES = frozenset(("and", "the", "family", "household"))
+_BETWEEN_NAMES = lazy_regex("[、,;/·]")
+_FIRM_ENDINGS = "村镇乡县组社队会局站所院校店厂场司行部"
+_LONGEST_CHINESE_NAME = 3
 _LONGEST_CELL = 400
 # The most bytes that the words of a line may have, with and without its name, if it is an entry of a list.
 # In UTF-8, Chinese is about as long as its English translation.
@@ -31,9 +34,40 @@ def may_be_names(cell: str) -> bool:
 def names_in_cell(cell: str) -> tuple[str, ...]:
     """Return the names in a cell; none if it has other words, except for notes in brackets."""
     text = _NOTE.sub("", cell).strip()
-    if any(character > "\u2e7f" for character in text):
+    if _is_chinese(text):
         return _chinese_names(_HOUSEHOLD.sub("", normalise_label(text)))
     return _latin_names(text)
+
+
+def may_be_person(cell: str) -> bool:
+    """Return whether a cell below a heading such as Payee may be a person, and not a firm or an office."""
+    from generator._internal.privacy.detectors.analyse_text import every_name
+    from generator._internal.privacy.detectors.english.dictionary import Usage, usage_of
+    from generator._internal.privacy.detectors.english.words import is_listed, words_of
+
+    text = _NOTE.sub("", cell).strip()
+    if _is_chinese(text) and not names_in_cell(cell):
+        is_annotated = any(map(every_name, _NOTE.findall(cell)))
+        return is_annotated or not all(map(_is_chinese_firm, _BETWEEN_NAMES.split(normalise_label(text))))
+    if every_name(cell) or names_in_cell(cell):
+        return True
+    words = [word.text for word in words_of(text) if word.text.isalpha()]
+    if any(is_listed(word, "organisations") for word in words):
+        return False
+    # One word alone may be anybody's surname, but an abbreviation is a firm's.
+    if len(words) == 1:
+        return not text.isupper()
+    return bool(words) and not any(usage_of(word) is Usage.ORDINARY for word in words)
+
+
+def _is_chinese_firm(text: str) -> bool:
+    """Return whether a payee ends as a firm or an office does. A firm may begin with its founder's name."""
+    from generator._internal.formats.cells.find_names import find_names, is_common_word
+    from generator._internal.privacy.detectors.person_names import named_persons
+
+    if named_persons(text) or any(start > 0 for start, _end in find_names(text)):
+        return False
+    return text[-1:] in _FIRM_ENDINGS or (len(text) > _LONGEST_CHINESE_NAME and is_common_word(text[-2:]))
 
 
 def name_in_entry(line: str) -> str:
@@ -46,6 +80,10 @@ def name_in_entry(line: str) -> str:
     if len(spans) != 1 or _letter_bytes(_without(line, spans)) > _LONGEST_REST:
         return ""
     return line[slice(*spans[0])]
+
+
+def _is_chinese(text: str) -> bool:
+    return any(character > "\u2e7f" for character in text)
 
 
 def _letter_bytes(text: str) -> int:

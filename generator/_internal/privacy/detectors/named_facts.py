@@ -1,7 +1,7 @@
 """Finds the names in a row that are linked to a sensitive fact: an illness, welfare, or being a minor.
 
 A "fact" is one occurrence of a keyword. Every cell is free text, a village's own word for a category too,
-except our standard words and the columns that say where a row belongs.
+except our standard words and the columns that say where a row belongs or what an officer is in charge of.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ DOUBTFUL = "doubtful-name"
 TITLE = "\x1ftitle"
 Cells = Sequence[tuple[str, str]]
 
-_FIXED_HEADING = lazy_regex("(?:状态|主体|账户|组|项目|期间)$")
+_FIXED_HEADING = lazy_regex("(?:状态|主体|账户|组|项目|期间|职务|职责|分工)$")
 _CATEGORY_HEADING = lazy_regex("(?:类别|类型|种类|方式|形式|渠道|途径)$")
 # The categories of our schemas that read like a fact. A hook scans without schemas.
 _STANDARD_WORDS = frozenset(("困难帮扶", "应急救助", "助学", "儿童游乐场地"))

@@ -22,7 +22,7 @@ _LABEL = lazy_regex(
     rf"(?:{CHINESE_POSTS}|{_BODIES}|{_DUTIES})(?:组?成|人)?[人员者]?(?:名单|姓名|分工|方式)?$"
 )
 # These may follow the word that says who is meant, as in "Committee members".
-_LAST_WORDS = ("member", "members", "name", "names", "list", "details", "us", "signature")
+_LAST_WORDS = ("member", "members", "name", "names", "list", "details", "us", "signature", "person")
 
 
 @lru_cache(maxsize=4_096)

@@ -44,9 +44,9 @@ _LETTERS_AFTER = lazy_regex("[A-Z]{0,9}")
 _TELEPHONE_LETTERS = ("", "TEL", "WX", "VX", "V", "QQ", "T", "M", "P", "MOB", "PH", "X")
 _OFFICE = lazy_regex(
     "监督|举报|投诉|值班|值守|服务|办公|窗口|热线|中心|委员会|政府|派出所|农经站|[局办站所院科室]|公司|"
-    "合作社|学校|村委|居委|咨询|报名"
+    "合作社|学校|村委|居委|咨询|报名|OFFICE|COMMITTEE|GOVERNMENT|HOTLINE|CENTRE|STATION|SCHOOL"
 )
-_HOME = lazy_regex("宅电|家庭|家中|家里|本人|个人|户主|家属|亲属|先生|女士|同志")
+_HOME = lazy_regex("宅电|家庭|家中|家里|本人|个人|户主|家属|亲属|先生|女士|同志|HOME|FAMILY|PERSONAL")
 _CONTEXT_LENGTH = 24
 _OTHER_LABELS = (NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.ID, NumberLabel.SOCIAL)
 _NON_PHONE_LABELS = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)

@@ -22,7 +22,6 @@ from generator._internal.formats.cells.normalise_label import (
     without_brackets,
 )
 from generator._internal.formats.cells.party_headings import (
-    POLITICAL_PARTY,
     names_private_party,
     party_headed,
 )
@@ -70,10 +69,11 @@ def extra_findings(
         texts = [normalise_label(text) for text in extra.texts if text.strip() and not is_nothing(text)]
         if not texts:
             continue
-        if folded(name) == POLITICAL_PARTY and schema.name_of("candidate") and schema.name_of("votes"):
-            left_off.append(extra)
-        elif personal_heading(name, of_persons=of_persons) or (not of_persons and names_private_party(name)):
+        if personal_heading(name, of_persons=of_persons):
             yield Finding.of("header-personal", extra.place, column=extra.shown)
+        elif not of_persons and names_private_party(name):
+            # Payees may be firms. The privacy scan reads the values, and refuses a column of people.
+            left_off.append(extra)
         elif word in hushed or folded(name) in hushed or _holds_accounts(name, texts, schema):
             continue
         elif meant := next((field for field in absent if _is_slip_for(word, texts, field)), None):

@@ -10,6 +10,8 @@ from typing import NamedTuple
 from generator._internal.messages.findings.privacy_findings import (
     IN_ITEM_FOLDER,
     IN_LIST_FOLDER,
+    NAME_AMONG_TOTALS,
+    NAMED_ENTRIES,
     REMOVE_NAMES,
 )
 from generator._internal.model.publication_log import NAME as LOG
@@ -81,20 +83,18 @@ class Admission:
         if placement.use is not Use.AMONG_LISTS and not (totals and placement.use is Use.RECORD):
             return None
         from generator._internal.privacy.scan.admission.named_totals import named_row
-        from generator._internal.records.list_folder import is_known_list, unread_line
+        from generator._internal.records.list_folder import unread_line
         from generator._internal.records.totals_table import totals_rows
 
         name = posixpath.basename(path)
         if totals and format_of(name) in ("csv", "yaml"):
             if line := named_row(content, totals):
-                return Objection(PERSON_LIST, line, is_absolute=True)
+                return Objection(PERSON_LIST, line, is_absolute=True, advice=NAME_AMONG_TOTALS)
             if totals_rows(content, totals) is not None:
                 return None
         columns = people_columns(file_lines(name, content), _excuses_nothing)
-        if column := next((column for column in columns if column.is_list), None):
+        if column := next((column for column in columns if column.is_list or column.has_figures), None):
             return Objection(PERSON_LIST, column.line, column.heading, is_absolute=True)
-        if is_known_list(name, content, totals):
-            return Objection(PERSON_LIST, is_absolute=True)
         return Objection(UNREAD_FILE, unread_line(name, content), is_absolute=True, advice=IN_LIST_FOLDER)
 
     def _people(self, path: str, content: bytes, placement: Placement) -> Iterator[Objection]:
@@ -108,6 +108,8 @@ class Admission:
             columns = list(own.of_people(lines))
             columns += cut_names(lines, versions[-1])
             is_record = not columns or own.is_of_item(lines)
+            for column in own.named_entries(lines):
+                yield Objection(PERSON_LIST, column.line, column.heading, column.names, advice=NAMED_ENTRIES)
         else:
             lines = file_lines(path, content)
             columns = [column for column in people_columns(lines, _excuses_nothing) if column.is_list]

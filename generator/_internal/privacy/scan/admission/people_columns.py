@@ -21,7 +21,7 @@ from generator._internal.privacy.scan.admission.file_lines import Line
 from generator._internal.system.lazy_regex import lazy_regex
 
 # This many names are a list, whatever is beside them.
-_FEWEST_NAMES = 3
+FEWEST_NAMES = 3
 _LONGEST_LABEL = 40
 _MONEY = lazy_regex(r"[¥￥$£€]\s?\d|\d\s?(?:元|yuan)")
 # A figure that ends a line of text, and is neither a year nor a phone number.
@@ -75,7 +75,7 @@ def people_columns(lines: Iterable[Line], is_excused: Callable[[str], bool]) -> 
         if len(column.names) <= len(column.officers) or len(column.names) < len(column.places):
             continue
         fewest_with_figures = 1 if column.is_announced or announces_people(heading) else 2
-        is_list = len(column.names) >= _FEWEST_NAMES or len(column.with_figures) >= fewest_with_figures
+        is_list = len(column.names) >= FEWEST_NAMES or len(column.with_figures) >= fewest_with_figures
         yield PeopleColumn(heading, column.line, frozenset(column.names), bool(column.with_figures), is_list)
 
 

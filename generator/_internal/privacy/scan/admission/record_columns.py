@@ -5,16 +5,25 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import cache
 
+from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.header_names import SERIAL
-from generator._internal.formats.cells.party_headings import names_private_party
+from generator._internal.formats.cells.party_headings import ANY_NAME, names_private_party
+from generator._internal.privacy.detectors.name_cells import may_be_names, may_be_person, names_in_cell
+from generator._internal.privacy.detectors.person_names import names_person
 from generator._internal.privacy.scan.admission.county_layout import CountyLayout
 from generator._internal.privacy.scan.admission.file_lines import Line
-from generator._internal.privacy.scan.admission.people_columns import PeopleColumn, people_columns
+from generator._internal.privacy.scan.admission.people_columns import (
+    FEWEST_NAMES,
+    PeopleColumn,
+    people_columns,
+)
 from generator._internal.privacy.scan.admission.schema_file import SchemaFile, heading_word
 
 _HEAD_ROWS = 60
 _LONGEST_HEADING = 30
+# In bytes of UTF-8, with room for a note such as the group.
+_LONGEST_NAME = 30
 
 
 class RecordColumns:
@@ -56,6 +65,36 @@ class RecordColumns:
             if column.is_list or (column.has_figures and not self._holds_figures(column.heading)):
                 yield column
 
+    def named_entries(self, lines: Sequence[Line]) -> Iterator[PeopleColumn]:
+        """Yield the column that describes a table's rows, if most of them are described by a name alone.
+
+        Such a table is a list of people under the headings of a record.
+        """
+        if self._versions[-1].is_document:
+            return
+        columns: dict[str, list[tuple[int | None, str]]] = {}
+        for line in lines:
+            for heading, cell in line.headed_cells():
+                if heading and cell != heading:
+                    columns.setdefault(heading, []).append((line.number, cell))
+        for heading, cells in columns.items():
+            short = [(number, cell) for number, cell in cells if _is_as_short_as_a_name(cell)]
+            if not _is_most(len(short), len(cells)) or not self._describes_rows(heading):
+                continue
+            named = [(number, cell) for number, cell in short if names_in_cell(cell)]
+            names = frozenset(cell for _number, cell in named)
+            # Among names that are certain, a word that begins with a surname is a name too.
+            likely = [cell for _number, cell in short if cell in names or names_person(cell)]
+            if len(names) >= FEWEST_NAMES and _is_most(len(likely), len(cells)):
+                yield PeopleColumn(heading, named[0][0], names, has_figures=True, is_list=True)
+
+    def _describes_rows(self, heading: str) -> bool:
+        """Return whether a column says what each row is, in an item that is not about officers."""
+        field = self._versions[-1].field_called(heading)
+        if field is None:
+            return heading in self._mapped()
+        return field.role == "lead" and not is_person_heading(field.name) and field.name != ANY_NAME
+
     def _holds_figures(self, heading: str) -> bool:
         return any(schema.holds_figures(heading) for schema in self._versions)
 
@@ -68,14 +107,22 @@ class RecordColumns:
         return is_station_heading(heading)
 
 
+def _is_as_short_as_a_name(cell: str) -> bool:
+    return len(cell.encode()) <= _LONGEST_NAME and may_be_names(cell)
+
+
+def _is_most(count: int, total: int) -> bool:
+    return count >= FEWEST_NAMES and 2 * count > total
+
+
 def party_headings(lines: Sequence[Line], versions: Sequence[SchemaFile]) -> list[str]:
-    """Return the headings such as 收款人 (payee) that have something below them, except the item's own."""
+    """Return the headings such as 收款人 (payee) that may have a person below them, except the item's own."""
     headings = []
     for index, line in enumerate(lines[:_HEAD_ROWS]):
         if not line.is_table_row or any(map(read_amount, line.cells)):
             continue
         for position, heading in enumerate(line.cells):
-            if _is_party_heading(heading) and _has_values(lines[index + 1 :], heading, position):
+            if _is_party_heading(heading) and _may_have_person(lines[index + 1 :], heading, position):
                 headings.append(heading)
     own = {word for schema in versions for word in schema.column_words} if headings else set()
     return [heading for heading in dict.fromkeys(headings) if heading_word(heading) not in own]
@@ -86,10 +133,11 @@ def _is_party_heading(text: str) -> bool:
     return len(text) < _LONGEST_HEADING and not text.endswith((":", "：")) and names_private_party(text)
 
 
-def _has_values(lines: Sequence[Line], heading: str, position: int) -> bool:
+def _may_have_person(lines: Sequence[Line], heading: str, position: int) -> bool:
     for line in lines:
         # The entries of a YAML table and the rows of a workbook leave out their empty cells.
         index = line.headings.index(heading) if heading in line.headings else position
-        if any(cell.strip() and not is_nothing(cell) for cell in line.cells[index : index + 1]):
+        cell = "".join(line.cells[index : index + 1]).strip()
+        if cell and not is_nothing(cell) and may_be_person(cell):
             return True
     return False
