@@ -76,7 +76,7 @@ def http_request(
             body: bytes = response.read(largest + 1)
     except http.client.HTTPException as error:
         # The error's own text may quote whatever the host sent.
-        raise ConnectionError(type(error).__name__) from error
+        raise ConnectionResetError(type(error).__name__) from error
     if len(body) > largest:
         raise ResponseTooLargeError(address)
     # A limited read does not report a dropped connection; ``length`` is the bytes still missing.

@@ -268,7 +268,6 @@ def request_timestamp(line: bytes, address: str) -> bytes:
 
     Every failure raises TimestampError, so that the caller can publish without a time stamp.
     """
-    import http.client
     import urllib.parse
 
     from generator._internal.programs.rfc3161 import query_for, read_timestamp
@@ -282,7 +281,7 @@ def request_timestamp(line: bytes, address: str) -> bytes:
         timestamp = read_timestamp(token)
     except SetupError as error:
         raise TimestampError(str(error)) from None
-    except (OSError, http.client.HTTPException, ValueError) as error:
+    except (OSError, ValueError) as error:
         raise TimestampError(
             _("Cannot connect to {address}: {problem}").format(address=address, problem=error)
         ) from None

@@ -66,8 +66,6 @@ class GitLabRun:
     def has_schedule(self, branch: str) -> bool | None:
         """Return whether ``branch`` has an active schedule, or None if GitLab does not answer that."""
         # Imported late, because a server's publications need no HTTP client.
-        from http.client import HTTPException
-
         from generator._internal.publish.http_client import http_request
 
         if self.is_scheduled:
@@ -79,7 +77,7 @@ class GitLabRun:
         try:
             response = http_request(address, headers=headers, seconds=_SECONDS, follows=False)
             refs = {schedule["ref"] for schedule in json.loads(response.content) if schedule["active"]}
-        except (OSError, HTTPException, ValueError, KeyError, TypeError):
+        except (OSError, ValueError, KeyError, TypeError):
             return None
         return branch in refs or f"refs/heads/{branch}" in refs
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import http.client
 import time
 import urllib.error
 import urllib.parse
@@ -21,7 +20,7 @@ _SECONDS = 20
 _PAUSES = (0.5, 1, 2, 4, 8, 16)
 _LONGEST_PAUSE = 60
 _BUSY = (HTTPStatus.REQUEST_TIMEOUT, HTTPStatus.TOO_MANY_REQUESTS)
-_CONNECTION_ERRORS = (ConnectionResetError, ConnectionAbortedError, TimeoutError, http.client.HTTPException)
+_CONNECTION_ERRORS = (ConnectionResetError, ConnectionAbortedError, TimeoutError)
 # A bucket that allows reading but not listing returns this error for a missing object.
 _DENIED = b"<Code>AccessDenied</Code>"
 _ERROR_BYTES = 1000
@@ -59,7 +58,7 @@ class WebReader:
         while True:
             try:
                 return self._fetch(address, path)
-            except (OSError, http.client.HTTPException) as error:
+            except OSError as error:
                 pause = next(pauses, None)
                 if pause is None or not _is_transient(error):
                     message = _(
