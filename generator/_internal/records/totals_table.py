@@ -10,7 +10,6 @@ import io
 from itertools import zip_longest
 
 from generator._internal.formats.cells.header_names import SERIAL, Vocabulary
-from generator._internal.formats.cells.party_headings import names_private_party, party_headed
 from generator._internal.formats.csv_layout import find_heading
 from generator._internal.formats.csv_text import listed_rows
 from generator._internal.formats.decode_text import decode_or_none
@@ -52,7 +51,7 @@ def totals_rows(
     rows[start : start + 1] = [[]]
     fields = list(map(Vocabulary(schema).field_called, labels))
     unknown = {label for label, field in zip(labels, fields, strict=True) if field is None}
-    of_officers = set(filter(_is_of_officers, unknown - {"", *SERIAL}))
+    of_officers = _officers_headings(unknown - {"", *SERIAL})
     if unknown - {"", *SERIAL, *of_officers} or not any(map(is_count, filter(None, fields))):
         return None
     for row in rows[start:]:
@@ -63,10 +62,10 @@ def totals_rows(
     return [[(field, cell.strip()) for field, cell in row if cell and cell.strip()] for row in paired]
 
 
-def _is_of_officers(heading: str) -> bool:
-    """Return whether a column says who handled or approved each row."""
-    from generator._internal.tables.columns.extra_columns import is_for_filing
+def _officers_headings(headings: set[str]) -> set[str]:
+    if not headings:
+        return set()
+    # The reader of tables is slow to import, and most totals have no further column.
+    from generator._internal.tables.columns.extra_columns import is_of_officers
 
-    # The recipients sign a list too, so a column of signatures is not enough.
-    is_officer = party_headed(heading) is not None or heading.endswith("人")
-    return is_officer and is_for_filing(heading) and not names_private_party(heading)
+    return set(filter(is_of_officers, headings))

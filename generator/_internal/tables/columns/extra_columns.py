@@ -110,6 +110,13 @@ def is_for_filing(name: str) -> bool:
     return any(is_unshown_heading(name[start:]) or party_headed(name[start:]) for start in starts)
 
 
+def is_of_officers(name: str) -> bool:
+    """Return whether a column says who handled or approved each row."""
+    # The recipients sign a list too, so a column of signatures is not enough.
+    is_person = party_headed(name) is not None or name.endswith("人")
+    return is_person and is_for_filing(name) and not names_private_party(name)
+
+
 def _is_slip_for(word: str, texts: Sequence[str], field: Field) -> bool:
     """Return whether the heading ``word`` is probably a typo of ``field``, judging also by its cells."""
     english = (folded(alias) for alias in field.aliases if alias.isascii() and len(alias) >= _FEWEST_LETTERS)
