@@ -6,12 +6,15 @@ import jinja2
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from jinja2.exceptions import SecurityError
 from jinja2.ext import InternationalizationExtension
+from jinja2.sandbox import SandboxedEnvironment
 from markupsafe import Markup, escape
 
 from generator._internal.messages import translate_message as worded
 from generator._internal.messages.translate import FormattedMessage
 from generator._internal.site.templating import template_compiler
+from generator._internal.site.templating.built_in_templates import TEMPLATES
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.templating.template_compiler import (
     LocalisedBytecodeCache,
@@ -58,6 +61,28 @@ def test_a_compiled_template_refuses_what_the_call_refuses(text: str) -> None:
         template = _environment(is_worded=is_worded).from_string(text)
         with pytest.raises((KeyError, ValueError, jinja2.UndefinedError)):
             template.render(VALUES)
+
+
+def _as_built_in(environment: jinja2.Environment, text: str) -> jinja2.Template:
+    """Compile ``text`` as if it were the package's template of a village's home page."""
+    environment.loader = jinja2.FunctionLoader(lambda name: (text, str(TEMPLATES / name), None))
+    return environment.get_template("home.html.j2")
+
+
+def test_a_message_inside_an_expression_of_a_built_in_template_is_escaped_once() -> None:
+    text = "{{ [_('<i>%(a)s</i> 5%%', a=name), name] | join }}"
+
+    template = _as_built_in(_environment(is_worded=True), text)
+
+    assert template.render(VALUES) == "<i>&lt;甲&gt;</i> 5%&lt;甲&gt;"
+
+
+def test_the_sandbox_checks_attributes_in_built_in_templates_too() -> None:
+    environment = SandboxedEnvironment(undefined=jinja2.StrictUndefined)
+    environment.code_generator_class = TranslatingCodeGenerator
+
+    with pytest.raises(SecurityError):
+        _as_built_in(environment, "{{ name.__class__ }}").render(VALUES)
 
 
 @given(st.text() | st.integers() | st.none() | st.builds(Markup, st.text()))
