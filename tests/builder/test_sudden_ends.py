@@ -205,7 +205,7 @@ except SystemExit as end:
     assert not end.code
 print(*sorted({name.partition(".")[0] for name in sys.modules}))
 """
-_HEAVY = {"mkdocs", "markdown", "yaml", "babel", "frictionless", "multiprocessing", "concurrent"}
+_HEAVY = {"mkdocs", "markdown", "babel", "frictionless", "multiprocessing", "concurrent"}
 
 
 def loaded(*words: str) -> set[str]:
@@ -224,7 +224,7 @@ def test_a_build_loads_no_more_than_it_needs(copied):
     changed(copied, LEDGER, NOTE)
     loaded(*words)
 
-    assert not loaded("--help") & (_HEAVY | {"jinja2", "csv", "decimal", "sqlite3"})
+    assert not loaded("--help") & (_HEAVY | {"yaml", "jinja2", "csv", "decimal", "sqlite3"})
     assert not loaded(*words) & (_HEAVY | {"jinja2"})
     changed(copied, LEDGER, NOTE[::-1])
-    assert not loaded(*words) & (_HEAVY - {"yaml"})
+    assert not loaded(*words) & _HEAVY

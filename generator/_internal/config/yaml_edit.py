@@ -9,6 +9,7 @@ from difflib import SequenceMatcher
 from typing import Any
 
 from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_reader import read_spans
 from generator._internal.config.yaml_result import Span, YamlPath
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -80,14 +81,7 @@ def differs_only_in(before: bytes | None, after: bytes | None, keys: Iterable[st
     old, new = (_merged(values_in(content), left_out) for content in (before, after))
     if not (before and after and old and old == new):
         return False
-    return all(one.encode() in before for one in _spans_of(after.decode("utf-8-sig", "replace"))[1].values())
-
-
-def _spans_of(text: str) -> tuple[dict[YamlPath, Span], dict[int, str]]:
-    # Every push would otherwise load PyYAML.
-    from generator._internal.config.yaml_reader import read_spans
-
-    return read_spans(text)
+    return all(one.encode() in before for one in read_spans(after.decode("utf-8-sig", "replace"))[1].values())
 
 
 def _merged(mapping: Mapping[str, Any], values: Mapping[str, object]) -> dict[str, Any]:
@@ -133,7 +127,7 @@ class _Editor:
     def __init__(self, text: str) -> None:
         self._break = "\r\n" if "\r\n" in text else "\n"
         self.text = text if text.endswith("\n") else text + self._break
-        self._spans, self._comments = _spans_of(self.text)
+        self._spans, self._comments = read_spans(self.text)
 
     def change(self, path: YamlPath, old: Any, new: Any) -> None:
         """Turn the value ``old`` at ``path`` into ``new``."""

@@ -9,7 +9,7 @@ from typing import Any
 import yaml
 
 from generator._internal.config.yaml_causes import Spot, causes_in, seen_part
-from generator._internal.config.yaml_result import NULLS, Lines, Span, YamlPath, YamlProblem, YamlText
+from generator._internal.config.yaml_result import Lines, Span, YamlPath, YamlProblem, YamlText
 from generator._internal.messages import N_
 
 _STANDARD_TAGS = frozenset(
@@ -18,6 +18,7 @@ _STANDARD_TAGS = frozenset(
 )
 _NODES = (yaml.ScalarEvent, yaml.MappingStartEvent, yaml.SequenceStartEvent)
 _ENDS = (yaml.MappingEndEvent, yaml.SequenceEndEvent)
+_NULLS = ("null", "Null", "NULL")
 _DEPTH_LIMIT = 12
 _Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 # YAML counts these as ends of lines too; an editor does not.
@@ -197,7 +198,7 @@ def _construct(
 ) -> Any:
     """Return the value that begins with the event ``start``, consuming the rest of it from ``events``."""
     if type(start) is yaml.ScalarEvent:
-        if start.value in NULLS and not start.style and not start.tag:
+        if start.value in _NULLS and not start.style and not start.tag:
             nulls.add(path)
         return "" if start.value == "~" and not start.style else start.value
     if type(start) is yaml.SequenceStartEvent:

@@ -10,7 +10,6 @@ from generator._internal.model.text_layout import Layouts
 
 YamlPath = tuple[str | int, ...]
 Lines = dict[YamlPath, int]
-NULLS = ("null", "Null", "NULL")
 
 
 class Span(NamedTuple):

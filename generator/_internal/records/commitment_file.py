@@ -27,15 +27,6 @@ _COMMENT = N_(
     "The list is in the private folder and is deleted when its display period ends."
 )
 _ENGLISH_COMMENT = "# The salted hash of the list, written by cunwu privacy seal. Do not edit."
-# These patterns match what ``commitment_text`` writes without rates or warnings. They are a fast path: with
-# its quoted group names, such a file would otherwise have to be parsed by PyYAML.
-_SUM = re.compile(r'  "?(\w*)"?: "(.*)"\n')
-_SUMS = r'((?:  (?:\w{1,100}|"\w{0,100}"): "-?[0-9]+(?:\.[0-9]+)?"\n)+)'
-_CANONICAL_FORM = re.compile(
-    rf'#[\w ,.，。]*\nrows: "({_COUNT.pattern})"\ntotals:\n{_SUMS}'
-    rf"(?:standard:\n{_SUMS})?(?:groups:\n{_SUMS})?"
-    rf"root: ({_HEX.pattern})\n"
-)
 
 
 def read_commitment(
@@ -45,9 +36,6 @@ def read_commitment(
     text = decode_csv(content, file)
     if isinstance(text, Finding):
         return text
-    commitment = _read_canonical(text, content)
-    if commitment is not None:
-        return commitment
     document = parse_yaml(text)
     value = document.value
     if document.problems or not isinstance(value, dict) or not _KEYS <= set(value) <= _KEYS | _OPTIONAL_KEYS:
@@ -65,21 +53,6 @@ def read_commitment(
     if not isinstance(warnings, list) or not all(code in DOUBTS_OF_A_LIST for code in warnings):
         return Finding.of("seal-form", Place(file))
     return ListCommitment(int(rows), totals, root, content, standard, groups, rates, tuple(warnings))
-
-
-def _read_canonical(text: str, content: bytes) -> ListCommitment | None:
-    """Return the commitment of a file in the form that ``commitment_text`` writes, else None."""
-    match = _CANONICAL_FORM.fullmatch(text)
-    if match is None:
-        return None
-    rows, *blocks, root_hash = match.groups("")
-    totals, standard, groups = (
-        {name: Decimal(amount) for name, amount in _SUM.findall(block)} for block in blocks
-    )
-    has_duplicate_key = len(totals) + len(standard) + len(groups) < "".join(blocks).count("\n")
-    return (
-        None if has_duplicate_key else ListCommitment(int(rows), totals, root_hash, content, standard, groups)
-    )
 
 
 def _sums(entry: object) -> dict[str, Decimal] | None:
