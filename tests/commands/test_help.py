@@ -8,9 +8,9 @@ from pathlib import Path
 
 import click
 import pytest
+from rich.cells import cell_len
 
 from generator._internal.commands.click_messages import MESSAGES
-from generator._internal.system.text_width import text_width
 from generator.cli import VERBS
 from tests.support.cli import cunwu, started, use_locale
 
@@ -64,7 +64,7 @@ def test_the_help_fits_the_terminal(monkeypatch, language: str, columns: int, wo
 
     lines = cunwu("--lang", language, *words.split(), "--help").stdout.splitlines()
 
-    assert columns - 20 < max(map(text_width, lines)) < columns
+    assert columns - 20 < max(map(cell_len, lines)) < columns
 
 
 @pytest.mark.parametrize("language", ["en", "zh-Hans"])

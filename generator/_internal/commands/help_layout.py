@@ -9,9 +9,9 @@ import os
 from collections.abc import Iterable, Iterator
 
 import click
+from rich.cells import cell_len
 
 from generator._internal.system.lazy_regex import lazy_regex
-from generator._internal.system.text_width import text_width
 
 # Longer lines are hard to read, however wide the terminal is.
 _WIDEST = 120
@@ -41,16 +41,16 @@ class HelpLayout(click.HelpFormatter):
         """Write terms with their descriptions in two columns, whose widths follow from the terminal's."""
         listed = list(rows)
         limit = min(_WIDEST_TERM, self.width // 3)
-        widths = [text_width(term) for term, _description in listed]
+        widths = [cell_len(term) for term, _description in listed]
         term_width = max((width for width in widths if width <= limit), default=limit)
         column = self.current_indent + term_width + _GAP
         for term, description in listed:
             start = " " * self.current_indent + term
-            if text_width(term) > term_width:
+            if cell_len(term) > term_width:
                 self._write_long_term(term)
                 start = ""
             for line in _wrapped(description, self.width - column):
-                padding = " " * (column - text_width(start))
+                padding = " " * (column - cell_len(start))
                 self.write(f"{start}{padding}{line}\n")
                 start = ""
             if start:
@@ -87,7 +87,7 @@ def _wrapped(text: str, width: int) -> Iterator[str]:
     """Return the lines of ``text``. An example at its end is kept on one line if it fits."""
     text = " ".join(text.split())
     example = _EXAMPLE.search(text)
-    if example and text_width(example[0]) <= width:
+    if example and cell_len(example[0]) <= width:
         before = text[: example.start()]
         space = " " if before.endswith(" ") else ""
         words = [*_WORD.findall(before), space + example[0]]
@@ -101,11 +101,11 @@ def _filled(words: Iterable[str], width: int) -> Iterator[str]:
     line = ""
     used = 0
     for word in words:
-        used += text_width(word)
+        used += cell_len(word)
         if line and used > width:
             yield line
             line = word.lstrip()
-            used = text_width(line)
+            used = cell_len(line)
         else:
             line += word
     if line:

@@ -6,6 +6,8 @@ import re
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
+from rich.cells import cell_len
+
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.quoting import is_long_number
 from generator._internal.formats.cells.text_file import has_too_many_rows
@@ -22,7 +24,6 @@ from generator._internal.privacy.scan.refused_files import WorkTree
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.records.stored_files import format_of
 from generator._internal.reports.record_words import heading_fields, record_words
-from generator._internal.system.text_width import text_width
 
 # Each quoted file is scanned once more, and nobody reads on beyond so many.
 _MOST_FILES = 20
@@ -131,7 +132,7 @@ def _marked(line: str, place: Place, span: tuple[int, int] | None) -> list[str]:
     start, end = span
     before = _cut(line[:start][::-1])[::-1]
     cell = _cut(line[start:end])
-    marks = " " * text_width(before) + "^" * max(text_width(cell), 1)
+    marks = " " * cell_len(before) + "^" * max(cell_len(cell), 1)
     return [f"{place.line:>6} | {before}{cell}{_cut(line[end:])}", f"{'':>6} | {marks}"]
 
 
