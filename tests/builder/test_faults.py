@@ -177,11 +177,11 @@ def lock_held(root: Path) -> Iterator[subprocess.Popen[bytes]]:
 
 
 def test_a_second_build_is_refused_when_its_patience_is_over(copied):
-    with lock_held(copied) as holder:
+    with lock_held(copied):
         done = started(copied, "--wait", "0.2")
 
     assert done.returncode == 3
-    assert f"进程 {holder.pid}" in done.stderr and "请等它做完再运行" in done.stderr
+    assert "请等它做完再运行" in done.stderr
 
 
 @pytest.mark.soak
@@ -192,7 +192,7 @@ def test_a_second_build_says_that_it_waits_and_goes_on_when_the_first_is_killed(
             command(copied), cwd=ROOT, stderr=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"
         )
         assert waiting.stderr is not None
-        assert f"另一个生成（进程 {holder.pid}）正在写" in waiting.stderr.readline()
+        assert "另一个生成正在写" in waiting.stderr.readline()
         holder.kill()
         waiting.communicate()
 

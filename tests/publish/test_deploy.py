@@ -338,7 +338,7 @@ def test_a_cut_line_that_the_repository_lacks_is_not_replaced(county):
 @pytest.mark.soak
 def test_of_two_at_once_one_publishes_and_the_other_finds_it_done(county):
     county.correct()
-    with file_lock(county.root / ".git/cunwu.lock", print):
+    with file_lock(county.root / ".git/cunwu.lock"):
         both = [county.start_script(), county.start_script()]
         assert all(any("等它结束" in line for line in process.stdout) for process in both)
 

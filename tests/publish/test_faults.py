@@ -125,7 +125,7 @@ def test_a_target_that_may_only_be_read_publishes_nothing_and_says_so(place: Pla
 @pytest.mark.soak
 def test_the_second_of_two_publishers_waits_and_says_so(place: Place):
     command = [PROGRAM, "publish", str(place.www), "--root", str(place.root)]
-    with file_lock(place.www / LOCK, lambda process: None):
+    with file_lock(place.www / LOCK):
         second = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         assert second.stderr is not None
         assert "另一次发布正在进行，等它结束" in second.stderr.readline()

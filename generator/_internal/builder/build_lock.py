@@ -25,23 +25,19 @@ def build_lock(
     ``notify`` receives a notice if this build has to wait. Raises HaltError when the time is up.
     """
 
-    def waiting(process: str) -> None:
-        notify(
-            _("another build (process {process}) is writing to this folder; waiting for it…").format(
-                process=process
-            )
-        )
+    def waiting() -> None:
+        notify(_("another build is writing to this folder; waiting for it…"))
 
     make_folder(str(folder))
     with ExitStack() as held:
         try:
             with build_disk_errors(str(folder / NAME)):
                 held.enter_context(file_lock(folder / NAME, waiting, seconds=lock_timeout))
-        except LockTimeoutError as error:
+        except LockTimeoutError:
             raise HaltError(
                 _(
-                    "another build (process {process}) is still running after {seconds:.0f} seconds. "
-                    "Try again when it has finished; if it is stuck, stop that process first"
-                ).format(seconds=lock_timeout, process=error)
+                    "another build is still running after {seconds:.0f} seconds. "
+                    "Try again when it has finished; if it is stuck, stop it first"
+                ).format(seconds=lock_timeout)
             ) from None
         yield

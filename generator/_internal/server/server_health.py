@@ -320,8 +320,10 @@ def _changed_at(path: Path) -> datetime | None:
 
 def is_publishing(store: Path) -> bool:
     """Return whether the server at ``store`` is publishing at this moment."""
+    if not store.is_dir():
+        return False
     try:
-        with file_lock(store / "cunwu.lock", lambda process: None, seconds=0):
+        with file_lock(store / "cunwu.lock", seconds=0):
             return False
     except LockTimeoutError:
         return True

@@ -96,7 +96,7 @@ def publish_options(
     )
 
 
-def say_waiting(_process: str) -> None:
+def say_waiting() -> None:
     """Say that another publication holds the lock."""
     warn(_("another publication is under way; waiting for it"))
 

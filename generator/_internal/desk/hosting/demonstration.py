@@ -91,7 +91,7 @@ def open_demonstration(
         _run("sync", paths.repository, "--root", folder / "county")
         marker.write_bytes(_COMPLETE)
     try:
-        with file_lock(folder / _LOCK, console.say, seconds=0):
+        with file_lock(folder / _LOCK, seconds=0):
             _move(folder / "county", paths, target, port, console)
             yield from _serve(paths, target, port, clock, console)
     except LockTimeoutError:

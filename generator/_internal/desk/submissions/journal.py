@@ -44,7 +44,7 @@ def journalled(record_roots: RecordRoots, *, is_atomic: bool = True) -> Iterator
     Without ``is_atomic`` nothing is undone: what the block merged into one repository may stay.
     """
     store = record_roots.main_repository.store
-    with file_lock(store / _LOCK, lambda _process: None):
+    with file_lock(store / _LOCK):
         if is_unfinished(record_roots):
             remove_stale_locks(record_roots, since=(store / _JOURNAL).stat().st_mtime_ns)
             # A kill during ``note_files`` leaves lists of persons in its temporary file.

@@ -62,7 +62,7 @@ def has_mirrors(target: Path) -> bool:
 
 def mirrors_lock(target: Path) -> AbstractContextManager[None]:
     """Return the lock under which the mirrors of ``target`` and their note are changed."""
-    return file_lock(target / f"{NOTE}.lock", lambda _process: None)
+    return file_lock(target / f"{NOTE}.lock")
 
 
 def known_mirrors(target: Path) -> dict[KnownMirror, int]:

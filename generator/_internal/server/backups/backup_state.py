@@ -160,7 +160,7 @@ def single_files(state: ServerState, home_folder: Path | None) -> dict[str, Path
 def staging_folder(repository: Path) -> Iterator[Path]:
     """Yield the empty, private folder in which one backup or restore at a time holds its files."""
     folder = repository / "cunwu-staging"
-    with file_lock(repository / "cunwu-backup.lock", lambda process: None):
+    with file_lock(repository / "cunwu-backup.lock"):
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir(mode=0o700)
         try:

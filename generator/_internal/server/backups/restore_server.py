@@ -62,7 +62,7 @@ def restore_server(state: ServerState, job: RestoreJob, console: Console) -> int
     """Restore and publish, and return the exit code; raises HaltError while it is too early to publish."""
     repository, given_log = state.repository, job.given_log
     try:
-        with file_lock(repository / "cunwu.lock", lambda process: None):
+        with file_lock(repository / "cunwu.lock"):
             newest = _restore(state, job.restic, job, console) if job.restic else None
             _require_newest_log(state, given_log, newest, is_vouched=job.no_newer_log)
             if not job.lists_synced:

@@ -115,7 +115,7 @@ def _old_folder_message(root: Path, folder: Path) -> str:
 
 
 def _keep_only(target: Path, served: Path) -> None:
-    with file_lock(target / LOCK, lambda process: None):
+    with file_lock(target / LOCK):
         remove_older(target, 1, log_line_number(served))
         garbage_collect(target)
 
