@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.web.stores.uploads import UploadStore
+from generator._internal.desk.web.stores.uploads import Removal, RemovalReason, UploadStore
 from generator._internal.desk.web.views.submission_view import submission_slug
 from tests.released.full_draft import DRAFT
 from tests.support.desk.accounts import PASSWORD, Desk, Person
@@ -103,4 +103,26 @@ def test_every_field_of_a_stored_draft_is_read_and_written_again(tmp_path: Path,
 
     store.save(store.load(DRAFT.key))
 
-    assert repr(store.load(DRAFT.key)) == repr(replace(DRAFT, version=8))
+    draft = store.load(DRAFT.key)
+    assert draft.begun.isoformat() == DRAFT.begun.isoformat()
+    # Unlike ==, repr also compares the summary and the decimal places. It names the time zone's class too.
+    assert repr(draft) == repr(replace(DRAFT, version=8, begun=draft.begun))
+
+
+def test_the_invoices_of_a_picture_that_were_stored_as_lists_are_read(tmp_path: Path):
+    picture = "a" * 64
+    (tmp_path / DRAFT.key).mkdir()
+    stored = '[["001", "2026-10-09", "-1200.50", "None", "村", "店", ["total"], true]]'
+    (tmp_path / DRAFT.key / f"{picture}.jpg.json").write_text(stored, "utf-8")
+
+    assert UploadStore(tmp_path).held_invoices(DRAFT.key, picture) == DRAFT.receipts[0].invoices[:1]
+
+
+def test_a_removal_that_was_stored_as_a_list_is_read(tmp_path: Path):
+    (tmp_path / "works-removed").mkdir()
+    stored = '["2026-11-22T09:30:00+08:00", ["dong/xi"], "age", "2026-11-22T09:30:00+08:00"]'
+    (tmp_path / "works-removed" / DRAFT.key).write_text(stored, "utf-8")
+
+    removals = UploadStore(tmp_path / "works").removals()
+
+    assert removals == [Removal(DRAFT.begun, ("dong/xi",), RemovalReason.AGE, DRAFT.begun)]

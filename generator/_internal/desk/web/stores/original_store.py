@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from pathlib import Path
 
+from generator._internal.desk.web.stores.former_forms import current_sheet
 from generator._internal.desk.web.stores.stored_values import UNREADABLE, decoded, encoded
 from generator._internal.desk.web.stores.uploads import Upload, UploadNotFoundError, UploadStore
 from generator._internal.model.frozen import frozen
@@ -101,7 +102,8 @@ class OriginalStore:
 
     def sheets(self, original: Original) -> list[OriginalSheet]:
         """Return the sheets of an original; raises UploadNotFoundError."""
-        return [decoded(OriginalSheet, sheet) for sheet in json.loads(self._content(original, _SHEETS))]
+        stored = json.loads(self._content(original, _SHEETS))
+        return [decoded(OriginalSheet, current_sheet(sheet)) for sheet in stored]
 
     def file(self, original: Original, number: int) -> bytes:
         """Return one of the files of an original; raises UploadNotFoundError."""

@@ -1,63 +1,39 @@
-"""Writes the dataclasses that the desk keeps in files as JSON, and reads them by their declared types."""
+"""Converts the dataclasses that the desk stores to and from JSON, with pydantic."""
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Mapping
-from dataclasses import fields, is_dataclass
-from datetime import date, datetime
 from functools import cache
-from types import UnionType
-from typing import Any, TypeVar, cast, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, TypeVar, cast
 
+from pydantic import BeforeValidator, PlainSerializer, TypeAdapter
+
+_Key = TypeVar("_Key")
 _Value = TypeVar("_Value")
 # What reading a missing or damaged file raises.
-UNREADABLE = (OSError, ValueError, LookupError, TypeError, ArithmeticError)
+UNREADABLE = (OSError, ValueError, LookupError, TypeError)
+# An adapter is slow to build, so each type gets only one.
+_adapter: Callable[[Any], TypeAdapter[Any]] = cache(TypeAdapter)
+
+
+def _to_rows(mapping: Mapping[tuple[str, ...], object]) -> list[list[object]]:
+    return [[*key, value] for key, value in mapping.items()]
+
+
+def _from_rows(rows: Any) -> dict[tuple[str, ...], object]:
+    return {tuple(key): value for *key, value in rows}
+
+
+# A mapping whose keys are tuples. JSON has no such keys, so each entry is stored as a row that contains the
+# parts of the key and then the value.
+TupleMapping = Annotated[Mapping[_Key, _Value], BeforeValidator(_from_rows), PlainSerializer(_to_rows)]
 
 
 def encoded(value: object) -> bytes:
-    """Return a value as JSON; a field that maps tuples becomes rows, each a key's parts and its value."""
-    return json.dumps(value, ensure_ascii=False, default=_plain).encode()
-
-
-def _plain(value: Any) -> object:
-    if not is_dataclass(value):
-        return str(value)
-    named = {field.name: getattr(value, field.name) for field in fields(value)}
-    for name, one in named.items():
-        if isinstance(one, Mapping):
-            has_tuples = any(isinstance(key, tuple) for key in one)
-            named[name] = [[*key, one[key]] for key in one] if has_tuples else dict(one)
-    return named
+    """Return a value as JSON."""
+    return _adapter(type(value)).dump_json(value)
 
 
 def decoded(kind: type[_Value], stored: object) -> _Value:
-    """Return a value from parsed JSON; earlier releases wrote a dataclass as the list of its fields."""
-    return cast("_Value", _reader(cast("Any", kind))(stored))
-
-
-@cache
-def _reader(kind: Any) -> Callable[[Any], Any]:
-    origin = get_origin(kind)
-    arguments = get_args(kind)
-    if origin is UnionType:
-        read = _reader(arguments[0])
-        # Earlier releases spelt out a missing day or amount.
-        absent = (None,) if arguments[0] is str else (None, "None")
-        return lambda stored: None if stored in absent else read(stored)
-    if origin is tuple:
-        return lambda stored: tuple(map(_reader(arguments[0]), stored))
-    if origin is Mapping and arguments[0] is not str:
-        return lambda rows: {tuple(key): _reader(arguments[1])(value) for *key, value in rows}
-    if not is_dataclass(kind):
-        return cast(
-            "Callable[[Any], Any]",
-            {date: date.fromisoformat, datetime: datetime.fromisoformat}.get(kind, dict if origin else kind),
-        )
-    readers = {name: _reader(hint) for name, hint in get_type_hints(kind).items()}
-
-    def read_fields(stored: Any) -> Any:
-        named = stored.items() if isinstance(stored, dict) else zip(readers, stored, strict=False)
-        return cast("Any", kind)(**{name: readers[name](value) for name, value in named if name in readers})
-
-    return read_fields
+    """Return a value of the type ``kind`` from parsed JSON; raises ValueError if the JSON does not fit."""
+    return cast("_Value", _adapter(kind).validate_python(stored))

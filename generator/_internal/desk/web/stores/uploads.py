@@ -16,7 +16,8 @@ from enum import StrEnum
 from pathlib import Path
 
 from generator._internal.config.people import EVERYWHERE
-from generator._internal.desk.web.stores.stored_values import UNREADABLE, decoded, encoded
+from generator._internal.desk.web.stores.former_forms import current_invoice, current_removal, current_upload
+from generator._internal.desk.web.stores.stored_values import UNREADABLE, TupleMapping, decoded, encoded
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.importer.staging.verdict import GivenFigure
@@ -29,7 +30,6 @@ _KEY = re.compile(r"[0-9a-f]{16}")
 _PICTURE = re.compile(r"[0-9a-f]{64}")
 _STATE = "work.json"
 _KEPT_VERSIONS = 20
-_FORMER_KEYS = {"says": "hints", "mends": "edits", "compared": "has_compared", "taken_up": "is_taken_up"}
 
 
 @frozen
@@ -80,10 +80,10 @@ class Upload:
     files: Mapping[str, str]
     version: int = 1
     hints: TableHints = field(default_factory=TableHints)
-    sheets: Mapping[tuple[str, str], TableHints] = field(default_factory=dict)
-    edits: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    sheets: TupleMapping[tuple[str, str], TableHints] = field(default_factory=dict)
+    edits: TupleMapping[tuple[str, str, str], str] = field(default_factory=dict)
     columns: Mapping[str, str] = field(default_factory=dict)
-    values: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    values: TupleMapping[tuple[str, str], str] = field(default_factory=dict)
     constants: Mapping[str, str] = field(default_factory=dict)
     seen: Mapping[str, str] = field(default_factory=dict)
     given_up: tuple[str, ...] = ()
@@ -92,13 +92,13 @@ class Upload:
     document: Mapping[str, str] | None = None
     has_compared: bool = False
     left_out: tuple[int, ...] = ()
-    rows: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
-    figures: Mapping[tuple[str, ...], GivenFigure | None] = field(default_factory=dict)
+    rows: TupleMapping[tuple[str, str, str], str] = field(default_factory=dict)
+    figures: TupleMapping[tuple[str, ...], GivenFigure | None] = field(default_factory=dict)
     is_taken_up: bool = False
     masks_names: bool = False
     places: tuple[str, ...] = (EVERYWHERE,)
     found: ImportSummary = field(default_factory=ImportSummary, compare=False)
-    links: Mapping[tuple[str, str, str], bool] = field(default_factory=dict)
+    links: TupleMapping[tuple[str, str, str], bool] = field(default_factory=dict)
     accepted: tuple[str, ...] = ()  # the digests of the proposed mappings that the clerk accepted
 
     def hints_of(self, file: str, sheet: str) -> TableHints:
@@ -315,7 +315,9 @@ class UploadStore:
         """Return the invoices of a picture that awaits redaction."""
         path = self._folder / key / f"{name}.jpg.json"
         is_there = _KEY.fullmatch(key) and _PICTURE.fullmatch(name) and path.is_file()
-        return decoded(tuple[Invoice, ...], json.loads(path.read_bytes())) if is_there else ()
+        if not is_there:
+            return ()
+        return tuple(decoded(Invoice, current_invoice(stored)) for stored in json.loads(path.read_bytes()))
 
     def held_picture(self, key: str, name: str) -> bytes:
         """Return a picture that awaits redaction; raises UploadNotFoundError."""
@@ -398,7 +400,7 @@ class UploadStore:
 
 def _read_removal(path: Path) -> Removal | None:
     try:
-        return decoded(Removal, json.loads(path.read_bytes()))
+        return decoded(Removal, current_removal(json.loads(path.read_bytes())))
     except UNREADABLE:
         return None
 
@@ -415,13 +417,5 @@ def _unused_name(name: str, taken: Mapping[str, str]) -> str:
 
 
 def _read_upload(path: Path) -> Upload:
-    stored = dict(json.loads(path.read_bytes()))
-    if "says" in stored:  # written before 0.4.0
-        stored |= {new: stored[old] for old, new in _FORMER_KEYS.items() if old in stored}
-        stored["found"] = [stored.get(name, "") for name in ("found", "problem", "is_published")]
-        stored["receipts"] = [[*one[:3], one[3:5], *one[5:]] for one in stored.get("receipts", ())]
-        stored["figures"] = [
-            [*names, amount and [amount, names, reason]]
-            for names, amount, reason in stored.get("figures", ())
-        ]
+    stored = current_upload(json.loads(path.read_bytes()))
     return decoded(Upload, stored | {"key": path.parent.name})
