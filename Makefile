@@ -25,10 +25,11 @@ check: ## check the content without building
 # mypy uses one core, so it runs beside pytest; it ends first, and pytest's closing line is the last printed.
 types_and_tests = ($(1)) & types=$$!; $(python) -m pytest --dist worksteal $(2); tests=$$?; wait $$types && exit $$tests
 
-test: ## lint, types, and the first tier of tests, which needs Python, git and sh
+test: ## lint, imports, types, and the first tier of tests, which needs Python, git and sh
 	@sh scripts/setup.sh test
 	.venv/bin/ruff check .
 	.venv/bin/ruff format --check .
+	.venv/bin/lint-imports --no-cache --no-logo
 	$(call types_and_tests,.venv/bin/mypy,-n logical)
 
 quick: test
