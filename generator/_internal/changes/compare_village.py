@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from functools import cached_property
 
 from generator._internal.changes.disclosure import for_auditors, with_withheld_texts
 from generator._internal.changes.openings import BalanceStep, explain_openings
@@ -12,7 +13,6 @@ from generator._internal.changes.record_change import Cause, ChangeKind, RecordC
 from generator._internal.changes.refiled_records import between_files_of_a_period, with_successors
 from generator._internal.changes.rows.file_diff import FileChanges, compare_read
 from generator._internal.changes.village_state import RecordVersion, VillageState
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.table import ZERO
 from generator._internal.records.record_path import has_other_schema
 from generator._internal.subjects.rules.edition import RULES

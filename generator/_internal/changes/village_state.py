@@ -6,13 +6,13 @@ import copy
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from functools import cached_property
 from typing import NamedTuple
 
 from generator._internal.changes.rows.file_diff import NOT_IN_CLONE, Tables, tables_by_part
 from generator._internal.changes.rows.text_table import CompareProblem
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages.translate import lazy_messages
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import BOOK_SLUG, Package, Resource, WordLine
 from generator._internal.model.table import Table

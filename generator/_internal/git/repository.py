@@ -6,6 +6,7 @@ import tempfile
 import time
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
+from functools import cached_property
 from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
@@ -15,7 +16,6 @@ from generator._internal.git.queries import commit_of
 from generator._internal.git.ref_stamp import loose_ref
 from generator._internal.git.run_git import git_output, git_text, has_git, run_git, try_git
 from generator._internal.messages import WordedError, _
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.programs.locked_keys import DamagedKeyError, UnlockedKey

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from generator._internal.messages import _, pgettext
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import SetupError
 from generator._internal.system.atomic_write import write_atomic
 

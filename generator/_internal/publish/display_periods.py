@@ -11,10 +11,10 @@ import re
 from collections.abc import Collection
 from contextlib import suppress
 from datetime import date
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.manifest import read_manifest
 from generator._internal.model.period import read_stem
 from generator._internal.model.resource import Publication, postings_of

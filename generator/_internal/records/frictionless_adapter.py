@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import cached_property
 from typing import Any
 
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import BOUNDS, Field, TableSchema
 
 

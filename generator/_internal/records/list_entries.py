@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import Any
 
 from generator._internal.config.yaml_result import YamlProblem, YamlText
@@ -17,7 +18,6 @@ from generator._internal.formats.cells.article_numbers import (
 )
 from generator._internal.formats.cells.compounds import cores, keys_of
 from generator._internal.formats.cells.normalise_label import folded, listed_word
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_keys import (
     Row,

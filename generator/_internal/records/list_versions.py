@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
 
@@ -11,7 +12,6 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.file_versions import FileRevision, file_changes
 from generator._internal.git.run_git import git_output
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ERASED

@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from generator._internal.formats.cells.amounts import long_decimal, number_form
 from generator._internal.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN, damage_of
 from generator._internal.formats.cells.quoting import is_long_number, quoted, quoted_heading
 from generator._internal.messages import N_, _, translate_message
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import Field, TableSchema

@@ -6,6 +6,7 @@ The comparison cannot see this if the correction that is carried was published e
 from __future__ import annotations
 
 from decimal import Decimal
+from functools import cached_property
 
 from generator._internal.changes.record_change import ChangeKind, RecordChange
 from generator._internal.changes.rows.text_table import are_readable, cell_number
@@ -13,7 +14,6 @@ from generator._internal.checks.arithmetic.cross_table import CrossTotal
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.derived_cells import complete_as_shown
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import PackageReader

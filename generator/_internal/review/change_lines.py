@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
+from functools import cached_property
 
 from generator._internal.changes.meanings import AccountRenamed, OwnerChanged
 from generator._internal.changes.record_change import ChangeKind, RecordChange
 from generator._internal.changes.rows.file_diff import FileChanges
 from generator._internal.changes.village_state import VillageState
 from generator._internal.messages import _, ngettext
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import DisclosureItem
 from generator._internal.review.quoted_meanings import quoted_meanings, quoted_title
 from generator._internal.review.quoted_rows import QuotedRows, candidates_in, is_quotable_book

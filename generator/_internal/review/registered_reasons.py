@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import cached_property
 
 from generator._internal.changes.record_change import RecordChange
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.resource import Publication, RegisterKind
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import PackageReader

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from datetime import date
+from functools import cached_property
 
 from generator._internal.changes.compare_village import compare_village
 from generator._internal.changes.record_change import RecordChange
 from generator._internal.changes.snapshot_states import SnapshotStates
 from generator._internal.changes.village_state import VillageState
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.village import Village
 from generator._internal.review.staged_snapshots import StagedSnapshots
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import hashlib
 import os
 from collections.abc import Iterator, Mapping
+from functools import cached_property
 
 from generator._internal.changes.snapshots import Snapshot, is_compared
 from generator._internal.config.catalogue.schemas import Catalogue
@@ -15,7 +16,6 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.schema_files import SCHEMA_FOLDERS
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.run_git import run_git
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import MAPPING_FILE, WORDS
 from generator._internal.records.find_files import COUNTY

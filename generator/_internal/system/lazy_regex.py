@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import re
+from functools import cached_property
 from typing import Any, cast
-
-from generator._internal.model.cached_property import cached_property
 
 _made: list[re.Pattern[str]] = []
 

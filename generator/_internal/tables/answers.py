@@ -6,9 +6,9 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 from typing import Protocol
 
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, datetime
+from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
 from generator._internal.git.run_git import git_output
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.flag import Flag
 from generator._internal.model.publication_log import CHINA
 from generator._internal.records.find_files import INVOICES

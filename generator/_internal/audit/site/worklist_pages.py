@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import cached_property
 from math import ceil
 from pathlib import Path
 
@@ -26,7 +27,6 @@ from generator._internal.audit.site.worklist_views import (
     WorklistView,
 )
 from generator._internal.messages import _, ngettext, pgettext, translate_message
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
 from generator._internal.site.renderer import Renderer

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Mapping, Sequence
-from functools import lru_cache, partial
+from functools import cached_property, lru_cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +13,6 @@ from generator._internal.builder.portal.portal_context import PortalContext
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.site import TITLES, File, Page, Site, page_path
 from generator._internal.model.village import Township, Village
 from generator._internal.privacy.redact.mask_pages import PageMasker

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
 from decimal import Decimal
-from functools import partial
+from functools import cached_property, partial
 from math import inf
 from operator import attrgetter
 
@@ -16,7 +16,6 @@ from generator._internal.checks.books.table_sums import DIVIDEND, READERS, RENT,
 from generator._internal.checks.books.things import UNSPECIFIED, Thing
 from generator._internal.checks.books.village_books import Books, months_between
 from generator._internal.checks.phrases.wording import are_alike
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.table import ZERO
 from generator._internal.subjects.finance.rows import LedgerEntry
 

@@ -7,7 +7,7 @@ column, and public pages use no guesses.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from functools import cache, lru_cache
+from functools import cache, cached_property, lru_cache
 from pathlib import Path
 from typing import cast
 
@@ -21,7 +21,6 @@ from generator._internal.checks.phrases import wording
 from generator._internal.checks.phrases.named_times import days_named, period_named
 from generator._internal.config.yaml_reader import read_any
 from generator._internal.formats.cells.plain_text import plain
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
 from generator._internal.records.link_file import LinkedEntry, read_links

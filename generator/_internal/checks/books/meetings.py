@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 from enum import StrEnum
+from functools import cached_property
 from typing import NamedTuple
 
 from generator._internal.checks.books.things import Thing, things_of
@@ -14,7 +15,6 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.checks.phrases.named_times import days_named
 from generator._internal.checks.phrases.written_sums import sums_in
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import Finding
 from generator._internal.subjects.finance.citations import bracketed_refs, read_refs, split_cell
 from generator._internal.subjects.finance.rows import Row

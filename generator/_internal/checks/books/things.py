@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 
 from generator._internal.checks.books.newest_rows import key_of, rows_by_thing
 from generator._internal.checks.books.village_books import Books
 from generator._internal.formats.cells.plain_text import plain
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.nature import Nature
 from generator._internal.subjects.finance.citations import ITEM_OF, Ref
 from generator._internal.subjects.finance.rows import LedgerEntry, Row

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
+from functools import cached_property
 from typing import TypeVar, cast
 
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
 from generator._internal.subjects.finance.balances import Bookkeeping

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import cached_property
 from pathlib import Path
 
 import click
@@ -10,7 +11,6 @@ import click
 from generator._internal.config.county_config import printable
 from generator._internal.formats.cells.row_words import ANSWERS, ENGLISH_ANSWERS, Role
 from generator._internal.messages import _
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import Finding
 from generator._internal.records.source_file import read_bytes
 from generator._internal.workbooks.open_file import open_workbook

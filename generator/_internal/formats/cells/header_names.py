@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from itertools import count
 
 from generator._internal.config.catalogue.forbidden_columns import personal_heading
@@ -21,7 +21,6 @@ from generator._internal.formats.cells.normalise_label import (
     plain_heading,
     without_brackets,
 )
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.english_names import field_in_english
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.system.lazy_regex import lazy_regex

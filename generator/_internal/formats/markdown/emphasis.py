@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from functools import cached_property
+
 from markdown_it.rules_inline.state_inline import Scanned, StateInline
 
 from generator._internal.formats.markdown.bold_pairs import Role, bold_roles
-from generator._internal.model.cached_property import cached_property
 
 # A longer run of signs is a masked number, or a blank to be filled in.
 _LONGEST_MARKER = 3

@@ -7,11 +7,10 @@ import re
 import unicodedata
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, cached_property
 from itertools import takewhile
 
 from generator._internal.formats.decode_text import UTF_8, encoded_like, readings
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.table import ERASED
 
 REMOVED = ERASED

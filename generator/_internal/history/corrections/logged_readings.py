@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from datetime import date
+from functools import cached_property
 from itertools import pairwise
 from math import inf
 from operator import itemgetter
 
 from generator._internal.history.logged_lines import LoggedLine, is_held_back, logged_lines
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.resource import WORDS, Resource
 from generator._internal.model.shown_records import (
     APART,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
+from functools import cached_property
 from math import inf
 from operator import itemgetter
 
@@ -10,7 +11,6 @@ from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.history.logged_lines import logged_lines
 from generator._internal.history.timeline import Timeline
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.shown_records import SCHEMAS, VILLAGE, read_aspects
 from generator._internal.records.mapping_versions import with_schemas
 from generator._internal.records.record_path import RecordPath, has_other_schema

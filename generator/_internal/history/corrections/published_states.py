@@ -10,7 +10,7 @@ import hashlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from functools import partial
+from functools import cached_property, partial
 from math import inf
 
 from generator._internal.changes.record_change import Cause, RecordChange
@@ -40,7 +40,6 @@ from generator._internal.history.public_versions import (
 )
 from generator._internal.history.published_bytes import PublishedBytes
 from generator._internal.history.timeline import FileVersion, in_sequence, unmerged
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import MAPPING_FILE, WORDS, Resource, WordLine
 from generator._internal.model.shown_records import book_digest

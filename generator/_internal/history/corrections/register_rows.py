@@ -6,12 +6,12 @@ A register gains a version with every posting, so reading each version whole tak
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import cached_property
 from itertools import islice
 
 from generator._internal.changes.rows.text_table import CompareProblem, parse_text_table
 from generator._internal.formats.csv_layout import SEPARATORS
 from generator._internal.formats.decode_text import decode_or_none
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import TableSchema
 from generator._internal.records.canonical_form import plain_columns, read_canonical
 from generator._internal.records.csv_file import saved_table

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from functools import cached_property
 
 from generator._internal.changes.rows.file_diff import TableChange
 from generator._internal.changes.rows.redaction import redact_text
@@ -11,7 +12,6 @@ from generator._internal.changes.rows.table_diff import RowAt
 from generator._internal.formats.cells.article_numbers import UNNUMBERED
 from generator._internal.history.corrections.cell_values import heading_text, value_text
 from generator._internal.messages import _, pgettext
-from generator._internal.model.cached_property import cached_property
 from generator._internal.subjects.rules.article import articles_in_records, citations
 
 

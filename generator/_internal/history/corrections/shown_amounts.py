@@ -7,7 +7,7 @@ A derived cell, such as an opening balance, may be left empty and is then comput
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from functools import partial
+from functools import cached_property, partial
 from math import inf
 
 from generator._internal.changes.rows.file_diff import is_table
@@ -28,7 +28,6 @@ from generator._internal.history.public_versions import (
 )
 from generator._internal.history.timeline import Timeline
 from generator._internal.messages import N_
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import cached_property
 from math import inf
 from typing import NamedTuple
 
@@ -27,7 +28,6 @@ from generator._internal.history.corrections.correction_kinds import (
 from generator._internal.history.corrections.logged_schemas import LoggedSchemas
 from generator._internal.history.logged_lines import LoggedLine, is_held_back, logged_lines
 from generator._internal.history.public_versions import PublicVersion, record_of
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.resource import Package, Resource
 from generator._internal.records.mapping_versions import (
     as_published,

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 
 from generator._internal.importer.recognise.row_batches import RowBatches
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import DisclosureItem
 from generator._internal.tables.table_reading import TableReading
 from generator._internal.tables.titles.scheme_labels import heads_schemes

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -27,7 +28,6 @@ from generator._internal.importer.recognise.stated_time import (
     stated_end,
     stated_start,
 )
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import ZERO

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.date_parser import MONTH_NAME
@@ -19,7 +20,6 @@ from generator._internal.formats.cells.title_dates import (
     written_time,
 )
 from generator._internal.messages import _, translate_term
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of

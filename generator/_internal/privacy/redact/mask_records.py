@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date, timedelta
+from functools import cached_property
 from operator import is_
 from pathlib import Path
 
@@ -16,7 +17,6 @@ from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.yaml_table import as_csv
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Publication, Resource
 from generator._internal.model.table import Table

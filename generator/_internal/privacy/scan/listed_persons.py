@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator
+from functools import cached_property
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, load_config
@@ -13,7 +14,6 @@ from generator._internal.formats.cells.normalise_label import readable_label
 from generator._internal.formats.decode_text import searchable_texts
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.run_git import git_lines, git_output
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import SetupError
 from generator._internal.privacy.detectors.placeholders import NO_NAME
 from generator._internal.privacy.scan.listed_names import persons_in

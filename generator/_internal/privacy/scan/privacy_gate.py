@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -16,7 +17,6 @@ from generator._internal.messages import WORDING, _, translate_message
 from generator._internal.messages.findings.privacy_findings import (
     describe_location,
 )
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.site import AFTER, File
 from generator._internal.model.village import Contact, Township, Village

@@ -10,11 +10,11 @@ import json
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from enum import Enum
+from functools import cached_property
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.permissions import BANK_MARKS
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import FORMATS
 from generator._internal.model.manifest import NAME as MANIFEST

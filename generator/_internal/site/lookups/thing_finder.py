@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 from itertools import pairwise
 from typing import Any, TypeAlias
 
 from generator._internal.checks.arithmetic.cross_table import CrossTotal, Reference
 from generator._internal.checks.books.newest_rows import is_same_thing
 from generator._internal.checks.phrases.wording import are_apart
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, ThingRule
 from generator._internal.model.period import Period

@@ -9,6 +9,7 @@ from collections import OrderedDict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from datetime import date
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -16,7 +17,6 @@ from generator._internal.config.own_site.mkdocs_file import THEME, MkDocsFile
 from generator._internal.config.settings import Settings
 from generator._internal.messages import translate_term
 from generator._internal.messages.languages import SOURCE
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import month_name
 from generator._internal.model.site import Edition, File, Page, Site

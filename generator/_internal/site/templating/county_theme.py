@@ -8,6 +8,7 @@ template, and that must stop neither publishing nor the expiry of lists, so the 
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cached_property
 from pathlib import Path, PurePosixPath
 
 import jinja2
@@ -15,7 +16,6 @@ import jinja2
 from generator._internal.git.run_git import git_lines, git_output
 from generator._internal.messages import _, for_user
 from generator._internal.messages.translate import lazy_messages
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.site.templating.built_in_templates import is_unedited_copy

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from decimal import Decimal
-from functools import cache
+from functools import cache, cached_property
 from hashlib import sha256
 from itertools import groupby
 from typing import NamedTuple
@@ -25,7 +25,6 @@ from generator._internal.config.catalogue.chart import (
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.formats.pinyin import typed
 from generator._internal.messages import _, translate_term
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.english_names import choice_in_english
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period

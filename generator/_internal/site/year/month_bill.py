@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import cached_property
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.messages import _, pgettext
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_payments import Payment, file_of, listed_payments, standing

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import cached_property
 from itertools import pairwise
 from operator import attrgetter
 
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.period import Period
 from generator._internal.subjects.finance.balances import unit_of
 from generator._internal.subjects.finance.coverage import Coverage

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 from typing import Any
 
 from generator._internal.config.catalogue.chart import (
@@ -14,7 +15,6 @@ from generator._internal.config.catalogue.chart import (
     meaning_of,
 )
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.english_names import choice_in_english
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.per_village import per_village

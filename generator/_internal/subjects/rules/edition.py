@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from itertools import chain, dropwhile
 
 from generator._internal.formats.cells.article_numbers import is_article
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.per_village import per_village
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
+from functools import cached_property
 from math import prod
 
 from generator._internal.formats.cells.amounts import is_nothing, is_plain_decimal, read_amount
@@ -11,7 +12,6 @@ from generator._internal.formats.cells.grid import Cell, Grid, text_cell
 from generator._internal.formats.cells.header_names import is_unshown_heading
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.units import money_factor, split_measure, split_rate, unit_of_heading
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.rounded_payments import payment_step, rounded
 from generator._internal.tables.heading.footers import is_footer
 from generator._internal.tables.heading.header_rows import HeadingLabel, MappedColumn

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import cached_property
 from typing import Any
 
 from generator._internal.formats.cells.grid import Cell, Grid, column_name
@@ -19,7 +20,6 @@ from generator._internal.formats.cells.quoting import quoted_heading, typed
 from generator._internal.formats.cells.title_dates import find_dates, times_of
 from generator._internal.formats.cells.units import MEASURES, money_factor, unit_of_heading
 from generator._internal.messages import _, translate_message
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import Field
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.tables.answers import Answers

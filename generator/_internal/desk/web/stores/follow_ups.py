@@ -6,9 +6,9 @@ import json
 from collections.abc import Mapping
 from dataclasses import field
 from enum import StrEnum
+from functools import cached_property
 from pathlib import Path
 
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.frozen import frozen
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.system.deletions import Deletions

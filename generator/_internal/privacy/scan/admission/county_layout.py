@@ -5,14 +5,13 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterable, Sequence
 from enum import Enum, auto
-from functools import partial
+from functools import cached_property, partial
 from typing import NamedTuple
 
 from generator._internal.config.engine_version import LOCK
 from generator._internal.config.permissions import BANK_MARKS
 from generator._internal.config.schema_files import is_schema, item_name
 from generator._internal.config.vocabulary import VOCABULARY_PATH
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import TableSchema
 from generator._internal.model.resource import MAPPING_FILE, WORDS
 from generator._internal.privacy.county_context import SETTINGS

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cached_property
 from typing import Any
 
 from generator._internal.config.config_reader import read_yaml_cached
@@ -11,7 +12,6 @@ from generator._internal.config.vocabulary import MergedSchema, fields_of, mappi
 from generator._internal.formats.cells.normalise_label import folded, without_brackets
 from generator._internal.formats.cells.party_headings import POLITICAL_PARTY
 from generator._internal.formats.decode_text import decode_or_none
-from generator._internal.model.cached_property import cached_property
 from generator._internal.model.item import TABLE_FORMATS, Field, TableSchema
 
 _FIGURE_TYPES = ("date", "number", "integer")

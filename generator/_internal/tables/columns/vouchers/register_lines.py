@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
+from functools import cached_property
 
 from generator._internal.formats.cells.header_names import DEBIT
 from generator._internal.formats.cells.normalise_label import plain_heading
 from generator._internal.formats.cells.row_words import balance_role
-from generator._internal.model.cached_property import cached_property
 from generator._internal.tables.account_words import public_title
 from generator._internal.tables.columns.column_contents import Figures
 from generator._internal.tables.columns.column_plan import BlockDraft
