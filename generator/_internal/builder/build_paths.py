@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from pathlib import Path
-
-from generator._internal.model.frozen import frozen
 
 HASHED = b"hashed"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BuildPaths:
     """Where a build writes: the public site, the audit site, and the cache folder (``states``).
 

@@ -8,7 +8,7 @@ import pickle
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import fields, is_dataclass
+from dataclasses import dataclass, fields, is_dataclass
 from datetime import date
 from decimal import Decimal
 from enum import Enum
@@ -24,7 +24,6 @@ from generator._internal.config.engine_version import engine_version
 from generator._internal.config.rule_files import built_in_folders
 from generator._internal.messages import _
 from generator._internal.messages.translate import LazyText, lazy_messages
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.model.village import Contact, Village
 from generator._internal.records.find_files import County, sorted_entries, walk_county
@@ -52,7 +51,7 @@ _VALUE_MODULES = ("generator", "datetime", "decimal", "builtins", "pathlib")
 _Value = TypeVar("_Value")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LoadedConfig:
     """The county's configuration, a digest of its files and of cunwu itself, and cunwu's version."""
 

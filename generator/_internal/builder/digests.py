@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 from collections.abc import Iterable
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import lru_cache
 from io import FileIO
 from itertools import islice
@@ -15,7 +15,6 @@ from generator._internal import MANUAL_FOLDER, PACKAGE_FOLDER, SHIPPED_FOLDER
 from generator._internal.builder.loaded_program import ProgramState, program_state
 from generator._internal.config.rule_files import RULE_FOLDERS, uses_built_in
 from generator._internal.git.queries import LastCommits
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.model.receipt import digests_in
 from generator._internal.model.village import Village
@@ -41,7 +40,7 @@ _REVIEWER_LISTS = ("site_config/people.yaml", "site_config/allowed_signers")
 ENGINE = PACKAGE_FOLDER
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageDigest:
     """The hash (``text``) of a village's sources.
 

@@ -11,6 +11,7 @@ import os
 import zlib
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
@@ -18,7 +19,6 @@ from generator._internal.builder.built_sites import BuiltSite
 from generator._internal.builder.config_cache import pickled_values, unpickled_values
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.history.first_line import first_line_digest
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.stored_files import SALT_SUFFIX, format_of
 from generator._internal.system.cache_cipher import decrypt, encrypt, key_from
@@ -34,7 +34,7 @@ _INDEX = "index of records"
 _MADE_FROM = "inputs of flags"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PackedFlags:
     """A village's red flags, their summary and the index of its records, each as ``pack_flags`` returns it.
 

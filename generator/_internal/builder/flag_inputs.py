@@ -6,12 +6,12 @@ The build's other digests use file stats, which differ between the server's clon
 from __future__ import annotations
 
 import hashlib
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.history.timeline import Timeline
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import PURGES
 from generator._internal.model.receipt import KINDS, digests_in, stored_name
 from generator._internal.model.village import Village
@@ -20,7 +20,7 @@ from generator._internal.records.receipt_store import store_of
 from generator._internal.system.packed_text import digest_of
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class HashedFiles:
     """The ``digest`` of a village's public and private files, and the receipts that they refer to."""
 

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator
+from dataclasses import dataclass
 from operator import attrgetter
 from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.system.file_stats import StatUnreliableError, digest, trusted_stat
 
 # By folder, the ``modules`` at this process's first build.
 _first_seen: dict[Path, int] = {}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ProgramState:
     """What the stats of the program's files say. There are over a thousand, so a build reads them once."""
 

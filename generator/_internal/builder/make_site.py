@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import chain
 
 from generator._internal.builder.closed_lists import closed_files
@@ -21,7 +21,6 @@ from generator._internal.history.timeline import Timeline
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
 from generator._internal.messages.translate import lazy_messages
-from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import Stored
 from generator._internal.model.resource import Package
 from generator._internal.model.shown_records import NAME as SHOWN
@@ -47,7 +46,7 @@ from generator._internal.site.village_site import village_sites
 Records = tuple[Package, Mapping[str, Stored]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageSources:
     """The inputs of one village's site, apart from the county's configuration."""
 
@@ -61,7 +60,7 @@ class VillageSources:
     links: tuple[VillageLink, ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ComparedVillage:
     """A village whose records were checked, and compared with their published versions."""
 
@@ -71,7 +70,7 @@ class ComparedVillage:
     village_data: VillageData
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageSite:
     """A village's rendered site, in memory."""
 
@@ -83,7 +82,7 @@ class VillageSite:
     receipts: Mapping[str, Stored]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Leaks:
     """Personal data that was found in a rendered site, which therefore must not be written."""
 

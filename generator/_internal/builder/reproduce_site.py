@@ -6,6 +6,7 @@ import re
 import shutil
 import tempfile
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 from pathlib import Path
@@ -21,7 +22,6 @@ from generator._internal.git.run_git import outside_git, run_git
 from generator._internal.messages import _
 from generator._internal.model.display_holds import HOLDS_NOTE
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, ManifestError, read_manifest
 from generator._internal.model.publication_log import NAME as LOG
@@ -51,7 +51,7 @@ class MismatchKind(StrEnum):
     DIFFERENT = "different"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SiteMismatch:
     """A file that is missing from the rebuilt site, exists only there, or differs."""
 
@@ -59,7 +59,7 @@ class SiteMismatch:
     kind: MismatchKind
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Reproduction:
     """The differences between the ``published`` site and a rebuild for the date ``day``.
 

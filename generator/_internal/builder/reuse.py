@@ -13,13 +13,14 @@ A site that is reused may still have its records read for the audit's red flags 
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from generator._internal.builder.built_sites import BuiltSite
 from generator._internal.builder.digests import VillageDigest
 from generator._internal.builder.jobs import BuildContext, manifest_path
 from generator._internal.builder.village_output import matches_manifest
 from generator._internal.builder.write_output import is_unchanged
 from generator._internal.history.log_cache import LogCache
-from generator._internal.model.frozen import frozen
 from generator._internal.records.receipt_store import receipt_stat, store_of
 from generator._internal.system.packed_text import digest_of
 
@@ -51,7 +52,7 @@ def _has_same_receipts(site: BuiltSite, context: BuildContext) -> bool:
     return all(receipt_stat(store, receipt) == stat for receipt, stat in site.receipts.items())
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PreviousBuild:
     """The cache entry (``site``) of a village's last build, with the present state to compare it with."""
 

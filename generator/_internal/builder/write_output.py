@@ -5,12 +5,12 @@ from __future__ import annotations
 import os
 import shutil
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.model.site import File
@@ -20,7 +20,7 @@ from generator._internal.system.relative_paths import is_below
 FileStat = tuple[int, int]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class WriteResult:
     """What is on disk after writing: the stat (size, time in ns) of each file, and how many changed."""
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 
@@ -13,7 +13,7 @@ from generator._internal.model.table import ZERO
 # money in yuan that the change moved, beyond what the edited rows moved.
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AccountRenamed:
     """A book has another name, and the same owner. ``names`` are the old name and the new one."""
 
@@ -21,7 +21,7 @@ class AccountRenamed:
     amount: Decimal = ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OwnerChanged:
     """A whole book has another owner. ``names`` are the old owner and the new one, or "" if not stated."""
 
@@ -29,7 +29,7 @@ class OwnerChanged:
     amount: Decimal
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BookAdded:
     """A file was added to a period that already had a ledger. ``names`` are its owner and its account."""
 
@@ -51,7 +51,7 @@ class CountedTotals(NamedTuple):
     is_classified: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TotalsChanged:
     """Other money counts as income or spending, because words.csv or a mapping changed."""
 
@@ -61,7 +61,7 @@ class TotalsChanged:
     names: tuple[str, ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ColumnRedefined:
     """A schema gave a column another name or unit. ``names`` are the old name and unit, then the new ones."""
 
@@ -69,7 +69,7 @@ class ColumnRedefined:
     amount: Decimal = ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ColumnRecounted:
     """A schema added, dropped or gave another role to the money column that ``names`` has."""
 
@@ -77,7 +77,7 @@ class ColumnRecounted:
     amount: Decimal
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RefusedBySchema:
     """An unchanged record fails its edited schema, and so leaves the site with all its money."""
 
@@ -85,7 +85,7 @@ class RefusedBySchema:
     names: tuple[str, ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ClauseMoved:
     """A clause is under another one in a nested list. ``names`` are the clause and its old and new parent."""
 
@@ -93,7 +93,7 @@ class ClauseMoved:
     amount: Decimal = ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RulesReplaced:
     """Another text is in force. ``editions`` are the dates of the old and the new text, if different."""
 
@@ -102,7 +102,7 @@ class RulesReplaced:
     amount: Decimal = ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LeftOffice:
     """The elections no longer show the persons ``names`` to be in office."""
 
@@ -110,7 +110,7 @@ class LeftOffice:
     amount: Decimal = ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class EnteredOffice:
     """The elections now show the persons ``names`` to be in office."""
 
@@ -118,7 +118,7 @@ class EnteredOffice:
     amount: Decimal = ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BatchRefiled:
     """A subsidy payment has another period, kind or scheme. ``names`` are the old title and the new one.
 

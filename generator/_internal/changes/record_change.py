@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import field
+from dataclasses import dataclass, field
 from decimal import Decimal
 from enum import StrEnum
 
@@ -13,7 +13,6 @@ from generator._internal.changes.rows.row_updates import only_adds_receipts
 from generator._internal.changes.rows.table_diff import CellChange
 from generator._internal.changes.village_state import RecordVersion
 from generator._internal.model.flag import short_digest
-from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ZERO
 from generator._internal.records.record_path import RecordPath
 
@@ -44,7 +43,7 @@ class Cause(StrEnum):
     SCHEMA = "schema"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RecordChange:
     """The change of one record. ``before`` or ``after`` is None if that state has no such record.
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
 
@@ -13,12 +13,11 @@ from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.git_log import list_commits
 from generator._internal.git.run_git import git_output, run_git
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import LogEntry, days_of, state_after
 from generator._internal.records.stored_files import format_of, possible_paths, record_key
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Snapshot:
     """All record files at one time; ``content_ids`` has a blob id or digest for each path.
 

@@ -15,14 +15,13 @@ from generator._internal.config.catalogue.statutes import Article, Statutes
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _
 from generator._internal.model.finding import Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import FALSE_TEXTS, TRUE_TEXTS, Field
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CheckContext:
     """What a check needs besides its rows: statutes, today's date, thresholds in yuan and other tables.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from itertools import groupby
 
@@ -31,7 +31,6 @@ from generator._internal.checks.registry import (
 from generator._internal.checks.sibling_files import PeriodFiles
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import WAIVED, Package, Publication, Resource, only_held_back
 from generator._internal.records.row_doubts import BESIDE_THE_ROWS
@@ -39,7 +38,7 @@ from generator._internal.records.row_doubts import BESIDE_THE_ROWS
 _ONE_DAY = timedelta(days=1)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CheckedVillage:
     """A village's records with all their findings, and what the village must disclose as of one date.
 

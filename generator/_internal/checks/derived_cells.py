@@ -7,7 +7,7 @@ A period's balances are computed from the period before. So the registry's ``OPE
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import groupby
 from typing import Any
@@ -35,7 +35,6 @@ from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.registry import BALANCE_UNAFFECTED, ENTRY_CHECKS, OPENING_CHECKS, findings_of
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource, in_order_of_parts
@@ -103,7 +102,7 @@ def shortened_items(package: Package) -> frozenset[str]:
     return frozenset(entry.item.name for entry in package.resources if entry.table.unknown_columns)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DerivableCells:
     """The ``cells`` (column, row) that equal their derived value, and the rows that resemble a balance."""
 

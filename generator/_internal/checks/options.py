@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import MISSING, fields
+from dataclasses import MISSING, dataclass, fields
 from enum import Enum, auto
 from functools import cache
 from typing import Annotated, Any, NamedTuple, TypeGuard, get_args, get_origin, get_type_hints
 
 from generator._internal.checks.check_context import possible_cells
 from generator._internal.messages import WordedError, _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.village import KINDS
 
@@ -48,7 +47,7 @@ class Scope(NamedTuple):
     schema: TableSchema
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Kind:
     """A type of option: its YAML ``shape``, and a validator ``require`` that raises OptionError.
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -19,12 +19,11 @@ from generator._internal.config.translations import load_languages, with_usual_t
 from generator._internal.messages import _
 from generator._internal.messages.languages import Language
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.shown_records import UNREACHED_NOTE
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Institution:
     """One institution of village governance, such as a meeting or an audit, from institutions.yaml.
 
@@ -70,7 +69,7 @@ def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ..
 _LONG_NUMBER = re.compile(r"[0-9]{11,}[0-9Xx]?")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CountyConfig:
     """Settings, disclosure items, statutes, profile, institutions and languages of one county.
 

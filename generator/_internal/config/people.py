@@ -6,13 +6,12 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from generator._internal.config.config_reader import Section, decode_text, load_section, section_of
 from generator._internal.messages import _, pgettext
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 
 FILE = "site_config/people.yaml"
 EVERYWHERE = "."
@@ -25,7 +24,7 @@ _EDITORS = "editors"
 _KEEPERS = "keepers"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Person:
     """A listed person: ``name`` identifies their key in allowed_signers, ``role`` is shown on pages.
 
@@ -43,7 +42,7 @@ class Person:
         return not folders_without_permission(self.places, (folder,))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class People:
     """All listed people: ``editors`` submit, ``reviewers`` approve, ``keepers`` change the configuration."""
 

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import posixpath
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
 from generator._internal.config.people import People, load_staff
 from generator._internal.config.settings import is_required
-from generator._internal.model.frozen import frozen
 
 MAPPINGS = "mappings"
 # The bank statements, in a village's private folder.
@@ -18,7 +18,7 @@ BANK_MARKS = "reconciled.csv"
 _LEAST_PARTS = 3
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Permissions:
     """A county's rules for changes: its people, its content roots, and the signatures that it requires.
 

@@ -6,7 +6,7 @@ import os
 import re
 import sys
 from collections.abc import Iterable, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -16,7 +16,6 @@ from generator._internal.config.config_reader import Section, decode_text, load_
 from generator._internal.config.site_address import NO_ADDRESS, find_address, is_address
 from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Contact
 
 REF = "{ref}"
@@ -24,7 +23,7 @@ _EMAIL = re.compile(r"[A-Za-z0-9._+-]+@[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+", re.AS
 _URL = re.compile(r"https://[!-~]+", re.ASCII)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ContactChannels:
     """How villagers can ask: a form's URL containing ``{ref}``, an e-mail address, an SMS number.
 
@@ -108,7 +107,7 @@ BASIC_ITEMS = (
 _FIRST_YEAR = 1998
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Settings:
     """The county's own choices.
 

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 import os
 from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.staff_language import is_checkout_sample, staff_language
 from generator._internal.messages.languages import ASKED, ENGLISH, SOURCE, SOURCE_CODES
 from generator._internal.messages.system_language import is_system_chinese
 from generator._internal.messages.translate import user_reads
-from generator._internal.model.frozen import frozen
 
 # Set for a command that something else has started. Hooks and pipeline scripts, which belong to a county,
 # set it to BY_SCRIPT. A command sets it to its default language, since it runs programs in a fixed locale.
@@ -22,7 +22,7 @@ NESTED = "CUNWU_NESTED"
 BY_SCRIPT = "1"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LanguageChoice:
     """The language that an option, a variable or a setting has ``stated`` (or ""), and the ``default``."""
 

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import field
+from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.text_layout import Layouts
 
 YamlPath = tuple[str | int, ...]
@@ -20,7 +19,7 @@ class Span(NamedTuple):
     is_block: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class YamlProblem:
     """Something that strict YAML does not allow: ``code`` selects the message, ``facts`` are its values."""
 
@@ -37,7 +36,7 @@ class Inclusion(NamedTuple):
     origins: dict[YamlPath, YamlPath]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class YamlText:
     """A YAML document: ``value`` of mappings, lists and text; ``lines`` from path to 1-based line.
 

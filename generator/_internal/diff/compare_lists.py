@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from functools import partial
 
 from generator._internal.changes.refiled_batches import refiled_payments
@@ -16,7 +17,6 @@ from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff,
 from generator._internal.diff.list_diff import ListComparer
 from generator._internal.messages import _
 from generator._internal.model.batch_name import BatchKind
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.records.csv_file import saved_table
 from generator._internal.records.record_path import RecordPath, parse_record_path
@@ -24,7 +24,7 @@ from generator._internal.records.stored_files import format_of, record_key
 from generator._internal.system.relative_paths import is_below
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PrivateLists:
     """The lists ``below`` some display paths. ``villages`` maps folders to the villages' names."""
 

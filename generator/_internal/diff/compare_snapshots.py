@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
@@ -23,7 +23,6 @@ from generator._internal.changes.snapshots import Snapshot
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.book_titles import title_with_book
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.record_path import RecordPath, parse_record_path
 from generator._internal.records.stored_files import book_key, record_key
@@ -40,7 +39,7 @@ class FileChangeKind(StrEnum):
     CHANGED = "changed"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FileDiff:
     """The diff of one file; ``former`` is its old path if it was renamed.
 
@@ -75,7 +74,7 @@ class FileDiff:
             yield from table.entered.moves
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LargestChange:
     """One of the rows with the largest change in amount, and the file that it is in."""
 
@@ -85,7 +84,7 @@ class LargestChange:
     weight: Decimal
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SnapshotDiff:
     """The files that differ between two snapshots, sorted by path.
 

@@ -25,7 +25,6 @@ from generator._internal.history.corrections.published_corrections import with_l
 from generator._internal.history.history_index import read_timeline
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate
@@ -77,7 +76,7 @@ _QUERIES = Path(__file__).with_name("queries")
 _QUERIED_ITEMS = ("finance", "projects", "courtyard_project", "purchase")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class QueryLines:
     """The amounts in the auditors' queries; a county's own ``large_expense`` comes first."""
 

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.formats.cells.amounts import MOST_DECIMALS
 from generator._internal.messages import N_, _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.period import read_stem
 
@@ -39,7 +38,7 @@ _SLUG = "村标识"
 _CLASH_SUFFIX = "（表内）"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ExportColumn:
     """One column: its type (string, integer, number, date); ``places`` are a number's decimals."""
 
@@ -51,7 +50,7 @@ class ExportColumn:
     role: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ExportTable:
     """One table; ``key`` is never empty, ``refers`` holds foreign keys as (column, table, its column)."""
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 
 from generator._internal.checks.arithmetic.balances import PeriodBalance
 from generator._internal.config.catalogue.chart import CHART, SUB_ACCOUNTS
@@ -22,7 +23,6 @@ from generator._internal.config.translations import (
 )
 from generator._internal.messages import _
 from generator._internal.messages.shipped_catalogue import LOCALE
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 
 # Messages from these modules appear on no page, so they come last in the file.
@@ -37,7 +37,7 @@ _Forms = tuple[str, ...]
 _CHINESE = re.compile(r"[\u3400-\u9fff]")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TranslationEntry:
     """One message: its context ("" or that of terms), its forms in the language, where it comes from."""
 
@@ -48,7 +48,7 @@ class TranslationEntry:
     is_counted: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TranslationStatus:
     """The state of a translation: its entries, the untranslated messages, and the obsolete ones."""
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.size_limits import FILE_LIMIT
 
 # Reasons why something could not be checked; each has its words in
@@ -28,7 +27,7 @@ LEFT_TO_A_PERSON = (UNCLEAR, UNREAD_CODE, NO_CODE_READER)
 UNSEEN = "unseen"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Limits:
     """How much of a file is read, so that no file can exhaust the machine; beyond it a notice says so."""
 
@@ -39,7 +38,7 @@ class Limits:
     pages: int = 2_000
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Piece:
     """A text and its position: line and column, and in a workbook also cell and sheet.
 
@@ -66,7 +65,7 @@ class Piece:
         return self.starts[position - 1][1] if position else self.line
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Row:
     """The pieces of one row, scanned together because a name makes the words beside it personal.
 
@@ -77,7 +76,7 @@ class Row:
     titles: tuple[Piece, ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Notice:
     """A report about the file itself: an unreadable part, or the GPS position of a photograph."""
 

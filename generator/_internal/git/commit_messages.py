@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
 from generator._internal.git.commit_text import decode_git_text, undo_conversion
 from generator._internal.git.run_git import run_git
-from generator._internal.model.frozen import frozen
 
 _END = b"\0\0\0"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CommitMessage:
     """A commit's message and author; ``moment`` is the commit time."""
 

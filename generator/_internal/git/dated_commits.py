@@ -5,17 +5,17 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date, datetime, time
 from pathlib import Path
 
 from generator._internal.git.run_git import git_output, git_text, run_git
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import CHINA
 
 _SIDE_BRANCH = "refs/heads/cunwu-merged"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DatedCommit:
     """A commit to be made; ``files`` are those that it changes, None for one that it deletes.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from pathlib import Path
 
@@ -12,11 +12,10 @@ from generator._internal.git.parse_raw_log import COMMIT_START, FILES, RawChange
 from generator._internal.git.repository_health import head_commit
 from generator._internal.git.run_git import git_output, streaming_git
 from generator._internal.git.trailers import Trailers, presentable, read_trailers
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import CHINA
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FileChange:
     """One file in one commit: the ``blob`` it holds now ("" when it is gone), its path, its former path.
 
@@ -29,7 +28,7 @@ class FileChange:
     similarity: int = 0
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Commit:
     """One commit: its day in China, and the names (never the addresses) behind it.
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 
 from generator._internal.git.commit_text import decode_git_text
-from generator._internal.model.frozen import frozen
 
 # Marks the start of a commit in the output: no path or id begins with it.
 COMMIT_START = "%x01"
@@ -13,7 +13,7 @@ LINK = "120000"
 FILES = ("100644", "100755")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RawChange:
     """One file that differs: its ``mode`` and ``blob`` now, its path, its former path where it was renamed.
 
@@ -29,7 +29,7 @@ class RawChange:
     similarity: int = 0
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RawCommit:
     """What a listing says of one commit: the ``head`` as its format asked for it, and its files."""
 

@@ -7,11 +7,11 @@ import re
 import tempfile
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.county_config import mask_digits
 from generator._internal.git.run_git import git_lines, git_output, try_git
-from generator._internal.model.frozen import frozen
 
 # In the server's repository: "old new account" for each push, written by its hook.
 PUSHES = "cunwu-pushes"
@@ -23,7 +23,7 @@ _LONGEST_NAME = 40
 _LAST_BYTES = 1 << 20
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Push:
     """One push of ``account``, which moved a branch from the commit ``old`` to ``new``."""
 

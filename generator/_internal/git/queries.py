@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from pathlib import Path
@@ -22,10 +23,9 @@ from generator._internal.git.parse_raw_log import (
 from generator._internal.git.repository_health import head_commit, require_git, require_readable_head
 from generator._internal.git.run_git import corruption_message, git_output, run_git
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LastCommit:
     """The commit that last changed a file: its short id and the day it was made."""
 
@@ -33,7 +33,7 @@ class LastCommit:
     day: date
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LastCommits:
     """The last version of every committed file; ``head`` is "" where there is no history."""
 
@@ -82,7 +82,7 @@ def uncommitted_paths(folder: Path, display_path: str) -> list[str]:
     return sorted(list_uncommitted(folder, display_path, prefix, ["."]))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class HeadState:
     """Where a repository stands: ``head`` is the commit checked out, ``prefix`` where the folder is in it.
 
@@ -139,7 +139,7 @@ _hook_run = partial(run_git, in_hook=True)
 _hook_output = partial(git_output, in_hook=True)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AddedBlob:
     """A file that a commit added or changed: its bytes are the blob ``blob``; "" is the staging area."""
 
@@ -149,7 +149,7 @@ class AddedBlob:
     is_link: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class GitMessage:
     """The message of a commit or a tag."""
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import tempfile
 import time
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
 from pathlib import Path
@@ -17,7 +18,6 @@ from generator._internal.git.ref_stamp import loose_ref
 from generator._internal.git.run_git import git_output, git_text, has_git, run_git, try_git
 from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.locked_keys import DamagedKeyError, UnlockedKey
 
 _UNFINISHED_OPERATIONS = (
@@ -63,7 +63,7 @@ def damaged_key_error() -> GitRefusedError:
     )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Blob:
     """A file as a tree holds it: its id and its mode."""
 
@@ -76,7 +76,7 @@ class Blob:
         return self.mode == _REGULAR_MODE
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CommitAuthor:
     """Who makes a commit (a role, never a person) and when."""
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 import subprocess
 import tempfile
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import run_program
 
 PURGE = "cunwu-purge"
@@ -33,7 +33,7 @@ _CAUSES = (
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Verdict:
     """Whether a signature is valid; ``problem`` says why not.
 
@@ -47,7 +47,7 @@ class Verdict:
     is_for_other_use: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Signer:
     """A key that was tried, and the name under which site_config/allowed_signers lists it."""
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import csv
+from dataclasses import dataclass
 
 from generator._internal.config.county_config import mask_digits
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 
 REASON = "更正原因"
@@ -27,7 +27,7 @@ _LINE = lazy_regex(rf"\s*(?:[*-] +(?={REASON}|{_ENGLISH_REASON}))?({'|'.join(_FI
 _ADDRESS = lazy_regex(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Trailers:
     """What the lines 更正原因:, 审核:, 编制:, 撤回原因: and 合编: of a message say; "" where there is none.
 

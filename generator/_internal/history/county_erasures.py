@@ -7,10 +7,10 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import PURGES, LogEntry, LogKind
 from generator._internal.records.receipt_store import ERASED, erasure_reasons
 
@@ -19,7 +19,7 @@ from generator._internal.records.receipt_store import ERASED, erasure_reasons
 REDONE = "redone-purges.txt"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ErasureNote:
     """An erasure's ``kind`` and ``digest`` for its log entry, and the file that documents the erasure."""
 

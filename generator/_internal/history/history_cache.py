@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -12,7 +12,6 @@ from generator._internal.git.git_log import Commit
 from generator._internal.git.queries import HeadState, LastCommit, LastCommits, reaches
 from generator._internal.git.trailers import Trailers
 from generator._internal.history.timeline import FileVersion, Timeline, VillageHistory
-from generator._internal.model.frozen import frozen
 from generator._internal.records.find_files import COUNTY
 from generator._internal.system.cache_database import CacheDatabase
 from generator._internal.system.packed_text import digest_of, pack_text, unpack_text
@@ -24,7 +23,7 @@ _SUMMARY = "history"
 _FOLDERS = "history of folder"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PackedHistory:
     """A village's history for a build job: compressed, since thousands of jobs may be waiting.
 

@@ -6,7 +6,7 @@ digests). The "register" is the village's publications.csv.
 
 from __future__ import annotations
 
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from generator._internal.history.public_versions import (
@@ -20,12 +20,11 @@ from generator._internal.history.public_versions import (
     PublicVersion,
     public_versions,
 )
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import LogKind
 from generator._internal.model.shown_records import UNSEALED, ShownState
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LoggedLine:
     """The part of log entry ``number`` that concerns one village; entry 0 is the next publication.
 

@@ -11,11 +11,11 @@ import hashlib
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from math import inf
 
 from generator._internal.history.timeline import FileVersion
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import FORMATS
 from generator._internal.model.publication_log import ERASURES, SET_UP, START, LogEntry, LogKind, days_of
 from generator._internal.model.resource import MAPPING_FILE, WORDS, Resource
@@ -127,7 +127,7 @@ class PublicContents:
         return digest
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PublicVersion:
     """One version of a record, published by the log entry with the number ``line``.
 

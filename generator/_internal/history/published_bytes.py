@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.git.file_versions import committed_version
 from generator._internal.history.public_versions import PublicVersion
 from generator._internal.history.timeline import Timeline
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package
 from generator._internal.records.stored_files import possible_paths
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PublishedBytes:
     """The sources of one village's versions. ``erased`` maps a purged version's SHA-256 to its new one."""
 

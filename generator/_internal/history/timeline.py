@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import groupby, pairwise
 from operator import itemgetter
@@ -12,14 +12,13 @@ from operator import itemgetter
 from generator._internal.git.git_log import Commit, FileChange
 from generator._internal.git.queries import LastCommits, known_folder_of
 from generator._internal.git.trailers import NO_TRAILERS, Trailers
-from generator._internal.model.frozen import frozen
 from generator._internal.records.stored_files import book_key, name_rank, possible_paths, record_key
 
 # A renamed file counts as the same file from this similarity on, in percent.
 _SAME_FILE = 90
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FileVersion:
     """One version of a file along first parents; ``blob`` is "" where the file was deleted.
 
@@ -71,7 +70,7 @@ class FileVersion:
         return "、".join(self.trailers.preparers) or (self.source or self.commit).author
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Timeline:
     """The versions of every file below one folder, oldest first, by the path that it has today.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.links.link_entries import (
@@ -15,12 +15,11 @@ from generator._internal.importer.recognise.table_identity import GivenIdentity
 from generator._internal.importer.staging.preview_checks import StagedTable
 from generator._internal.importer.staging.verdict import GivenFigure
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.tables.proposals.propose_mappings import Proposal
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ImportOptions:
     """The caller's choices for one import.
 

@@ -21,7 +21,6 @@ from generator._internal.importer.staging.table_csv import header_of
 from generator._internal.importer.staging.verdict import TableVerdict
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.reading import Reading
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Package, RegisterKind, WordLine
@@ -125,7 +124,7 @@ class ImportedTable:
         ]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ImportedDocument:
     """A document with its fields and source lines; ``table`` has its file, state and findings."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cache
@@ -31,7 +31,6 @@ from generator._internal.importer.write.row_references import referred_keys
 from generator._internal.messages import _, ngettext, npgettext, translate_term
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding, Place, Severity
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period, stem_of
 from generator._internal.model.resource import Package, RegisterKind
@@ -47,7 +46,7 @@ _LAST_DIGITS = re.compile(r"[0-9]{1,9}$")
 _NAMED_COLUMNS = 8
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowDraft:
     """What was typed for one row: only the ``cells`` that differ, and the row's ``key``, () for a new one.
 
@@ -74,7 +73,7 @@ class RowDraft:
         return stored_file(config.settings.content / self.village.folder / self.item.name, self.stem)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableSoFar:
     """A table as it is ``published``, and its ``content`` with the rows that wait for review.
 

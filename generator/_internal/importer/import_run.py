@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache
 
@@ -21,7 +21,6 @@ from generator._internal.importer.recognise.published_rows import Cells, rows_by
 from generator._internal.importer.recognise.table_identity import CountyIndex
 from generator._internal.importer.staging.preview_checks import public_phone_numbers, with_staged
 from generator._internal.importer.write.row_references import referred_keys
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.publication_log import NAME as LOG
@@ -41,7 +40,7 @@ from generator._internal.records.village_mappings import stored_mappings
 _Packages = Callable[[Village], Package]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ImportRun:
     """The settings and look-ups of one import, and its report so far.
 
@@ -118,7 +117,7 @@ def start_import(config: CountyConfig, options: ImportOptions, as_of: date, coun
     return ImportRun(config, options, as_of, mappings, stored_package, full_package, context, report)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _StoredRecords:
     """Looks up facts about the records that a village already has."""
 

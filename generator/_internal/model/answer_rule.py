@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import lru_cache
 from string import Formatter
 from typing import NamedTuple
-
-from generator._internal.model.frozen import frozen
 
 # Placeholders that are no columns: the number of rows, the span of time, the record's title and its year.
 COUNT = "count"
@@ -29,7 +27,7 @@ STATEMENT_ANSWERS = {"summary": ("expense", "income"), "income": ("income",)}
 TIMES = ("during", "end", "record", "to_date")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowChoice:
     """Which rows a sentence is about: those of a table, or of the list ``part`` of a document.
 
@@ -84,7 +82,7 @@ class LinesRule(NamedTuple):
     qualifiers: tuple[Sentence, ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AnswerRule:
     """One declared answer, or one for ``each`` value of a column.
 

@@ -5,9 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import field, replace
-
-from generator._internal.model.frozen import frozen
+from dataclasses import dataclass, field, replace
 
 DECIMAL_COMMA = "comma"
 NEGATIVE_PAYMENTS = "negative"
@@ -15,7 +13,7 @@ NEGATIVE_PAYMENTS = "negative"
 OPTIONAL_ROLES = {"date": "date", "description": "lead"}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ColumnMapping:
     """What a clerk confirmed for the sheets of one village and item.
 

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from enum import StrEnum
 
 from generator._internal.messages import WORDING, WordedError, _, pgettext, translate_again, translate_message
 from generator._internal.messages.translate import desk_term, translate_columns, translated_as
-from generator._internal.model.frozen import frozen
 
 
 class Severity(StrEnum):
@@ -19,7 +18,7 @@ class Severity(StrEnum):
     WARNING = "warning"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Place:
     """A position in a content file: path below the root, line as a spreadsheet counts it, column name.
 
@@ -39,7 +38,7 @@ class Place:
         return (self.file, self.line or 0, self.column or "")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Finding:
     """One thing that is wrong with the records, in words that a clerk understands.
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple, TypeVar
 
 from generator._internal.messages import join_texts
-from generator._internal.model.frozen import frozen
 
 _Row = TypeVar("_Row")
 _LETTERS = str.maketrans("0123456789", "ghjkmnpqrs")
@@ -48,7 +48,7 @@ class FlaggedRow(NamedTuple):
         return dict(self.cells).get(self.lead_column, "")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Flag:
     """What the red flag ``name`` asks about ``rows`` of the ``village`` with that slug.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Mapping
-from dataclasses import field, fields
+from dataclasses import dataclass, field, fields
 from datetime import date
 from decimal import Decimal
 from typing import Any, ClassVar, NamedTuple, Protocol, Self, TypeVar
@@ -12,7 +12,6 @@ from generator._internal.messages import _, stored_word, translate_term
 from generator._internal.model.answer_rule import AnswerRule, InForce
 from generator._internal.model.batch_name import BatchKind, BatchName
 from generator._internal.model.book_kinds import standard_name
-from generator._internal.model.frozen import frozen
 from generator._internal.model.listed_names import letters_of
 from generator._internal.model.nature import Nature
 from generator._internal.model.receipt import ROLE
@@ -49,7 +48,7 @@ _GENERAL_ELECTION = stored_word("换届选举", "Elections", context="general")
 CADENCE_KINDS = {"monthly": "month", "quarterly": "quarter", "half_yearly": "half", "yearly": "year"}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Field:
     """One column: the Table Schema field, with what it means (``role``) and in which ``unit``.
 
@@ -212,7 +211,7 @@ class RowSummary(NamedTuple):
         return [name for name, own in self.parts.items() if own == part]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ShortForm:
     """What a schema states under ``short``, for a document's head or for one of its lists."""
 
@@ -234,7 +233,7 @@ class ShortForm:
     is_optional: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableSchema:
     """The columns and keys of one table, be it a file or a part of a document.
 
@@ -326,7 +325,7 @@ class TableSchema:
         return tuple(field for field in self.fields if not field.is_optional or field.name in header)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Reminder:
     """An upcoming date in a record, and the text with which the village's home page announces it.
 
@@ -340,7 +339,7 @@ class Reminder:
     part: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ThingRule:
     """How an item's rows describe lasting subjects ("things"), such as roads, that each get a permanent page.
 
@@ -370,7 +369,7 @@ class GroupRates(NamedTuple):
     amount: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class EntitlementRule:
     """The columns from which a household works out what is due to it; "" where an item has none.
 
@@ -422,7 +421,7 @@ class CheckType(Protocol):
 _Check = TypeVar("_Check", bound=CheckType)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DisclosureItem:
     """One version of one disclosure item, valid for periods that end from ``valid_from`` to ``valid_to``.
 

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from hashlib import sha256
 from itertools import groupby, product
 from json.encoder import encode_basestring
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.merkle import leaf_of, root_over
 from generator._internal.model.table import ZERO, Table
 
@@ -28,7 +27,7 @@ _roots: dict[bytes, str] = {}
 _MOST_ROOTS = 5_000
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ListCommitment:
     """A list's number of ``rows``, its column totals, and the salted hash of its rows.
 

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import json
-from dataclasses import asdict
-
-from generator._internal.model.frozen import frozen
+from dataclasses import asdict, dataclass
 
 NAME = "disclosure-log.sig.jsonl"
 NAMESPACE = "cunwu-log"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LogSignature:
     """One signature: the number of the log's line, the line's SHA-256, the signer's name, the SSH signature.
 

@@ -9,9 +9,8 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterable, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.merkle import leaf_of, root_over
 from generator._internal.model.site import File
 
@@ -34,7 +33,7 @@ class ManifestError(ValueError):
     """A manifest is unreadable, or its stated root does not match its entries."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Manifest:
     """What one part of a site holds: ``files`` by their path below the site's top, each with its SHA-256.
 

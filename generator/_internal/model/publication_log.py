@@ -8,12 +8,11 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta, timezone
 from enum import StrEnum
 from itertools import pairwise
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.shown_records import ShownChanges
 
@@ -46,7 +45,7 @@ class LogKind(StrEnum):
 ERASURES = (LogKind.PURGE, LogKind.LISTS_PURGE, LogKind.RECEIPT_ERASURE)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LogEntry:
     """One line. ``before`` is the SHA-256 of the line before it, without its line break.
 
@@ -103,7 +102,7 @@ class LogEntry:
         return hashlib.sha256(self.line()).hexdigest()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LogError:
     """A fault in a log: its line (counted from 1) and its finding code."""
 

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Reading:
     """The main figures of the record at ``path``, as its page shows them. Nobody on a list is named."""
 

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-
-from generator._internal.model.frozen import frozen
+from dataclasses import dataclass
 
 ROLE = "receipts"
 # The suffixes of stored receipts: a re-encoded picture, or a cleaned PDF.
@@ -17,7 +16,7 @@ SEPARATOR = "；"
 _CAPTION = re.compile(r"[^\s；=+@](?:[^；\t\r\n]{0,38}[^\s；])?")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Receipt:
     """One receipt of a record: the clerk's caption, and the SHA-256 of the stored file."""
 
@@ -25,7 +24,7 @@ class Receipt:
     sha256: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Stored:
     """A receipt's file in the store; ``kind`` is "" if the file is missing.
 

@@ -11,10 +11,9 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterable, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from enum import StrEnum
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 
 NAME = "shown.json"
@@ -87,7 +86,7 @@ class ShownState(StrEnum):
     ENDED = "ended"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ShownVillage:
     """The aspects of each record that the site of the village in ``folder`` shows."""
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.model.frozen import frozen
+from dataclasses import dataclass
 
 # The files of computed answers and of titles in a site's folder "search".
 ANSWERS = "answers.json"
@@ -15,7 +15,7 @@ TOTALS_HEADER = "\ufeff内容,范围,数值\n".encode()
 ENGLISH_COPY = ".en"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class NavEntry:
     """One line of a site's menu: ``url`` is below the output folder and ends in "/" ("" is the portal)."""
 
@@ -24,7 +24,7 @@ class NavEntry:
     children: tuple[NavEntry, ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Page:
     """One page: ``url`` below the output folder, ending in "/" (or "" or "404.html"), finished ``content``.
 
@@ -53,7 +53,7 @@ def page_path(url: str) -> str:
     return url if url.endswith(".html") else f"{url}index.html"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class File:
     """A file that is published as it is; ``sha256`` is its hex digest, or "" if not yet computed."""
 
@@ -62,7 +62,7 @@ class File:
     sha256: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Edition:
     """One language of a site: its BCP 47 tag, its native name, and its URL prefix.
 
@@ -75,7 +75,7 @@ class Edition:
     is_rtl: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Site:
     """A village's site or the portal: the pages below ``url``, which share one menu.
 

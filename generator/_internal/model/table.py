@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import Any, NamedTuple
 
 from generator._internal.messages import stored_word
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.text_layout import Layouts
 
@@ -46,7 +45,7 @@ class WrittenAccount(NamedTuple):
         return f"{self.text}-{self.detail}" if self.detail else self.text
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableTitles:
     """What the titles and notes of a money table say. They may name a person: never show them."""
 
@@ -62,7 +61,7 @@ class TableTitles:
 NO_TITLES = TableTitles()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SignedAmount:
     """A ledger's only amount column, read with a minus as money out, and the header that it is in."""
 
@@ -72,7 +71,7 @@ class SignedAmount:
     has_opening: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Table:
     """Rows of one resource, stored by column.
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date
 from fnmatch import fnmatchcase
 
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import FORMATS
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import Allowlist
@@ -18,7 +18,7 @@ _PORTAL_FILES_WITH_RECORDS = ("downloads/", "search/", "feed.xml", "corrections/
 _RECORD_SUFFIXES = (*(f".{suffix}" for suffix in FORMATS), "*")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PageAllowances:
     """The kinds of leak that the allowlist permits in some record of a village, by the village's slug.
 

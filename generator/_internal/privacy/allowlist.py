@@ -16,7 +16,6 @@ from generator._internal.formats.text_piece import TOO_MANY_ROWS
 from generator._internal.messages import _
 from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.model.finding import Severity
-from generator._internal.model.frozen import frozen
 from generator._internal.privacy.leaks import PARTY_COLUMN, PERSON_LIST, UNREAD_FILE, UNUSED, Leak
 
 FILE = "site_config/privacy_allow.yaml"
@@ -24,7 +23,7 @@ _ABOUT_FILES = (PERSON_LIST, PARTY_COLUMN, UNREAD_FILE)
 _LITERAL_CHAR = re.compile(r"[^*?/.]")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AllowlistEntry:
     """Allows one kind of leak in some files, with reason, responsible role and last day.
 

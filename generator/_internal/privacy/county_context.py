@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.formats.decode_text import decode_or_none
-from generator._internal.model.frozen import frozen
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 
 SETTINGS = "site_config/county.yaml"
@@ -21,7 +21,7 @@ _PHONES = ("phone", "office_phone")
 _ROOTS = {"content": "content", "private_content": ""}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CountyContext:
     """The phone numbers and e-mail address that are public, and the folders that hold records."""
 

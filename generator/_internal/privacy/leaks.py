@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.formats.text_piece import TOO_LARGE, TOO_MANY_ROWS
 from generator._internal.model.finding import Severity
-from generator._internal.model.frozen import frozen
 
 UNREADABLE = "unreadable"
 LISTED_NAME = "listed-name"
@@ -32,7 +31,7 @@ FILENAME = "filename"
 COMMIT_MESSAGE = "commit-message"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Match:
     """A span of a text that looks personal, with its kind and severity.
 
@@ -53,7 +52,7 @@ class Match:
         return self.severity is Severity.ERROR
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Leak:
     """Personal data in a file: its position, kind and severity.
 

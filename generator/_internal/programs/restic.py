@@ -9,13 +9,12 @@ import re
 import shutil
 import socket
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import not_installed, run_program
 
 _TAG = "cunwu"
@@ -28,7 +27,7 @@ _DAMAGED = re.compile(
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ResticSnapshot:
     """One backup: restic's id of it, when it was made, and its tags of the form name=value."""
 
@@ -67,7 +66,7 @@ def _has_ended(process: int) -> bool:
     return False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Restic:
     """The restic repository at ``place``, opened with ``key``. Every method raises SetupError."""
 

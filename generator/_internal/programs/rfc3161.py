@@ -6,12 +6,12 @@ import hashlib
 import re
 import subprocess
 import tempfile
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 
 from generator._internal.messages import N_, _, translate_message
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import run_program
 
 _TIME = re.compile(r"^Time stamp: (\w{3} +\d{1,2} \d\d:\d\d:\d\d)(?:\.\d+)? (\d{4}) GMT$", re.M)
@@ -29,7 +29,7 @@ _CAUSES = (
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Timestamp:
     """The content of a token: the SHA-256 (hex) of the stamped text, and the time (UTC)."""
 
@@ -37,7 +37,7 @@ class Timestamp:
     moment: datetime
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TimestampVerdict:
     """Whether a token is valid for a text; ``is_foreign`` means that only the authority is wrong."""
 

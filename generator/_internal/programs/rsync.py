@@ -7,11 +7,11 @@ import shlex
 import shutil
 import subprocess
 from collections.abc import Mapping
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import run_program
 
 _ADDRESS = re.compile(
@@ -54,7 +54,7 @@ done
 _NOT_OURS = 44
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RsyncResult:
     """The number of files that the remote lacked, and the bytes sent."""
 

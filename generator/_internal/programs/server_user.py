@@ -9,15 +9,15 @@ import subprocess
 import sys
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import run_program
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ServerUser:
     """A user of this machine."""
 

@@ -6,15 +6,14 @@ import http.client
 import urllib.parse
 import urllib.request
 from collections.abc import Mapping
+from dataclasses import dataclass
 from typing import IO
-
-from generator._internal.model.frozen import frozen
 
 # The default limit for a response; the largest file of a site is a county's database.
 LARGEST = 1 << 30
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class HttpResponse:
     """A response's body and its Content-Encoding ("gzip" or "")."""
 

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.checks.kept_versions import check_as_shown
 from generator._internal.checks.receipt_checks import check_receipts
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.receipt import KINDS, Stored
 from generator._internal.model.resource import Package, RegisterKind
@@ -18,7 +18,7 @@ from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import erased_receipts, look_up, store_of
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LackingFiles:
     """The paths of missing lists of persons that are due, and of records with a missing or changed receipt.
 

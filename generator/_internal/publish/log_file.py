@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from pathlib import Path
 
@@ -23,7 +23,6 @@ from generator._internal.git.ssh_signatures import Signer
 from generator._internal.history.county_erasures import ErasureNote, county_erasures
 from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import HaltError, SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.log_signatures import NAMESPACE, LogSignature, without_later
 from generator._internal.model.manifest import Manifest
@@ -59,7 +58,7 @@ class TimestampError(WordedError):
     """A time stamp authority was unreachable or gave no valid answer; the message is for the operator."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LogFile:
     """A publication log as bytes and as parsed entries, with their signatures and time stamps."""
 

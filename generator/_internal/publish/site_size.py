@@ -6,13 +6,13 @@ import math
 import os
 from collections.abc import Iterable
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date, timedelta
 from pathlib import Path
 
 from generator._internal.config.settings import Settings
 from generator._internal.messages import N_, _, join_texts, translate_message
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.publish.storage.precompress import is_worth_compressing
 
 MB = 1 << 20
@@ -24,7 +24,7 @@ _FEWEST_DAYS = 90
 _HORIZON_YEARS = 20
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SizeLimit:
     """The largest site, and the untranslated ``name`` of that limit.
 
@@ -50,7 +50,7 @@ HOST_LIMITS = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SiteSize:
     """The bytes of a site without compressed copies, and how many of them are pictures of receipts.
 
@@ -72,7 +72,7 @@ class SiteSize:
         return math.ceil(self.total / MB)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class HostUsage:
     """The size of a site on the date ``day``, its limit, and the bytes that it gains in a year."""
 

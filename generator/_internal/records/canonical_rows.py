@@ -5,12 +5,12 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.yaml_table import yaml_table
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.table import WrittenAccount
@@ -19,7 +19,7 @@ from generator._internal.records.csv_file import canonical_csv, saved_table
 _BOM = "\ufeff"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CanonicalRows:
     """A table as text. ``yaml_lines`` are the lines on which its rows begin, if its file is YAML."""
 

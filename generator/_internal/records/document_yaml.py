@@ -9,9 +9,9 @@ import json
 import re
 from bisect import bisect_right
 from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 
 from generator._internal.config.yaml_result import Lines, YamlProblem, YamlText
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.document_file import known_values, typed_document
@@ -26,7 +26,7 @@ _PLAIN_SCALAR = lazy_regex(r"[\u4e00-\u9fff（《“][^\n]*")
 _UNPRINTABLE = lazy_regex(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff]")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DocumentText:
     """A document as bytes, with the names of its ``fields`` and the ``lines`` on which they start."""
 

@@ -6,7 +6,7 @@ import os
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 
@@ -14,7 +14,6 @@ from generator._internal.config.county_config import CountyConfig, mask_digits, 
 from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TABLE_FORMATS
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import MAPPING_FILE, WORDS
@@ -61,7 +60,7 @@ _FOLDER = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")
 FolderEntries = dict[str, list[os.DirEntry[str]]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageFiles:
     """The files of one village. ``findings`` are about its folder layout, not about file contents.
 
@@ -95,7 +94,7 @@ class VillageFiles:
         return [*self.files, *self.commitments, *self.parties, *self.bank, *self.invoices, *own]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class County:
     """All villages and offices, sorted by folder. ``findings`` are those that belong to no one village.
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -20,7 +21,6 @@ from generator._internal.formats.cells.header_names import PARTY_COLUMNS
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.formats.cells.party_headings import PAYEE, PAYER, PLACES, party_headed
 from generator._internal.formats.csv_text import format_csv, headed_rows
-from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ERASED, Table
 from generator._internal.records.stored_files import PARTIES_SUFFIX
 
@@ -50,7 +50,7 @@ class EntryKey(NamedTuple):
     amount: Decimal | None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PartyLine:
     """One line of a .parties.csv file: the key of a ledger entry, and the parties to that entry."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.config.county_config import CountyConfig
@@ -12,7 +12,6 @@ from generator._internal.config.permissions import BANK_MARKS
 from generator._internal.messages import _, translate_term
 from generator._internal.model.batch_name import BatchName
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TABLE_FORMATS, DisclosureItem, TableSchema
 from generator._internal.model.mapped_item import mapped_item
 from generator._internal.model.period import Period, read_stem
@@ -26,7 +25,7 @@ _NO_SCHEMA = TableSchema(())
 _REGISTER = "publications.csv"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RecordPath:
     """The village, item and period that a content file's path identifies.
 

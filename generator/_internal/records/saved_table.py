@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from itertools import filterfalse
 from typing import TYPE_CHECKING
 
@@ -11,7 +11,6 @@ from generator._internal.formats.cells.amounts import is_money
 from generator._internal.formats.cells.cell_parser import ParseOptions
 from generator._internal.formats.cells.header_names import digits_asked, serial_text, serial_texts
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.table import NO_TITLES, SignedAmount, TableTitles, WrittenAccount
@@ -27,7 +26,7 @@ if TYPE_CHECKING:
 _OPTIONS = ParseOptions()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SavedTable:
     """A file's ``columns`` in the schema's order and spelling, with the line numbers of its rows.
 

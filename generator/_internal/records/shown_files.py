@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from functools import lru_cache
 from math import inf
 from pathlib import Path
 from typing import NamedTuple
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import FORMATS
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource
@@ -49,7 +49,7 @@ class _Shown(NamedTuple):
     schemas: dict[str, str]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ShownFiles:
     """The published versions of records, according to the publication ``log``.
 

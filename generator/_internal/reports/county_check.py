@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from pathlib import Path
@@ -22,7 +22,6 @@ from generator._internal.checks.succession import successions
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
 from generator._internal.formats.cells.text_file import ROW_LIMIT
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.per_village import forget_village
 from generator._internal.model.reading import Reading
 from generator._internal.model.resource import Package, Resource
@@ -44,7 +43,7 @@ _ABOUT_PEOPLE = ("header-personal", "private-person-list", "private-unread-file"
 ReadRecords = Callable[[CheckedVillage], list[Reading]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CheckJob:
     """The inputs shared by all villages of one check; can be pickled for a worker process."""
 
@@ -70,7 +69,7 @@ class CheckWorker:
         self.gate = PrivacyGate(job.config, job.townships, job.as_of)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CheckResult(Generic[_Findings]):
     """The findings in order of file and line, and the numbers of villages and rows checked."""
 
@@ -180,7 +179,7 @@ def _package(village: Village, worker: CheckWorker) -> Package:
     return check_village(package, worker.config, worker.as_of).package
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageRecords:
     """A village's resources with all that ``check`` finds in each, and the findings on files not read."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -15,7 +15,6 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.queries import list_files_at, resolve_commit
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.scan.scan_git import scan_staged
@@ -23,7 +22,7 @@ from generator._internal.records.find_files import County, list_files
 from generator._internal.records.package_reader import PackageReader
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class StagedCheck:
     """The errors of the next commit, and its villages as they are staged."""
 

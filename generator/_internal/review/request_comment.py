@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.messages import _, ngettext
-from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ZERO
 from generator._internal.reports.report_formats import (
     MOST_IN_MARKDOWN,
@@ -20,7 +20,7 @@ from generator._internal.reports.report_formats import (
 _ROOM_FOR_FINDINGS = 15_000
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Entry:
     """One file in the comment, as plain text. ``is_unexplained`` means that a change lacks a reason."""
 
@@ -31,7 +31,7 @@ class Entry:
     amount: Decimal = ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Review:
     """The files that a request changes and adds. ``unread`` counts the new records that have no entry."""
 

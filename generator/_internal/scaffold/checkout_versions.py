@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
@@ -13,7 +13,6 @@ from generator._internal.git.queries import list_files_at
 from generator._internal.git.run_git import git_text
 from generator._internal.git.trailers import NO_TRAILERS, Trailers
 from generator._internal.history.timeline import main_line
-from generator._internal.model.frozen import frozen
 from generator._internal.system.program_files import files_below
 from generator._internal.system.relative_paths import is_below
 
@@ -22,7 +21,7 @@ MAINTENANCE_LIST = "scripts/sample_maintenance.txt"
 _FOLLOWED = (CONTENT, MAINTENANCE_LIST)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Version:
     """All files of content/ and the maintenance list, after one commit or in the working folder.
 

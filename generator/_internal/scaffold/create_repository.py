@@ -6,7 +6,7 @@ import json
 import shutil
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
@@ -22,7 +22,6 @@ from generator._internal.git.init_repository import init_repository
 from generator._internal.messages import N_, _, translate_message
 from generator._internal.messages.languages import SOURCE
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.records.english_register import empty_register
 from generator._internal.scaffold.editor_schemas import editor_files
 from generator._internal.scaffold.engine_lock import FILE as LOCK
@@ -52,7 +51,7 @@ _SCRIPTS = ".sh"
 _DEMO_NAME = N_("Shifan County (demonstration data)")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class EngineVersion:
     """The engine that writes a repository: its ``version``, its pip requirement, and the code hosts.
 

@@ -11,6 +11,7 @@ import re
 import urllib.parse
 import urllib.request
 from collections.abc import Mapping
+from dataclasses import dataclass
 from importlib.metadata import distribution
 from pathlib import Path
 from typing import Any
@@ -21,7 +22,6 @@ from generator._internal.config.rule_files import BUILT_IN_KEY, lock_allows_buil
 from generator._internal.messages import _
 from generator._internal.messages.languages import SOURCE
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 
 _WHEEL = re.compile(r"cunwu-(?P<version>[^-]+)(-[^-]+)?-py3-none-any\.whl")
 _DIGEST = re.compile(r"[0-9a-f]{64}")
@@ -33,7 +33,7 @@ FILE = LOCK
 _FORMAT = "cunwu-engine/1"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class EngineLock:
     """``engine`` is the version, ``requirement`` the line for pip, ``hosts`` the pipelines' code hosts.
 

@@ -6,12 +6,11 @@ import base64
 import hashlib
 import io
 import re
-from dataclasses import field
+from dataclasses import dataclass, field
 from importlib.metadata import distribution
 from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
-from generator._internal.model.frozen import frozen
 from generator._internal.scaffold.engine_lock import requirement_for, requirement_line, sha256
 from generator._internal.system.program_files import program_files
 
@@ -21,7 +20,7 @@ _ZIP_LEVEL = 2
 _WHEEL = b"Wheel-Version: 1.0\nGenerator: cunwu\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CarriedWheel:
     """A wheel, its path in the county, and the pip requirement that pins it."""
 

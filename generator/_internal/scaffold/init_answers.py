@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.config.translations import USUAL_TITLE, in_english
@@ -11,7 +12,6 @@ from generator._internal.formats.pinyin import typed
 from generator._internal.messages import WordedError, _
 from generator._internal.messages.languages import ENGLISH, SOURCE
 from generator._internal.messages.translate import LazyMessage
-from generator._internal.model.frozen import frozen
 from generator._internal.records.find_files import COUNTY, RESERVED_SLUGS
 
 _DIGITS = 12
@@ -30,7 +30,7 @@ class AnswerError(WordedError):
     """What is wrong with an answer, in words for the person who gave it."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TownshipAnswer:
     """A township: its name, its 12-digit code and its folder, which is also its address."""
 
@@ -39,7 +39,7 @@ class TownshipAnswer:
     folder: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageAnswer:
     """A village or community: ``township`` is its township's folder, ``slug`` its own and its address."""
 
@@ -51,7 +51,7 @@ class VillageAnswer:
     households: int | None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CountyAnswers:
     """What a county's repository starts with; ``start`` is the first day from which periods are owed."""
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from pathlib import Path, PurePosixPath
 
 from generator._internal.config.yaml_reader import read_foreign
-from generator._internal.model.frozen import frozen
 from generator._internal.scaffold.template_files import GITHUB_WORKFLOW, NIGHTLY_WORKFLOW
 
 _FOLDER = PurePosixPath(GITHUB_WORKFLOW).parent
@@ -14,7 +14,7 @@ _SUFFIXES = (".yml", ".yaml")
 _PUBLISH_SCRIPT = b"ci/publish.sh"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PublishingWorkflow:
     """A workflow, other than our nightly one, that publishes the site on the given ``events``."""
 

@@ -5,11 +5,10 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.config.settings import Settings
 from generator._internal.messages import _, ngettext
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import RESERVED_SLUGS, County
 from generator._internal.records.own_addresses import own_folders
@@ -43,7 +42,7 @@ _VIRTUAL = "虚拟"
 _SHORTEST = 3
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillagePlan:
     """What a list adds; ``notes`` say what was left out, and what a person should know."""
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 from pathlib import Path
 
@@ -16,7 +17,6 @@ from generator._internal.config.settings import written_contacts
 from generator._internal.config.yaml_edit import with_values
 from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.english_register import empty_register
 from generator._internal.records.find_files import County, walk_county
@@ -31,7 +31,7 @@ class ChangeError(WordedError):
     """Why a village cannot be changed like that, in words."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class NewVillage:
     """A village that begins: its permanent address, its name, its 12-digit code and its township's folder."""
 

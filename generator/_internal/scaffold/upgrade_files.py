@@ -6,7 +6,7 @@ The "engine" is this program, cunwu.
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 from enum import StrEnum
 from operator import attrgetter
@@ -16,7 +16,6 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.engine_version import is_older, release_of
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.scaffold.create_repository import EngineVersion, engine_files, write_repository_files
 from generator._internal.scaffold.editor_schemas import EXTENSIONS, FOLDER, SETTINGS, editor_files
 from generator._internal.scaffold.engine_lock import FILE as LOCK
@@ -62,7 +61,7 @@ class FileAction(StrEnum):
     GONE = "gone"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class UpgradeStep:
     """One file of an upgrade: ``before`` is the county's content, ``after`` the new engine's.
 
@@ -90,7 +89,7 @@ class UpgradeStep:
         return sum(b[4] - b[3] for b in blocks), sum(b[2] - b[1] for b in blocks)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Upgrade:
     """From which engine to which, and what becomes of the files that are not already the same."""
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import shutil
 import tempfile
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
@@ -22,7 +22,6 @@ from generator._internal.history.corrections.aspect_changes import totals_in
 from generator._internal.history.logged_lines import is_held_back, logged_lines
 from generator._internal.history.public_versions import log_by_folder, public_versions, record_name, record_of
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.per_village import forget_village
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
@@ -45,7 +44,7 @@ from generator._internal.system.parallel_map import parallel_map
 _RULES = tuple(f"{folder}/" for folder in RULE_FOLDERS)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Reread:
     """A table whose bytes read otherwise now, with its totals of income, expense and other amounts."""
 
@@ -54,7 +53,7 @@ class Reread:
     now: tuple[Decimal, Decimal, Decimal]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RecordsUpgrade:
     """The records that an upgrade rewrites or reads otherwise, and the new findings of published ones."""
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.county_config import printable
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, column_name
 from generator._internal.messages import _, join_texts
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.records.source_file import read_bytes
 from generator._internal.scaffold.init_answers import AnswerError
 from generator._internal.workbooks.open_file import open_workbook
@@ -67,7 +67,7 @@ class ListError(AnswerError):
         )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ListRow:
     """A row with a name and a code: a village, a township or the county. What it does not say is ""."""
 

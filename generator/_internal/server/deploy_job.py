@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.messages import WordedError, _
-from generator._internal.model.frozen import frozen
 from generator._internal.publish.mirrors.known_mirrors import KnownMirror
 from generator._internal.server.host_schedule import HostRun
 from generator._internal.system.console import Console
@@ -20,7 +20,7 @@ from generator._internal.system.disk_errors import problem_text
 PROBLEMS_NOTE = "build/problems"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DeployJob:
     """What to publish where, on which ``day`` in China; ``root`` is a resolved path."""
 
@@ -69,7 +69,7 @@ class DeployJob:
                 summary.write(f"{line}\n\n")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DeployResult:
     """What is served, and the exit code: not 0 if somebody must look."""
 

@@ -6,10 +6,10 @@ import os
 import re
 import sys
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.git.queries import stored_setting
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.desk_gate import COMMAND
 from generator._internal.server.nightly_job import PATH, job_name, unit_word
 from generator._internal.server.server_state import lists_beside, server_key
@@ -19,7 +19,7 @@ DESK_PORT = 8765
 _TEMPLATES = Path(__file__).with_name("templates")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DeskPaths:
     """The desk's files beside the server's bare ``repository``."""
 
@@ -61,7 +61,7 @@ class DeskPaths:
         return self.repository.with_name(f"{self.repository.name.removesuffix('.git')}-{suffix}")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DeskService:
     """A desk that browsers reach at ``address``, and the web server at the loopback ``port``."""
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.history.online_days import first_day_within
 from generator._internal.messages import _
 from generator._internal.model.display_holds import Decision, Hold
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import LogEntry, read_log, state_after
 from generator._internal.model.resource import Publication, postings_of
 from generator._internal.model.shown_records import is_displayed
@@ -33,7 +33,7 @@ _QUIET = timedelta(days=50)
 _LAST_NIGHT = timedelta(days=59)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Posting:
     """The newest posting of a list that has begun, from ``first`` to ``last`` as registered."""
 

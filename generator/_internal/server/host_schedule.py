@@ -5,12 +5,11 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from pathlib import Path
 
 from generator._internal.git.run_git import git_text
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import CHINA
 from generator._internal.publish.log_file import ENTRY_TRAILER, SKIP_CI
 
@@ -22,7 +21,7 @@ _MOST_COMMITS = 500
 _SECONDS = 30
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class GitHubRun:
     """A run on GitHub, which disables a schedule after 60 days without activity."""
 
@@ -51,7 +50,7 @@ class GitHubRun:
         return day
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class GitLabRun:
     """A run on GitLab, where somebody must create the schedule.
 

@@ -10,6 +10,7 @@ import shutil
 import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
@@ -21,7 +22,6 @@ from generator._internal.git.queries import reaches
 from generator._internal.git.run_git import git_lines, git_output, git_text, run_git, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError, SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import PURGES, LogKind, read_log, state_after
 from generator._internal.model.shown_records import UNREACHED_NOTE
@@ -57,7 +57,7 @@ def built_commits(root: Path) -> dict[str, str]:
     return trailers
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LastPublication:
     """The county as it was published, at ``root`` in ``scratch``, with the log and erasures of ``tip``."""
 

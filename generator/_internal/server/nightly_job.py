@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 import shlex
+from dataclasses import dataclass
 from datetime import datetime, time
 from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import CHINA
 from generator._internal.programs.run_program import run_program
 from generator._internal.system.atomic_write import write_atomic
@@ -21,7 +21,7 @@ PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _TEMPLATES = Path(__file__).with_name("templates")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class NightlyJob:
     """What runs every night: ``script`` of the server at ``repository``, as ``user``."""
 

@@ -8,6 +8,7 @@ import shutil
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from enum import StrEnum
 from itertools import chain, islice
@@ -18,7 +19,6 @@ from generator._internal.config.engine_version import engine_of, is_older, relea
 from generator._internal.git.remote.push_outcome import read_outcome
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.programs.certificates import certificate_end
@@ -50,7 +50,7 @@ class Health(StrEnum):
     BAD = "bad"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class HealthReading:
     """The result of one check: its state, a message, and advice where the state is not good."""
 
@@ -60,7 +60,7 @@ class HealthReading:
     advice: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ServerPaths:
     """The paths that are checked; ``root`` is the county's folder.
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
@@ -9,13 +10,12 @@ from generator._internal.config.config_reader import load_section
 from generator._internal.git.queries import stored_setting
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.server_user import owner_of
 
 _SETTINGS = "site_config/county.yaml"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ServerState:
     """A server's paths; any but ``repository`` may not exist yet.
 

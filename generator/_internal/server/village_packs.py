@@ -11,12 +11,12 @@ import os
 import struct
 import zlib
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from gzip import BadGzipFile, GzipFile
 from io import BufferedReader, BytesIO
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.publish.storage.precompress import write_bytes
 from generator._internal.records.find_files import list_files
@@ -30,7 +30,7 @@ _BUFFER = 256_000
 _MOST_BYTES = 256_000_000
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Pack:
     """The pack at ``path``, and the SHA-256 of the ``files`` to put into it or to take from it."""
 
@@ -39,7 +39,7 @@ class Pack:
     files: Mapping[str, str]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Packer:
     """Copies files between packs and the site in the folder ``site``."""
 

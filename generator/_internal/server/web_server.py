@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.publish.releases.last_days import DAYS_SUFFIX, EVENING, PATHS
 from generator._internal.publish.serving_rules import (
@@ -63,7 +62,7 @@ _SLUG = re.compile(r"[a-z0-9][a-z0-9_-]*")
 _UNSAFE = re.compile(r"[\x00-\x1f\x7f\"'`$\\{}]")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DeskHost:
     """The desk's host ``name``, whose requests of up to ``body_limit`` bytes go to the loopback ``port``.
 
@@ -96,7 +95,7 @@ class DeskHost:
         return notice_page(_("The desk is not answering just now"), text)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ServerOptions:
     """How one county is served: ``site`` and ``audit`` are folders (absolute), ``audit`` behind a password.
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
@@ -14,7 +15,6 @@ from generator._internal.git.remote.remote_sync import with_prompts
 from generator._internal.git.run_git import git_output, git_text, run_git, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import SET_UP_PATHS
@@ -40,7 +40,7 @@ def require_own(folder: Path) -> None:
         )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class WorkClone:
     """The county at ``root``, with its git folder ``store`` and the address of its ``origin``, or "".
 

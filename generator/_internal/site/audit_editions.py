@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.translations import load_language, source_language, with_usual_title
 from generator._internal.messages.languages import ENGLISH, Language
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Edition, Site
 from generator._internal.site.localised_sites import editions_of, with_url_prefix
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AuditEdition:
     """The audit site in one ``language``. The defaults describe a site that is in Chinese alone."""
 

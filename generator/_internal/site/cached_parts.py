@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from functools import partial
 from typing import Any, TypeAlias
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import File, Page
 from generator._internal.reports.village_summaries import VillageSummary
 
@@ -19,7 +19,7 @@ Remember: TypeAlias = Callable[
 ]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CachedPageGroup:
     """Pages and files that are rebuilt only when their inputs change.
 

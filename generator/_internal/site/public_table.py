@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Mapping
+from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.formats.csv_text import format_csv
-from generator._internal.model.frozen import frozen
 from generator._internal.model.list_commitment import group_totals_of, standard_of, totals_of
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
@@ -35,7 +35,7 @@ def public_table(resource: Resource, obligation: Obligation | None) -> Table | N
     return table if name_mode == "full" else masked(table)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Totals:
     """The public figures of a list whose names are hidden: its number of rows and its column sums.
 

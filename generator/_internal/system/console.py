@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import dataclass
 
-from generator._internal.model.frozen import frozen
 
-
-@frozen
+@dataclass(frozen=True, slots=True)
 class Console:
     """Takes lines: ``say`` those of standard output, ``warn`` those of standard error, ``begin`` headings."""
 

@@ -10,7 +10,6 @@ from functools import cached_property
 from typing import Protocol
 
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
@@ -23,7 +22,7 @@ Series = tuple[str, ...]
 LastClosings = Callable[[Sequence[Record]], Mapping[Series, Decimal]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableTime:
     """The dates that a table covers: one ``period``, or a longer ``span`` that is later split by date.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from generator._internal.config.catalogue.forbidden_columns import is_person_heading
@@ -18,7 +18,6 @@ from generator._internal.formats.cells.quoting import (
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.messages import N_, stored_word, translate_message
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 
 HIDDEN = N_("(content not shown)")
@@ -38,7 +37,7 @@ _BY_RULE = frozenset(
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CellFinding:
     """A finding with its position in the clerk's workbook.
 
@@ -75,7 +74,7 @@ class SkippedKind(StrEnum):
     SCHEME = "scheme"  # a column that names the subsidy scheme of the whole list
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SkippedCells:
     """A row or column that was not imported, and why. The skipped contents are never stored here.
 
@@ -96,7 +95,7 @@ class SkippedCells:
     kind: SkippedKind | None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FindingFactory:
     """Creates the findings of one sheet and keeps personal data out of their messages.
 

@@ -7,11 +7,10 @@ names the group. ``draft`` is the column mapping in progress.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.formats.cells.group_titles import numbered_groups
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.columns.column_contents import figure_in
 from generator._internal.tables.columns.column_plan import BlockDraft
@@ -40,7 +39,7 @@ _USUAL_UNITS = lazy_regex("(?:金额|面积|计量)?单位:[元亩人户、,/]+"
 _PUNCTUATION = ":-—,、·"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Caption:
     """The ``group`` that a row names. If it ``is_understood``, the row says nothing else that matters."""
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import date
 from importlib import import_module
 from typing import TYPE_CHECKING
 
 from generator._internal.audit.builder.build_worklist import write_worklist
 from generator._internal.messages import translate_term
-from generator._internal.model.frozen import frozen
 
 if TYPE_CHECKING:
     from generator._internal.checks.check_village import CheckedVillage
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from generator._internal.site.village_data import VillageData
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CountyAudit:
     """An ``AuditWithWorklist``. It imports late: a build without changes loads no red flag or template."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import traceback
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from functools import partial
 from typing import Any, TypeVar
@@ -40,7 +40,6 @@ from generator._internal.formats.cells.currencies import is_foreign_currency
 from generator._internal.history.log_cache import has_log
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, NotCompared, id_of_subject
-from generator._internal.model.frozen import frozen
 from generator._internal.model.per_village import forget_village
 from generator._internal.subjects.finance.balances import unit_of
 
@@ -63,7 +62,7 @@ _TITLES = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageFlags:
     """What the red flags found, most money first. Those of ``county_flags`` are about several villages.
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from codecs import BOM_UTF8
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from enum import StrEnum
 from itertools import pairwise
@@ -22,7 +22,6 @@ from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.messages import N_, WordedError, _, join_texts, translate_message
 from generator._internal.model.flag import EDITION, Flag
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect_row
 from generator._internal.records.find_files import FLAG_FILES, FLAG_LOG
@@ -86,7 +85,7 @@ class FlagLogError(WordedError):
     """A step cannot be written; the text is a sentence for the user."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Step:
     """One line: who (``by``, a role or an account) did what about the flag ``id``.
 
@@ -271,7 +270,7 @@ class GoneFlag(NamedTuple):
         return "" if self.matter else _(", or the id is mistyped")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FlagLog:
     """A village's steps by flag, by their days; ``problems`` name the lines that do not count."""
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from decimal import Decimal
 from textwrap import indent
 from typing import TypedDict
@@ -20,7 +21,6 @@ from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import N_, NP_, _, join_texts, ngettext, translate_message
 from generator._internal.messages.report_lines import lines_text, one_line
 from generator._internal.model.flag import Flag, in_file_order
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import distinct_names
 
@@ -80,7 +80,7 @@ class FlagDict(TypedDict):
     steps: list[StepDict]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FlagReport:
     """Those of the flags ``found`` that lie in one of ``periods`` and ``below`` one of these paths."""
 

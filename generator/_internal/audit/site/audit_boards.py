@@ -6,10 +6,10 @@ A "board" is one table page of the audit site.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.messages import _, ngettext
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Page
 from generator._internal.reports.village_summaries import LateRecord, NewestBooks, VillageSummary
 from generator._internal.site.parts.number_text import aligned_headline, day
@@ -21,7 +21,7 @@ from generator._internal.site.renderer import Renderer
 BOARD = "items/"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AuditScope:
     """The address and menu section of an audit page; ``title`` is put before its heading.
 

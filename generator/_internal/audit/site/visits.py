@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 
 from generator._internal.audit.flags.flag_log import FlagState
@@ -12,7 +13,6 @@ from generator._internal.checks.figures import money
 from generator._internal.messages import _, ngettext, translate_message
 from generator._internal.messages.translate import in_current_language
 from generator._internal.model.flag import short_digest
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.site.parts.number_text import join_sentences
@@ -28,7 +28,7 @@ _MOST_LOTS = 3
 _SILENCE = timedelta(days=107)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Visit:
     """A village, why to go there, and what to look at."""
 

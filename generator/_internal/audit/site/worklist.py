@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
 from typing import NamedTuple
@@ -25,7 +25,6 @@ from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _, ngettext
 from generator._internal.model.flag import Flag, NotCompared
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
@@ -79,7 +78,7 @@ class Question(NamedTuple):
         return self.flag.names_others
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Worklist:
     """The ``questions`` about ``villages``, most money first. Villages go by slug, townships by folder.
 

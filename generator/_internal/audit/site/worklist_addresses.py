@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from generator._internal.audit.flags.flag_log import GoneFlag
 from generator._internal.audit.site.audit_site import RULES
 from generator._internal.audit.site.worklist import Question
 from generator._internal.audit.site.worklist_views import Link
 from generator._internal.model.flag import FlaggedRow
-from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import Stored
 
 FOLDER = "flags/"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Selection:
     """Which flags a list shows; "" is every township or rule, and every state but closed."""
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
 from generator._internal.audit.flags.spot_check import SpotCheck
-from generator._internal.model.frozen import frozen
 
 
 class Link(NamedTuple):
@@ -116,7 +116,7 @@ class WorklistView(NamedTuple):
     gaps: Sequence[GapsView] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReceiptView:
     """A row's receipt; ``url`` is "" where its file is missing or changed."""
 

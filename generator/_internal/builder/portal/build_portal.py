@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
@@ -14,7 +14,6 @@ from generator._internal.builder.portal.page_groups import SiteTarget, recorded_
 from generator._internal.builder.portal.portal_context import PortalContext
 from generator._internal.builder.write_output import WriteResult, is_unchanged, write_files
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest
 from generator._internal.model.site import File
@@ -27,7 +26,7 @@ from generator._internal.system.packed_text import digest_of, pack_text
 _AGGREGATES = "aggregate"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PortalVillage:
     """The portal's view of one village: its summary as packed JSON, and the root hash of its manifest.
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TypeAlias
 
@@ -19,7 +19,6 @@ from generator._internal.builder.write_output import (
     partial_files,
     write_files,
 )
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.site import File
 from generator._internal.system.packed_text import pack_text, unpack_text
@@ -28,7 +27,7 @@ from generator._internal.system.packed_text import pack_text, unpack_text
 LazyFile: TypeAlias = tuple[str, Callable[[], bytes]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PageGroup:
     """Files rendered together; ``key`` is the digest of their inputs, ``name`` unique in the site."""
 
@@ -37,7 +36,7 @@ class PageGroup:
     make: Callable[[], Iterable[LazyFile]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SiteTarget:
     """A site that is written group by group below ``folder``; ``name`` is the key of its cache entry."""
 

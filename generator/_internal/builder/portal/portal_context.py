@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from pathlib import Path
 
 from generator._internal.builder.audit_step import AuditStep
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HISTORY, SHALLOW, UNBUILT
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PortalContext:
     """Where portal and audit site are written, and for which day and commit.
 

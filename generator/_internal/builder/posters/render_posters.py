@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
@@ -11,7 +12,6 @@ from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource
@@ -33,7 +33,7 @@ from generator._internal.site.village.poster_page import (
 from generator._internal.site.village_data import VillageData
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Poster:
     """One poster: its title, its PDF, and the facts that the command reports about it.
 
@@ -53,7 +53,7 @@ class Poster:
     is_lacking: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Posters:
     """Renders a village's posters. None may be printed if the privacy scan found ``leaks``."""
 

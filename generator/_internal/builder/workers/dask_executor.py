@@ -23,7 +23,6 @@ from generator._internal.git.checkouts import clone_at
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.model.village import Township
 
@@ -257,7 +256,7 @@ class UploadHook(Protocol):
         ...
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class WorkerConfig:
     """What a remote worker needs to make its own VillageBuilder.
 

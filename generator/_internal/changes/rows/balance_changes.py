@@ -6,19 +6,18 @@ A *series* is a group of rows with a balance of its own, such as one account of 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from generator._internal.changes.rows.text_table import ZERO, TextTable, cell_number
 from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.running_balance import computed_balances, implied_opening
 
 Series = tuple[str, ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BalanceChange:
     """The change in the opening and closing balance of one series (such as an account), in ``unit``.
 
@@ -42,7 +41,7 @@ class BalanceChange:
     closings: tuple[Decimal, Decimal] | None = field(default=None, compare=False)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BalanceSummary:
     """The opening and closing balance of each series (such as an account) in one version of a table.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from generator._internal.changes.rows.balance_changes import BalanceChange
@@ -28,7 +28,6 @@ from generator._internal.formats.yaml_table import YamlTable, read_yaml_table, y
 from generator._internal.messages import N_, WORDING, _, translate_message, translate_term
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.model.resource import MAPPING_FILE
@@ -54,7 +53,7 @@ LIST_TOTAL = N_("{name} in total")
 _DIGEST_DIGITS = 12
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableChange:
     """The changes of one table; ``part`` is "" for a table's file, else the name of a document's list.
 
@@ -99,7 +98,7 @@ class TableChange:
         return is_whole_file and has_several and not (found.changed or found.unchanged)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FileChanges:
     """A file's changed tables, or the reason why it could not be compared.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from operator import itemgetter
 
@@ -19,7 +19,6 @@ from generator._internal.changes.rows.text_table import ZERO, TextTable, are_rea
 from generator._internal.checks.arithmetic.balances import PeriodBalance
 from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.table import OF_WHICH
 from generator._internal.records.standard_words import standard_word
@@ -30,7 +29,7 @@ MONEY_ROLES = ("income", "expense", "amount")
 _AMOUNT_ROLES = (*MONEY_ROLES, "opening", "balance", "closing")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AmountChange:
     """The change of a money column: ``net`` is the change of its sum, ``moved`` the gross change."""
 
@@ -42,7 +41,7 @@ class AmountChange:
     is_mixed: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ManualChanges:
     """The rows and cells that a person changed, and their effect on amounts and balances.
 

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from generator._internal.changes.rows.text_table import CompareProblem
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ColumnMatch:
     """The columns of two versions of a table. ``names`` is their union, in the later version's order.
 

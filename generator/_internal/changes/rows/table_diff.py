@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from itertools import compress
 from operator import lt, ne
 
@@ -20,11 +20,10 @@ from generator._internal.changes.rows.text_table import (
     parse_rows,
 )
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowAt:
     """A row in one version: its line, and its cells in the order of ``TableDiff.columns``.
 
@@ -36,7 +35,7 @@ class RowAt:
     hidden: frozenset[int] = field(default=frozenset(), compare=False)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CellChange:
     """A cell's old and new text. ``is_hidden`` means that at least one of the two was redacted."""
 
@@ -46,7 +45,7 @@ class CellChange:
     is_hidden: bool = field(default=False, compare=False)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowChange:
     """A row that both versions have, and the cells whose values changed."""
 
@@ -55,7 +54,7 @@ class RowChange:
     cells: tuple[CellChange, ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableDiff:
     """How one version of a table differs from the one before it.
 

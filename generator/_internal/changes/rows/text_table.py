@@ -6,12 +6,12 @@ import csv
 import io
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 from itertools import compress, repeat
 from operator import ne
 
 from generator._internal.messages import _, ngettext
-from generator._internal.model.frozen import frozen
 
 Row = tuple[str, ...]
 # The only characters in a line of empty cells.
@@ -23,7 +23,7 @@ _PLAIN = re.compile(r"[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)")
 ZERO = Decimal(0)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CompareProblem:
     """Why tables could not be compared, with the row number (as in a spreadsheet) and the column.
 
@@ -35,7 +35,7 @@ class CompareProblem:
     column: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TextTable:
     """A table whose cells are all text. Blank rows are left out.
 

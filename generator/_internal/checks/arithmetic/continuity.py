@@ -26,7 +26,6 @@ from generator._internal.checks.figures import money, series_prefix, series_titl
 from generator._internal.checks.options import Columns, NumberColumn, OptionError
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import CADENCE_KINDS, DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import WAIVED, Resource, in_order_of_parts, publishable
@@ -109,7 +108,7 @@ def carried_flows(resource: Resource) -> Sequence[Flow]:
     ]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Closing:
     """An account's last closing balance, from ``table``; valid up to and including the period ``until``.
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
@@ -18,7 +19,6 @@ from generator._internal.checks.check_context import rows_where
 from generator._internal.checks.sibling_files import PeriodFiles
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
@@ -39,7 +39,7 @@ def by_period(resources: Sequence[Resource]) -> Mapping[Period, PeriodFiles]:
     return periods
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DerivedTable:
     """A table as its file states it, with the ``amounts`` that were computed for its derived columns.
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 
 from generator._internal.config.catalogue.statutes import Article
 from generator._internal.messages import N_, translate_message
-from generator._internal.model.frozen import frozen
 from generator._internal.subjects.elections.majority import Keys
 
 # The codes of the warnings that a vote lacked a quorum or a majority.
@@ -22,7 +22,7 @@ SHORT_VOTES = frozenset(
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Body:
     """The voting rules of one body, such as the village assembly, as keys of statute articles.
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 import re
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from pathlib import Path
 
@@ -30,7 +30,6 @@ from generator._internal.git.git_log import has_commits, is_shallow
 from generator._internal.git.queries import resolve_commit
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import days_of, read_log
@@ -43,7 +42,7 @@ DAY = re.compile(r"[12][0-9]{3}-[0-9]{2}-[0-9]{2}")
 _RANGE = re.compile(r"(.*?)(\.{2,3})(.*)")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DiffArguments:
     """The snapshots to compare, and the display paths (``below``) that restrict the diff."""
 

@@ -7,6 +7,7 @@ import os
 import urllib.error
 import urllib.parse
 from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,6 @@ import click
 
 from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import N_, WordedError, _
-from generator._internal.model.frozen import frozen
 from generator._internal.publish.http_client import http_request
 from generator._internal.reports.report_formats import MARKER
 
@@ -31,7 +31,7 @@ class CommentError(WordedError):
     """The host did not accept the comment; the message never contains the token."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MergeRequest:
     """A merge request: its ``host``, the base URL of that host's API, its repository and its number."""
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Container
+from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
 from pathlib import Path
@@ -19,7 +20,6 @@ from generator._internal.git.purge.purge_record import ALLOWED
 from generator._internal.git.ssh_signatures import Signer, find_signer
 from generator._internal.messages import N_, _, ngettext
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.log_signatures import NAMESPACE
 from generator._internal.privacy.allowed_in_pages import PageAllowances, page_allowances
 from generator._internal.privacy.allowlist import Allowlist, load_allowances, ruleset_hash
@@ -160,7 +160,7 @@ def _signer(root: Path, key: Path | None, signs: bool) -> Signer | None:
     return find_signer(root, key, root / ALLOWED, NAMESPACE) if signs or key is not None else None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Scanner:
     """Scans files for the personal data that stops a publication; can be sent to worker processes."""
 

@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.config.config_reader import Section
 from generator._internal.config.rule_files import RuleFiles
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 
 _DISCLOSURES = "schemas/codes/disclosure_items_2011.yaml"
 _ACCOUNTS = "schemas/codes/accounts_2024.yaml"
 _ROUND_BRACKETS = str.maketrans("（）", "()")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RequiredDisclosure:
     """One matter that collective finance must disclose, and the items that disclose it.
 
@@ -32,7 +31,7 @@ class RequiredDisclosure:
     categories: tuple[str, ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Account:
     """One account: its code, name, class and former names."""
 
@@ -42,7 +41,7 @@ class Account:
     formerly: tuple[str, ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RetiredAccount:
     """An abolished account that was split into several; a bookkeeper must choose among them."""
 
@@ -51,7 +50,7 @@ class RetiredAccount:
     note: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CodeLists:
     """Both code lists; ``lines`` are the rows of a balance sheet that put several accounts together."""
 

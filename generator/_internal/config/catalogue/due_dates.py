@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from itertools import count
 from pathlib import Path
@@ -11,7 +11,6 @@ from pathlib import Path
 from generator._internal.config.config_reader import Section
 from generator._internal.config.rule_files import RuleFiles
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import CADENCES
 from generator._internal.model.period import Period
 from generator._internal.model.village import KINDS
@@ -21,7 +20,7 @@ _ONE_DAY = timedelta(days=1)
 _SATURDAY = 5
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Workdays:
     """The days off among Monday to Friday and the days worked at weekends, for the years that are known."""
 
@@ -62,7 +61,7 @@ class Workdays:
 NO_WORKDAYS = Workdays(frozenset(), frozenset(), frozenset())
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DueRule:
     """Disclosure is due so many days, or working days, after period or event, by article ``basis``."""
 
@@ -72,7 +71,7 @@ class DueRule:
     in_workdays: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DueDate:
     """The day by which a period is to be disclosed; without a ``basis`` it is only a suggestion."""
 
@@ -85,7 +84,7 @@ class DueDate:
         return bool(self.basis)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Profile:
     """A province's due-date rules, by cadence (how often an item is disclosed) and by item.
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
@@ -63,7 +63,6 @@ from generator._internal.config.schema_files import item_name, own_schemas, sche
 from generator._internal.messages import _
 from generator._internal.model.english_names import english_word
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import (
     CADENCE_KINDS,
     CADENCES,
@@ -103,7 +102,7 @@ RESERVED_NAMES = frozenset({"calendar", "data", "entitlement", "receipts", "sear
 _NAME = "abcdefghijklmnopqrstuvwxyz0123456789_"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Catalogue:
     """All disclosure items, each with its versions; ``register`` describes publications.csv.
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from functools import lru_cache
 from pathlib import Path
@@ -13,7 +13,6 @@ from generator._internal.config.config_reader import section_of
 from generator._internal.config.rule_files import RuleFiles
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 
 # What an article may set: the shortest display in days or working days; the least and the most days or
 # working days between two steps; the longest term in years; the fewest and the most people or objects, and
@@ -26,7 +25,7 @@ NUMBERS = (
 _SHARE = re.compile(r"[1-9][0-9]*/[1-9][0-9]*")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Article:
     """One article of an act: ``key`` is written VC25-35, or VC25-29-women for one of its sentences.
 
@@ -80,7 +79,7 @@ class Article:
         )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Statutes:
     """All articles that schemas and profiles may cite; ``province`` is that of the county."""
 

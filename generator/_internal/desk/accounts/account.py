@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from enum import StrEnum
 
 from generator._internal.messages import N_, translate_message
 from generator._internal.messages.translate import WordedError
-from generator._internal.model.frozen import frozen
 
 
 class AccountRole(StrEnum):
@@ -41,7 +41,7 @@ class AccountState(StrEnum):
     CLOSED = "closed"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Account:
     """A person's account; ``name`` is typed to sign in, and never enters a record.
 

@@ -7,6 +7,7 @@ import secrets
 import sqlite3
 import unicodedata
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from datetime import datetime, timedelta, tzinfo
 
 from generator._internal.desk.accounts.account import Account, AccountError, AccountRole, AccountState
@@ -21,7 +22,6 @@ from generator._internal.desk.accounts.database import (
 from generator._internal.desk.accounts.passwords import hash_password, is_password
 from generator._internal.desk.accounts.second_factor import new_secret, step_of
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 
 INVITATION_DAYS = 3
 LONGEST_NAME = 32
@@ -34,7 +34,7 @@ CREATE INDEX IF NOT EXISTS submissions_by_name ON submissions (name);
 """
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Invitation:
     """An open invitation; ``code_secret`` is for the authenticator app, "" if the account needs none."""
 
@@ -44,7 +44,7 @@ class Invitation:
     code_secret: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AccountEvent:
     """Something that happened to an account; ``actor`` names the administrator who did it, or is ""."""
 

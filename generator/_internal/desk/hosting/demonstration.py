@@ -6,6 +6,7 @@ import shutil
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -29,7 +30,6 @@ from generator._internal.git.run_git import git_output, git_text
 from generator._internal.messages import _
 from generator._internal.messages.languages import ENGLISH, SOURCE
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import run_program
 from generator._internal.publish.storage.release_folders import CURRENT
 from generator._internal.scaffold.create_repository import (
@@ -55,7 +55,7 @@ _SETTINGS = "site_config/county.yaml"
 _SAMPLE_LISTS = "content_private/"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Demonstration:
     """Where the demonstration's desk is to be served from."""
 

@@ -6,6 +6,7 @@ import os
 import shlex
 import shutil
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
@@ -13,7 +14,6 @@ from generator._internal.git.run_git import command as git_command
 from generator._internal.git.run_git import run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.server_user import (
     ServerUser,
     find_user,
@@ -37,7 +37,7 @@ _NGINX_FILE = Path("/etc/nginx/conf.d/cunwu_desk.conf")
 _ACCOUNTS = "accounts.sqlite"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DeskPlan:
     """A desk to install; ``host`` is its part of the web server, None without a certificate."""
 

@@ -9,8 +9,6 @@ from concurrent.futures import Future
 from dataclasses import dataclass
 from typing import Any
 
-from generator._internal.model.frozen import frozen
-
 # A job waits this long for the process that has its caches, and then goes to any idle one.
 _LOYAL_SECONDS = 1.5
 _LOOK_SECONDS = 0.1
@@ -20,7 +18,7 @@ class QueueFullError(Exception):
     """The pool has as many jobs as it takes. The refused job was not started."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Job:
     """A call of a ``method`` in a process of the pool.
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import hashlib
 from base64 import b64decode, b64encode, urlsafe_b64decode, urlsafe_b64encode
+from dataclasses import dataclass
 
 from generator._internal.config.people import Person, is_key_name, is_place
 from generator._internal.git.repository import GitRefusedError
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 
 _START = "shenhe-"
 _KIND = "ssh-ed25519"
@@ -17,7 +17,7 @@ _KEY_SIZE = 32
 _CHECK_SIZE = 4
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AdmissionRequest:
     """Who asks, and the ``public`` half of the key as allowed_signers writes it; nothing in it is secret."""
 

@@ -42,7 +42,6 @@ from generator._internal.desk.submissions.submit import last_role, refuse_outsid
 from generator._internal.git.remote.submission_refs import WAITING
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository, busy_error
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import MAPPING_FILE, WORDS, RegisterKind
 from generator._internal.programs.locked_keys import UnlockedKey
 from generator._internal.records.word_file import added_words, with_words
@@ -66,7 +65,7 @@ class MergePlan:
     commit: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ApprovalSignature:
     """The reviewer who signs, their unlocked key, and the time of signing."""
 

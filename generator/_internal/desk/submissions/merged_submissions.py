@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
+from dataclasses import dataclass
 
 from generator._internal.desk.submissions.contacts import CONTACTS, contacts_in
 from generator._internal.desk.submissions.journal import move_or_refuse
@@ -18,7 +19,6 @@ from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.importer.import_row import rows_in, without_worked_out
 from generator._internal.importer.receipts.receipt_changes import key_of
 from generator._internal.messages import _, join_texts, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 
 # A row's key and a column.
@@ -35,7 +35,7 @@ def included_in(repository: Repository, contents: SubmissionContents, name: str)
     return [record for record in records if record.submission.is_merged]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Overwritten:
     """A table in which a submission replaces what a colleague with ``role`` handed in as ``earlier``.
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
@@ -23,7 +24,6 @@ from generator._internal.desk.submissions.submission_message import (
 )
 from generator._internal.desk.submissions.submission_status import LapsedError, find_submission, list_beside
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.records.editing.register_file import edited_register
 from generator._internal.records.publications_file import kept_register
 from generator._internal.records.stored_files import record_key
@@ -32,7 +32,7 @@ _POSTED_FROM, _POSTED_TO, _PLACE = POSTING_COLUMNS
 _ATTEMPT = "次"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Posting:
     """The days and the place of a posting; None or "" for what is not known yet."""
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import threading
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, load_config
@@ -17,7 +17,6 @@ from generator._internal.git.run_git import has_git
 from generator._internal.importer.staging.import_target import is_outside
 from generator._internal.messages import _
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import MAPPING_FILE, WORDS
 from generator._internal.privacy.scan.private_folders import require_private_root
@@ -34,7 +33,7 @@ from generator._internal.records.stored_files import format_of, record_key
 _CONFIG_FOLDERS = ("site_config", "schemas")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RecordRoot:
     """A folder with records; ``repository`` is None if it is not under git."""
 
@@ -46,7 +45,7 @@ class RecordRoot:
         return path.relative_to(self.folder).as_posix()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableLocation:
     """Where a table belongs: the file, its village's folder, its item and its period."""
 

@@ -7,7 +7,7 @@ other approvals write to the same register meanwhile. One that is signed on the 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
 
@@ -43,10 +43,9 @@ from generator._internal.desk.submissions.submission_status import (
 from generator._internal.git.remote.submission_refs import BRANCH, WAITING
 from generator._internal.git.repository import CommitAuthor
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Effects:
     """What signing a request would write, for which of its tables, and what it does to other tables."""
 

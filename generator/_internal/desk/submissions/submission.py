@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 from pathlib import Path
 
 from generator._internal.importer.staging.table_csv import RowsDiff
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SubmittedTable:
     """One submitted table: its path, its content, and the version that it is based on.
 
@@ -36,7 +35,7 @@ class SubmittedTable:
     parties: bytes | None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class NewSubmission:
     """The tables that a clerk submits together, with the clerk's role and the reason for a correction.
 
@@ -73,7 +72,7 @@ ONLY_TABLES = (SubmissionKind.TABLES,)
 EVERY_KIND = tuple(SubmissionKind)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Submission:
     """A stored submission: ``name`` is its branch, ``titles`` describe its tables.
 
@@ -129,7 +128,7 @@ class Submission:
         return self.state is SubmissionStatus.RETURNED or bool(self.withdrawn_by)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Conflict:
     """A table that cannot be submitted or approved, because another person changed the same period.
 
@@ -144,7 +143,7 @@ class Conflict:
     difference: RowsDiff
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Reviewer:
     """A person who may sign off: ``name`` is the principal in site_config/allowed_signers.
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots, TableLocation
@@ -23,13 +24,12 @@ from generator._internal.importer.staging.table_csv import (
     parse_table_rows,
 )
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.records.find_files import ANSWERS, INVOICES
 from generator._internal.system.atomic_write import flush_folder, write_atomic
 from generator._internal.system.deletions import Deletions
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SubmittedVersions:
     """One table's base version (``before``), submitted version (``ours``) and current version (``now``).
 

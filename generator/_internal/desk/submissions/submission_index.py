@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.desk.submissions.contacts import FILE as VILLAGE_FILE
 from generator._internal.desk.submissions.submission import Submission, SubmissionKind, SubmissionStatus
@@ -35,7 +35,6 @@ from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator._internal.git.repository import Repository
 from generator._internal.messages import N_, translate_message
-from generator._internal.model.frozen import frozen
 
 KEPT_PER_VILLAGE = 50
 ARCHIVES = (f"{DONE}returned/", f"{DONE}withdrawn/")
@@ -49,7 +48,7 @@ _MOST_NAMED_REFS = 100
 Villages = frozenset[str]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SubmissionRecord:
     """A submission with its parsed message (``message``) and its commit in the main repository.
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from generator._internal.config.commit_subjects import commit_subject
@@ -14,7 +14,6 @@ from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import join_texts, translate_term
 from generator._internal.messages.languages import ENGLISH
 from generator._internal.messages.translate import lazy_messages
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import RegisterKind
 
 TABLE = "表"
@@ -57,7 +56,7 @@ NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT, UNCOMPARED, DECIDED, COL
 _SEPARATOR = ": "
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SubmittedTableEntry:
     """One table of a submission: its display path, title, and line of publications.csv ("" for none).
 
@@ -79,7 +78,7 @@ class SubmittedTableEntry:
         return bool(self.register) and RegisterKind.NOTHING_TO_REPORT in csv_cells(self.register)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SubmissionMessage:
     """A parsed message: its tables (``sheets``) and the first trailer of each name (``trailers``).
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
 
@@ -57,7 +57,6 @@ from generator._internal.git.remote.submission_refs import BRANCH, WAITING
 from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository, busy_error
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village
 from generator._internal.records.record_path import numbered_subject
@@ -66,7 +65,7 @@ _FILLED_AT_APPROVAL = ("次", "审核", "审核日")
 _LONGEST_NOTE = 600
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _IncomingTable:
     """A submitted table with its location and its current content, both committed and on disk."""
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Protocol
@@ -33,7 +34,6 @@ from generator._internal.git.remote.remote_sync import PushResult, merge_base, r
 from generator._internal.git.remote.submission_refs import BRANCH, WAITING_FOLDER
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.records.receipt_store import ERASED as ERASED_RECEIPTS
 
@@ -55,7 +55,7 @@ class WriteLock(Protocol):
         """Return the block in which it is held."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Outgoing:
     """A clone's refs at one moment: its main branch, and its waiting and archived submissions.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.desk.submissions.plain_words import log_problem
@@ -28,7 +29,6 @@ from generator._internal.git.repository import Repository
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.messages.translate import WordedError
-from generator._internal.model.frozen import frozen
 
 # The push lasts until the server has published, which for a whole county takes minutes.
 _PUSH_SECONDS = 3600.0
@@ -38,7 +38,7 @@ class ServerError(WordedError):
     """The server could not be reached, or took nothing for a reason that may pass."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ServerClone:
     """A record root under git, whose main branch is ``upstream`` on the server ``remote``."""
 

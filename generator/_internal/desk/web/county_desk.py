@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from dataclasses import field
+from dataclasses import dataclass, field
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -13,10 +13,9 @@ from generator._internal.desk.accounts.sessions import Sessions
 from generator._internal.desk.accounts.setting_changes import SettingChanges
 from generator._internal.desk.accounts.throttle import Throttle
 from generator._internal.desk.web.stores.packet_store import PacketStore
-from generator._internal.model.frozen import frozen
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CountyDesk:
     """The accounts of a county's desk, and the ``address`` at which browsers reach it, without a path.
 

@@ -6,7 +6,7 @@ An upload is a clerk's files with all edits so far; its ``version`` serves for o
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from flask import redirect, render_template, request, url_for
 from werkzeug.datastructures import MultiDict
@@ -18,7 +18,6 @@ from generator._internal.desk.web.typed_cells import with_typed_cells
 from generator._internal.desk.web.views.row_choices import answer_titles
 from generator._internal.importer.staging.verdict import money
 from generator._internal.messages import N_, _, pgettext, translate_message
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import HIDDEN
 
 Form = Mapping[str, str]
@@ -32,7 +31,7 @@ _FORM_TITLES = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class EditConflict:
     """One value that two people changed: its location, its current text, and the text in this form."""
 

@@ -11,6 +11,7 @@ import gc
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
 from pathlib import Path
@@ -26,7 +27,6 @@ from generator._internal.desk.web.county_desk import CountyDesk
 from generator._internal.desk.web.forwarding.forwarded_request import ForwardedRequest, ForwardedResponse
 from generator._internal.desk.web.stores.record_status import VillageStatus
 from generator._internal.formats.ocr.reader import use_models
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 
 # A hundred clerks and their reviewers can each wait for one request.
@@ -63,7 +63,7 @@ def _pool_size(context: AppContext) -> int:
     return min((os.cpu_count() or 1) + 1, _MOST_PROCESSES)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _DeskPlan:
     """What a new process needs to open the same desk. The desk of one PC has no ``address``."""
 

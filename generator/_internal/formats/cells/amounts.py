@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
+from dataclasses import dataclass
 from decimal import Decimal
 from functools import lru_cache
 
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -35,7 +35,7 @@ _FLOAT_PRECISION = Decimal("1e-10")
 _LONG_DECIMAL = lazy_regex(rf"-?(?:0|[1-9][0-9]{{0,14}})\.[0-9]{{{MOST_DECIMALS + 1},}}")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Amount:
     """A parsed number; with a ``unit`` of its own (元, 万元) it is in 元, whatever the sheet's unit."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
@@ -37,7 +37,6 @@ from generator._internal.formats.cells.header_names import digits_asked
 from generator._internal.formats.cells.normalise_label import listed_word, normalise_label, without_brackets
 from generator._internal.formats.cells.units import money_factor, split_measure, unit_called
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -59,7 +58,7 @@ _FIRST_YEAR = 1900
 _ONE = Decimal(1)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CellProblem:
     """Why a cell could not be read: the code of the finding, and the values for its message (``facts``).
 
@@ -71,7 +70,7 @@ class CellProblem:
     facts: Mapping[str, object] = field(default_factory=dict)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ParseOptions:
     """How to read a sheet: its money factor, the year of its title, its date epoch and its spellings.
 

@@ -12,7 +12,6 @@ from functools import lru_cache
 
 from generator._internal.formats.cells.look_alikes import without_look_alikes
 from generator._internal.formats.cells.number_format import ShownNumber, hides_year, shown_number, shown_text
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 
 # A spreadsheet keeps 15 digits and loses the rest.
@@ -49,7 +48,7 @@ class Kind(StrEnum):
     LOST = "lost"  # a number of more digits than a spreadsheet keeps
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Cell:
     """One cell: ``text`` as a clerk would read it; a number is exact at 15 significant digits.
 
@@ -81,7 +80,7 @@ NOT_CALCULATED = Cell(Kind.UNCOUNTED)
 TRUNCATED = Cell(Kind.LOST)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Merge:
     """A block of merged cells, all four counted from 0 and included."""
 
@@ -91,7 +90,7 @@ class Merge:
     right: int
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SeenCell:
     """The OCR confidence of a cell, and its corners as fractions of the picture's width and height."""
 
@@ -99,7 +98,7 @@ class SeenCell:
     corners: tuple[tuple[float, float], ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Grid:
     """One sheet. ``rows[i][j]`` is row i+1, column j+1; all rows are equally long.
 
@@ -209,7 +208,7 @@ class SheetDetails:
         )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Workbook:
     """A file's sheets. ``form`` is xlsx, xls or the encoding of a text file.
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Mapping
+from dataclasses import dataclass
 from functools import lru_cache
 
 from generator._internal.formats.cells.damaged_text import without_unseen
 from generator._internal.model.english_names import choice_in_english, unit_in_english
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -55,7 +55,7 @@ def without_brackets(text: str) -> tuple[str, tuple[str, ...]]:
     return _BRACKET.sub("", text), tuple(_BRACKET.findall(text))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class WordList:
     """The words that a field lists, by their normalised and by their other spellings."""
 

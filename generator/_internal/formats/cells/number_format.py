@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import dataclass
 from decimal import MAX_PREC, ROUND_HALF_UP, Context, Decimal
 from fractions import Fraction
 from functools import lru_cache
 
 from generator._internal.formats.cells.numerals import chinese_digits, chinese_number
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 
 # 「!」 and 「\\」 quote the next character, 「_」 leaves its width free, 「*」 fills the cell with it.
@@ -32,7 +32,7 @@ _DISPLAYED, _DISPLAYED_IN_CHINESE = (
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ShownNumber:
     """A displayed number: its ``digits`` and the text ``before`` and ``after`` them.
 
@@ -51,7 +51,7 @@ class ShownNumber:
         return f"{self.before}{self.digits}{self.after}".strip()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Section:
     """One part of a format between semicolons: its tokens by kind, and what it is for."""
 

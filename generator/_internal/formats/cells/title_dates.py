@@ -8,13 +8,12 @@ from __future__ import annotations
 import calendar
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from functools import partial
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import quoted
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -55,7 +54,7 @@ TIME_WORDS = lazy_regex(
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DateMentions:
     """The dates in a text: full spans, bare years, and months, quarters or halves without a year."""
 
@@ -161,7 +160,7 @@ def period_of(span: tuple[date, date]) -> Period | None:
     return None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TitleTimes:
     """The times that a table's texts state: periods that fit the item, and wider spans."""
 

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
 from generator._internal.messages import N_, _, translate_message
-from generator._internal.model.frozen import frozen
 
 FIELDS = {
     "number": N_("invoice number"),
@@ -26,7 +25,7 @@ _FEN = Decimal("0.01")
 _ROUNDING = 5 * _FEN
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Invoice:
     """An invoice; what is not known is None or "". Buyer and seller may be private persons.
 

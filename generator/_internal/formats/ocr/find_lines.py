@@ -7,13 +7,12 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 import numpy as np
 from numpy.typing import NDArray
 
 from generator._internal.formats.ocr.text_lines import Box
-from generator._internal.model.frozen import frozen
 
 _PIXEL_THRESHOLD = 0.3
 _LINE_THRESHOLD = 0.5
@@ -27,7 +26,7 @@ _MAX_RUNS = 300_000
 Numbers = NDArray[np.float64]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Stretches:
     """Connected stretches of text on a map of ``width`` and ``height``, as their runs of pixels row by row.
 

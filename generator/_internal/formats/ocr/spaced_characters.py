@@ -9,6 +9,7 @@ A "blot" is the bounding box of a connected component of ink, and a "chain" is a
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,7 +17,6 @@ from PIL import Image, ImageFilter
 
 from generator._internal.formats.ocr.find_lines import blots_of
 from generator._internal.formats.ocr.text_lines import Box, TextLine
-from generator._internal.model.frozen import frozen
 
 Mask = NDArray[np.bool_]
 Numbers = NDArray[np.float64]
@@ -38,7 +38,7 @@ _MAX_STEP = 7.0
 _SIZE_TOLERANCE = 0.24
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SpacedCharacters:
     """The boxes of characters along one axis; ``turns`` are the quarter turns that may set them upright."""
 
@@ -186,7 +186,7 @@ def _character_in(ink: Mask, cell: Box) -> Box | None:
     )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Strip:
     """Characters set close together on ``picture``, with their ``centres`` there and their real ``boxes``."""
 

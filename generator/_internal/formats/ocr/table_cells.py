@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import pairwise
 from statistics import median
 
 from generator._internal.formats.ocr.text_lines import Box, PictureText, TextLine
-from generator._internal.model.frozen import frozen
 
 # A table row has at least this many texts; fewer make a title or a footer.
 _MIN_CELLS = 3
@@ -23,7 +22,7 @@ _HEADING_ROWS = 3
 _AMOUNT = re.compile(r"[-−(（¥￥]*[0-9][0-9,，. ]*[)）]?")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReadCell:
     """One cell, with the lowest confidence among its characters and its box in the straightened picture."""
 

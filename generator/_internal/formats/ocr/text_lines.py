@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Mapping
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 from typing import Any
-
-from generator._internal.model.frozen import frozen
 
 Corner = tuple[float, float]
 # Two lines share a row if their middles differ by less than this share of their height.
 _ROW_TOLERANCE = 0.55
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Box:
     """An upright rectangle in the straightened picture, in pixels."""
 
@@ -61,7 +59,7 @@ class Box:
         return wide > 0 and high > 0 and wide * high > smaller / 4
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TextLine:
     """A stretch of text on one line.
 
@@ -96,7 +94,7 @@ class TextLine:
         return Box(left, self.box.top, right, self.box.bottom)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Code:
     """A QR code or barcode with its corners in the original picture; ``text`` is "" if it was not read."""
 
@@ -105,7 +103,7 @@ class Code:
     is_linear: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Shape:
     """A dark or light area that a PDF paints, as the outlines of its parts and holes."""
 
@@ -113,7 +111,7 @@ class Shape:
     is_dark: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PictureText:
     """The text recognised in a picture of ``width`` and ``height``.
 

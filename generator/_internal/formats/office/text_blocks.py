@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.text_layout import NO_LAYOUT, Layout
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Paragraph:
     """One paragraph. Where Word numbers it (``is_numbered``, at ``level``), its text begins with ``label``.
 
@@ -29,7 +28,7 @@ class Paragraph:
     layout: Layout = NO_LAYOUT
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DocumentTable:
     """A table among paragraphs: its cells, row by row; a cell merged downwards appears in each of its rows.
 
@@ -45,7 +44,7 @@ class DocumentTable:
     sheet_rows: tuple[int, ...] = field(default=(), compare=False)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Omission:
     """Something in the file that is not read, such as struck-out words; ``what`` never quotes it.
 

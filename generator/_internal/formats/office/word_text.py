@@ -13,13 +13,12 @@ from generator._internal.formats.csv_text import cells_under_headings
 from generator._internal.formats.office.xml_parts import parse_xml
 from generator._internal.formats.office.zip_reader import ZipMembers
 from generator._internal.formats.text_piece import Extracted, Piece, Row
-from generator._internal.model.frozen import frozen
 
 _PART = re.compile(r"word/(document|header|footer|comments|footnotes|endnotes)[^/]*\.xml")
 _LOCATION_BY_PART = {"document": None, "comments": "comment"}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class WordParagraph:
     """A paragraph outside tables; ``line`` counts all paragraphs, ``is_numbered`` marks a list entry."""
 

@@ -6,10 +6,10 @@ A "part" is a file inside the workbook's zip file.
 from __future__ import annotations
 
 import posixpath
+from dataclasses import dataclass
 from typing import Protocol
 
 from generator._internal.formats.office.xml_parts import local, parse_xml
-from generator._internal.model.frozen import frozen
 
 MAIN = "xl/workbook.xml"
 
@@ -21,7 +21,7 @@ class Parts(Protocol):
         """Return what a part holds, or None where there is no such part."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SheetPart:
     """A sheet as the workbook lists it: name, state ("" or hidden) and the part that holds it."""
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 import operator
 import re
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
 from decimal import ROUND_DOWN, ROUND_HALF_UP, ROUND_UP, Decimal
 
 from generator._internal.formats.cells.amounts import is_plain_decimal
 from generator._internal.formats.cells.grid import parse_cell_name
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 
 # A cell by sheet, row and column.
@@ -42,7 +42,7 @@ class FormulaError(Exception):
     """A formula is none that can be computed here, or has no result for its cells."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CellArea:
     """A block of cells; both corners are included."""
 
@@ -57,7 +57,7 @@ class CellArea:
         return len(self.rows) * len(self.columns)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FormulaCall:
     """An operator or a function with its arguments."""
 

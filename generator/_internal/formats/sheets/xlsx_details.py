@@ -18,7 +18,6 @@ from generator._internal.formats.office.zip_reader import UnpackError
 from generator._internal.formats.sheets.shared_formulas import SheetFormulas
 from generator._internal.formats.sheets.workbook_size import MOST_COLUMNS, WorkbookSize
 from generator._internal.formats.text_piece import DAMAGED
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 
 # Built-in formats, which a workbook names by number alone. Calamine knows the date formats, so only those
@@ -58,7 +57,7 @@ class SheetStructure(SheetDetails):
     indented: set[tuple[int, int]] = field(default_factory=set)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class WorkbookStructure:
     """The details of a workbook that calamine does not report."""
 
@@ -251,7 +250,7 @@ def _merge(reference: str) -> Merge:
     return Merge(top, left, bottom, right)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CellStyle:
     """The number format and font effects of one cell style."""
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.git.hooks.hook_templates import (
@@ -19,7 +20,6 @@ from generator._internal.git.init_repository import require_recent_git
 from generator._internal.git.run_git import git_lines, git_output, outside_git, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.system.atomic_write import write_atomic
 
 _SET_ASIDE = ".replaced"
@@ -28,7 +28,7 @@ _HOOKS_PATH = "core.hooksPath"
 _OWN_SCOPES = ("local", "worktree")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class InstalledHook:
     """An installed hook: its path, whether it was written, and the new name of the previous hook."""
 

@@ -10,6 +10,7 @@ import hashlib
 import json
 import sys
 from collections.abc import Mapping
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -18,7 +19,6 @@ from generator._internal.git.purge.value_patterns import ValuePatterns, is_text
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import run_program
 from generator._internal.system.relative_paths import is_below
 
@@ -31,7 +31,7 @@ _STATE_FOLDER = "filter-repo"
 _EDITS = "cunwu-edits.json"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Rewrite:
     """What a rewrite did: ``commits`` maps the old id of every commit to its new one, which may be the same.
 

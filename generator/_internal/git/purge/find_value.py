@@ -14,7 +14,6 @@ from generator._internal.git.purge.erased_history import site_refs
 from generator._internal.git.purge.value_patterns import ValuePatterns, is_text
 from generator._internal.git.queries import AddedBlob, list_all_blobs, list_changes
 from generator._internal.git.run_git import git_lines, git_output, start_git
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import PURGES, is_log_file
 from generator._internal.system.relative_paths import is_below
 
@@ -23,7 +22,7 @@ ExtractTexts = Callable[[str, bytes], Iterator[str | None]]
 _SHORT = 7
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SearchResult:
     """Where the values occur; no field repeats a value.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
@@ -22,7 +23,6 @@ from generator._internal.git.run_git import git_lines, git_output, git_text, has
 from generator._internal.git.ssh_signatures import PURGE, Signer
 from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import PURGES
 from generator._internal.system.relative_paths import is_below
 
@@ -34,7 +34,7 @@ class PurgeRefusedError(WordedError):
     """A purge cannot run; nothing was changed."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PurgeRequest:
     """What to remove, and the kind, role and reason to state in the purge record.
 
@@ -50,7 +50,7 @@ class PurgeRequest:
     onto: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PurgeResult:
     """What a purge did: the record's path, what a rescan still found, and the rewritten commits.
 

@@ -11,7 +11,7 @@ import hashlib
 import json
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict, field, fields, replace
+from dataclasses import asdict, dataclass, field, fields, replace
 from datetime import date, datetime
 from pathlib import Path
 from typing import Any
@@ -21,7 +21,6 @@ from generator._internal.git.purge.value_patterns import REMOVED
 from generator._internal.git.ssh_signatures import PURGE, Signer, Verdict, verify_signature
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import PURGES
 
 ALLOWED = "site_config/allowed_signers"
@@ -33,7 +32,7 @@ _SIGNATURE = ".sig"
 _OPTIONAL = ("versions", "lines", "objects", "examined")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PurgeRecord:
     """One purge: the kind of what was removed, on which day, by which role, why, and what changed.
 

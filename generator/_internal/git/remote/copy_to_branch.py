@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Container, Iterable, Mapping
+from dataclasses import dataclass
 from itertools import groupby
 from pathlib import Path
 
@@ -13,7 +14,6 @@ from generator._internal.git.remote.watched_transfer import http_timeout_options
 from generator._internal.git.run_git import git_lines, git_output, git_text, require_readable, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import ERASURES
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.programs.run_program import run_program
@@ -24,7 +24,7 @@ _PROBE_SECONDS = 30
 _SILENT_SECONDS = 120
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BranchCopy:
     """The new commit on the branch, and the number of files that it changes.
 

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.git.queries import commit_of
 from generator._internal.git.run_git import git_text
-from generator._internal.model.frozen import frozen
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OutgoingCommits:
     """The commits after ``base`` up to ``tip``; ``base`` is "" if the remote has none of the history."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import tempfile
+from dataclasses import dataclass
 from enum import Enum, auto
 from pathlib import Path
 
@@ -10,7 +11,6 @@ from generator._internal.git.init_repository import hash_option
 from generator._internal.git.remote.remote_sync import no_prompts
 from generator._internal.git.run_git import git_text, last_line, run_git, try_git
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 
 _SECONDS = 120
 # The answer of git's upload-pack for an object that it does not have.
@@ -28,7 +28,7 @@ class Presence(Enum):
     UNKNOWN = auto()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Probe:
     """A remote's answer; ``problem`` says why the presence is unknown."""
 

@@ -13,7 +13,7 @@ import subprocess
 import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 
@@ -23,7 +23,6 @@ from generator._internal.git.run_git import git_output, git_text, last_line, run
 from generator._internal.messages import _
 from generator._internal.messages.languages import ASKED
 from generator._internal.model.finding import HaltError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import KINDS
 from generator._internal.programs.server_user import owner_of, would_leave_root_files
 
@@ -46,7 +45,7 @@ CHANGED_RECEIPTS = ("--text", "--no-textconv", "-G", RECEIPT_MARK, "--", ":(icas
 _BATCH_SIZE = 200
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Carrier:
     """The lists' repository: ``remote`` of ``repo_root``, with git's ``options`` and ``extra``."""
 

@@ -7,11 +7,11 @@ import re
 import sys
 import tempfile
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.git.init_repository import hash_option
 from generator._internal.git.run_git import git_lines, git_output, try_git
-from generator._internal.model.frozen import frozen
 
 # Signals to the pre-push hook that lists and receipts have been sent.
 CARRIED = {"CUNWU_CARRIED": "1"}
@@ -21,7 +21,7 @@ _HEADER_LIMIT = 4_000_000
 _SIGNATURES = (b"# v2 git bundle\n", b"# v3 git bundle\n")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PushResult:
     """The result of a push: the refs that the remote refused, and its output lines (``output_lines``).
 
@@ -40,7 +40,7 @@ class PushResult:
         return self.has_arrived and not self.refused
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Bundle:
     """A bundle's header: its refs, and the commits that it requires."""
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 from pathlib import Path, PureWindowsPath
 
 from generator._internal.git.run_git import git_lines, git_output, has_git, run_git
-from generator._internal.model.frozen import frozen
 from generator._internal.system.windows import IS_WINDOWS
 
 # How an address may name the host it reaches; anything else is an address that we do not understand.
@@ -19,7 +19,7 @@ _PUSHING = r"^(branch\..*\.(remote|pushremote)|remote\.pushdefault)$"
 _SUBMODULE = "160000"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Remote:
     """Where a repository's commits may go; ``host`` is "" for this machine, None where it is not clear."""
 

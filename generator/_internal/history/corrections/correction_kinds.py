@@ -7,7 +7,7 @@ of a page that the publication log stores (state, totals, digests).
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
@@ -26,7 +26,6 @@ from generator._internal.changes.rows.table_diff import RowAt
 from generator._internal.changes.rows.text_table import ZERO, CompareProblem
 from generator._internal.history.public_versions import PublicVersion, is_same_record
 from generator._internal.messages import N_, _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.shown_records import ShownState
 from generator._internal.records.record_path import RecordPath
 
@@ -70,7 +69,7 @@ def kind_titles() -> dict[CorrectionKind, str]:
     }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ShownChange:
     """A change to a page that was not caused by an edit of the page's own data file.
 
@@ -87,7 +86,7 @@ class ShownChange:
     is_same_file: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Withdrawal:
     """What became of a public record that left the site.
 
@@ -123,7 +122,7 @@ def row_place(table: TableChange, kind: str, row: RowAt) -> RowPlace:
     return table.part, kind, row.line or row.cells[0]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Correction:
     """One change to a published file: when it was made, by which role, why, and which rows changed.
 
@@ -327,7 +326,7 @@ class Correction:
         return self.after if self.changes.unread == "after" else self.before
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Arrival:
     """The ``commit`` and the published version (``shown``) that first had a row of publications.csv.
 
@@ -340,7 +339,7 @@ class Arrival:
     is_proved: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CorrectionHistory:
     """All corrections of one village, newest first; with ``is_shallow`` older ones may be missing.
 

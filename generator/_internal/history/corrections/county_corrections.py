@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from enum import IntEnum
@@ -28,7 +28,6 @@ from generator._internal.history.log_cache import has_log
 from generator._internal.history.logged_lines import is_held_back, logged_lines, served_versions
 from generator._internal.history.public_versions import public_versions, record_name, record_of
 from generator._internal.history.timeline import Timeline
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.model.shown_records import NIL, read_aspects
@@ -48,7 +47,7 @@ class Section(IntEnum):
     PROGRESS = 3
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CountyCorrection:
     """One correction of ``village``; ``money`` is the amount changed in yuan, summed over the rows.
 
@@ -68,7 +67,7 @@ class CountyCorrection:
         return Section.PROGRESS if self.correction.is_progress else Section.AMOUNTS
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class NewRecord:
     """A record that ``village`` published for the first time."""
 
@@ -78,7 +77,7 @@ class NewRecord:
     day: date
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CountyCorrections:
     """The corrections (by section and amount) and the new records (by date) from ``first`` to ``last``.
 

@@ -7,7 +7,7 @@ record with its place in the publication log.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import lru_cache
 from math import inf
@@ -19,7 +19,6 @@ from generator._internal.git.file_versions import committed_version
 from generator._internal.history.corrections.correction_kinds import GONE_UNREAD, Correction, CorrectionKind
 from generator._internal.history.public_versions import PublicVersion
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import PURGES, LogEntry, LogKind, days_of, read_log
 from generator._internal.records.record_path import RecordPath
@@ -29,7 +28,7 @@ if TYPE_CHECKING:
     from generator._internal.git.purge.purge_record import PurgeRecord
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Erasure:
     """A purge with the number (``line``) and date of its log entry; 0 and None until it is published."""
 

@@ -6,7 +6,7 @@ A "record" here is one data file. The steps are compared later, together with th
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from itertools import groupby, islice, pairwise
 from math import inf
@@ -26,7 +26,6 @@ from generator._internal.history.public_versions import (
     record_of,
 )
 from generator._internal.history.timeline import FileVersion, in_sequence, unmerged
-from generator._internal.model.frozen import frozen
 from generator._internal.records.mapping_versions import as_committed, as_published, was_mapped
 from generator._internal.records.record_path import RecordPath
 from generator._internal.records.stored_files import canonical_path, record_stem
@@ -35,7 +34,7 @@ from generator._internal.records.stored_files import canonical_path, record_stem
 Moment = int | str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PublishedFile:
     """A published file: the path of its record, its committed versions, and its posting date.
 
@@ -63,7 +62,7 @@ class PublishedFile:
     schemas: LoggedSchemas | None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Step:
     """One record before and after a ``moment``. ``correction`` is dated, and has no changes or reasons yet.
 

@@ -6,6 +6,7 @@ A page's "aspects" are the properties that the publication log stores for it: it
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 
 from generator._internal.history.corrections.aspect_changes import (
     OF_REGISTER,
@@ -18,7 +19,6 @@ from generator._internal.history.corrections.aspect_changes import (
 )
 from generator._internal.history.logged_lines import LoggedLine
 from generator._internal.history.public_versions import REGISTER_FILE
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.model.resource import MAPPING_FILE, WORDS
 from generator._internal.model.shown_records import (
@@ -37,7 +37,7 @@ from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 _OF_SCHEMA = READ_ASPECTS | {"rules", "state"}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PageTransition:
     """The aspects of a record's page ``before`` and ``after`` the log entry ``line``.
 

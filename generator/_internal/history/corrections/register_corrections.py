@@ -7,7 +7,7 @@ publication that first contained one of its lines.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from generator._internal.changes.rows.file_diff import FileChanges
@@ -19,12 +19,11 @@ from generator._internal.history.corrections.correction_kinds import (
     CorrectionKind,
 )
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import UNREGISTERED, Package, Publication, RegisterKind
 from generator._internal.records.record_path import RecordPath, parse_record_path
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RegisterLine:
     """A row of publications.csv that declares a correction of the record at ``path``."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from generator._internal.changes.decisions import Decision
@@ -33,7 +33,6 @@ from generator._internal.history.corrections.moved_money import (
 )
 from generator._internal.history.corrections.row_sentences import row_sentences
 from generator._internal.messages import _, ngettext
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 
@@ -42,7 +41,7 @@ _MOST_ROWS = 30
 _WordRows = Callable[[Correction], Iterator[str]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class WordedCorrection:
     """The texts that describe one correction in a report, with personal data removed."""
 

@@ -11,13 +11,12 @@ from generator._internal.changes.rows.file_diff import TableChange, compare_read
 from generator._internal.changes.rows.table_diff import CellChange, RowAt
 from generator._internal.changes.rows.text_table import Row, TextTable, normalise_number
 from generator._internal.history.corrections.correction_kinds import Correction, RowPlace, row_place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.records.record_path import RecordPath
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowVersion:
     """The effect of the file change ``made`` on one row; for an added row, all old values are empty.
 

@@ -7,13 +7,12 @@ covers all its non-empty cells.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.grid import Grid, cell_name, column_name
 from generator._internal.messages import N_, _
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells
 
 
@@ -39,7 +38,7 @@ DISPOSITION_WORDS = {
 _Reason = tuple[Disposition, str]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CellSpan:
     """The ``count`` filled cells of one column from row ``first`` to ``last``, which share a disposition.
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import field
-
-from generator._internal.model.frozen import frozen
+from dataclasses import dataclass, field
 
 TAKEN = "taken"  # copied into a field
 UNDERSTOOD = "understood"  # recognised, but not needed
@@ -12,7 +10,7 @@ LEFT_OUT = "left_out"
 OPEN = "open"  # waiting for the clerk to keep it or leave it out
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SourceLine:
     """A paragraph or table row with its ``disposition``, the fields it filled, and their ``values``.
 

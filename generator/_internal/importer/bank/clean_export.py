@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache
@@ -15,14 +16,13 @@ from generator._internal.checks.books.parties import is_ours
 from generator._internal.checks.books.village_books import Books, months_between
 from generator._internal.importer.bank.export import Export
 from generator._internal.importer.bank.prove_export import ProvedExport
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 
 # An export that states no date range or closing balance may end with this many days without a transaction.
 _QUIET_DAYS = 10
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CleanLine:
     """One transaction, with its texts as they are stored. A negative ``amount`` is money paid out."""
 
@@ -33,7 +33,7 @@ class CleanLine:
     more: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CleanExport:
     """A verified export of the whole months from ``start`` to ``end``."""
 

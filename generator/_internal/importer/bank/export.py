@@ -7,7 +7,6 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.importer.bank.named_days import NamedDay
-from generator._internal.model.frozen import frozen
 
 
 @dataclass(slots=True)
@@ -28,7 +27,7 @@ class ExportLine:
     is_outward: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LooseFigure:
     """A figure at ``row`` that is no line's and has no known label, after ``place`` lines."""
 

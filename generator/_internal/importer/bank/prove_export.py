@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import accumulate, pairwise, product
 
@@ -13,14 +13,13 @@ from generator._internal.checks.books.village_books import months_between
 from generator._internal.checks.figures import money
 from generator._internal.importer.bank.export import Export, ExportLine
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 
 _Reading = tuple[Decimal, list[ExportLine]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ProvedExport:
     """Lines from the oldest on, whose balances follow. A page may yet be missing at an unproved end.
 

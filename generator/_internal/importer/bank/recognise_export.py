@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.importer.bank.export import Export
 from generator._internal.importer.bank.export_notes import beside_labels, read_note
 from generator._internal.importer.bank.read_export import head_of, headings_of
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.tables.columns.bank_exports import is_bank_export, is_cash_book
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RecognisedExport:
     """A file with a bank's export. ``names`` are the texts that may name its village, best first."""
 

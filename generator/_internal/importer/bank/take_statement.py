@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from functools import partial
@@ -45,7 +45,6 @@ from generator._internal.importer.bank.prove_export import prove_export
 from generator._internal.importer.bank.read_export import headings_of, open_export, read_export
 from generator._internal.messages import _
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import COUNTY, TOWNSHIP
 from generator._internal.records.mapping_file import (
@@ -59,7 +58,7 @@ from generator._internal.records.mapping_file import (
 _TRANSIT_DAYS = 5
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BroughtFile:
     """An export, with the ``entity`` that its bringer names, what they vouch for, and their mapping."""
 

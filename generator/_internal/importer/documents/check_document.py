@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
@@ -27,7 +27,6 @@ from generator._internal.importer.write.edit_files import require_copy_in_git
 from generator._internal.importer.write.masked_wording import masked_fields
 from generator._internal.messages import _, translate_message
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
@@ -46,7 +45,7 @@ from generator._internal.records.stored_files import format_of, record_key
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DocumentDraft:
     """A document that is being filled in; ``fields`` are keyed by their names in the form.
 

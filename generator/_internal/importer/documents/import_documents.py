@@ -54,7 +54,6 @@ from generator._internal.importer.staging.register_entry import (
 from generator._internal.importer.write.masked_wording import masked_finding
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import Village
@@ -67,7 +66,7 @@ from generator._internal.tables.cell_findings import CellFinding
 _NONE = "无"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LineChoices:
     """The numbers of the open lines that the clerk leaves out, and of those to keep as they are."""
 
@@ -97,7 +96,7 @@ class DocumentImport:
         )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Source:
     """A document's file, read and identified; ``record`` is set if the file is already a YAML record."""
 
@@ -109,7 +108,7 @@ class _Source:
     village: Village
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Overrides:
     """The clerk's --set options: new ``values`` by field, and lists or rows ``dropped`` with 无 (none)."""
 

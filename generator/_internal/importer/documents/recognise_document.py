@@ -6,7 +6,7 @@ A line's *disposition* is what the import did with it: see document_account.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.office.text_blocks import (
@@ -38,7 +38,6 @@ from generator._internal.importer.documents.reading.yaml_record import read_tall
 from generator._internal.importer.documents.statements.read_statement import take_statement
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
@@ -50,7 +49,7 @@ _PERSONS = lazy_regex("姓名|户主|身份证")
 _TITLED = ("kind", "date")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RecognisedDocument:
     """The fields found in a text, the disposition of each line, and warnings for the clerk.
 

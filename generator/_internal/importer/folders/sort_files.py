@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
@@ -25,7 +25,6 @@ from generator._internal.importer.recognise.table_identity import (
     village_of,
 )
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.records.source_file import read_bytes
@@ -36,7 +35,7 @@ _TITLE_ROWS = 3
 _UNDATED = frozenset({"sheet-period-absent", "sheet-date-year"})
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FolderFile:
     """A file to import: ``name`` is what the report calls it, ``folders`` are those it is in."""
 
@@ -49,7 +48,7 @@ class FolderFile:
         return read_bytes(str(self.path), self.name)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SortedFile:
     """The classification of one file.
 

@@ -6,7 +6,7 @@ Under a schema without the column 关联, a thing is cited in the summary: 「�
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.meetings import meetings_of
@@ -17,7 +17,6 @@ from generator._internal.importer.links.link_choices import MEETING, LinkChoice,
 from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.published_rows import CITATION, Cells, agreed, rows_like
-from generator._internal.model.frozen import frozen
 from generator._internal.subjects.finance.citations import bracketed_refs, read_refs
 from generator._internal.subjects.finance.rows import LedgerEntry
 from generator._internal.tables.row_data.row_answers import wording_of
@@ -32,7 +31,7 @@ _TOPICS = {"link": "关联", "meeting": MEETING}
 _NONE = "无"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LinkOffer:
     """An entry as the sheet has it, what it may belong to, and the clerk's answer if there is one.
 
@@ -96,7 +95,7 @@ def with_published_links(draft: ParsedTable, published: Mapping[str, Sequence[Ce
     return replace(draft, records=tuple(records))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LinkQuestions:
     """Links the entries of ``draft``, which stands in ``books``; ``sheet`` has them as the clerk wrote them.
 

@@ -8,7 +8,7 @@ A *draft* is a parsed table that is not written yet. A figure is *proved* once a
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
@@ -16,7 +16,6 @@ from generator._internal.formats.cells.grid import Grid, SeenCell, cell_name
 from generator._internal.formats.cells.header_names import is_serial
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import CellFinding, SkippedCells
 
 Sheets = Mapping[tuple[str, str], Grid]
@@ -42,7 +41,7 @@ def with_doubts(
     return replace(draft, findings=(*draft.findings, *found, *proof.unproved()))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Suspect:
     """A figure that may have been misread: its record and column, and the value that would fit."""
 

@@ -8,7 +8,7 @@ with the books of the ledger that it covers.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
@@ -25,7 +25,6 @@ from generator._internal.model.book_kinds import (
     owner_kind,
 )
 from generator._internal.model.finding import Finding, Place, Severity
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package
 from generator._internal.model.running_balance import filled_balances
 from generator._internal.model.village import Village
@@ -41,7 +40,7 @@ Found = list[tuple[str, ParsedTable]]
 _ZERO = Decimal(0)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Pool:
     """The ``balances`` of a trial balance, and the rows that they cover, by the name of their account."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
 from typing import NamedTuple
@@ -22,7 +22,6 @@ from generator._internal.importer.staging.preview_checks import public_phone_num
 from generator._internal.messages import _
 from generator._internal.messages.findings.privacy_findings import is_in_picture
 from generator._internal.model.finding import Finding, Place, SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.receipt import (
     CAPTION_LIMIT,
@@ -81,7 +80,7 @@ _DIGEST_PREFIX = 8
 _REGISTER = "publications.csv"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReceiptTarget:
     """The owner of receipts: the table row with ``key``, or the whole period when ``key`` is empty.
 
@@ -95,7 +94,7 @@ class ReceiptTarget:
     key: tuple[str, ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AttachResult:
     """The table at ``path``, with its bytes ``before`` the change and its new ``content``.
 
@@ -121,7 +120,7 @@ class AttachResult:
         return any(finding.is_error for finding in self.findings)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Cell:
     """The receipts cell of a target: its table and its row."""
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import Receipt, Stored, digests_in, receipts_in
 from generator._internal.model.resource import Resource
 from generator._internal.model.village import Village
@@ -15,7 +15,7 @@ from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import ReceiptStore, look_up, store_of
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReceiptReference:
     """One receipt of the row with ``key``, or of the whole period when ``key`` is empty."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
@@ -26,7 +26,6 @@ from generator._internal.importer.staging.table_csv import parse_table_rows
 from generator._internal.messages import _, join_texts, ngettext
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE, receipts_in
 from generator._internal.records.invoice_file import Invoices
@@ -40,7 +39,7 @@ _NEARER = 7
 _MOST_CHOICES = 100
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Payment:
     """A row of the table ``stem`` that paid money; ``numbers`` are the invoices that it has."""
 
@@ -54,7 +53,7 @@ class Payment:
     payee: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Proposal:
     """The ``payment`` proposed for a file, if any, and ``why``; ``choices`` have the likeliest first."""
 

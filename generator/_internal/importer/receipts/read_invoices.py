@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.config.county_config import mask_digits, printable
 from generator._internal.formats.invoices.invoice import Invoice, by_number
 from generator._internal.importer.receipts.invoice_xml import excerpt_pdf
 from generator._internal.importer.receipts.shown_invoice import harmless, is_of_person, read_receipt
 from generator._internal.model.finding import Finding, FindingError, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.privacy.redact.receipt_format import PDF, Bar, form_of
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class UploadedFile:
     """A file that is to become a receipt, with its original name and a short caption.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.grid import cell_name
@@ -12,7 +12,6 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.import_target import path_of
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE, Receipt, receipts_in, receipts_text
 from generator._internal.tables.cell_findings import CellFinding
@@ -22,7 +21,7 @@ from generator._internal.tables.row_data.row_records import Record
 IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReceiptChange:
     """A receipt attached to, or removed from (``is_taken``), the row ``key`` of ``display_path``.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from pathlib import PurePath
@@ -18,7 +18,6 @@ from generator._internal.importer.recognise.table_identity import (
     read_file_name,
 )
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, WordLine
@@ -27,7 +26,7 @@ from generator._internal.tables.cell_findings import FindingFactory
 from generator._internal.tables.proposals.propose_mappings import Proposal
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ImportContext:
     """The county's data and lookups for one import.
 
@@ -80,7 +79,7 @@ class ImportContext:
     descriptions: Callable[[Village, str], Mapping[str, Collection[str]]] = lambda _village, _item: {}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SheetContext:
     """The values shared by all tables of one sheet; ``asked`` is the identity that the caller specified."""
 

@@ -7,7 +7,7 @@ A draft is a ``ParsedTable``: an imported table that is not saved yet. ``reading
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 
@@ -24,7 +24,6 @@ from generator._internal.importer.recognise.table_identity import CountyIndex, G
 from generator._internal.messages import _, translate_term
 from generator._internal.model.book_kinds import OwnerKind, owner_kind
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.period import Period, stem_of
 from generator._internal.model.village import Village
@@ -43,7 +42,7 @@ from generator._internal.tables.row_data.row_records import Record, TableRows
 EarlierRows = Callable[[Village, DisclosureItem, Period], Sequence[Mapping[str, str]]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AssumedDirection:
     """The side that a saved mapping gave to a list, and the questions to ask if that side is doubted."""
 
@@ -51,7 +50,7 @@ class AssumedDirection:
     questions: Callable[[], Sequence[CellFinding]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ParsedTable:
     """The draft of one record file; it is not written while ``findings`` holds an error.
 
@@ -126,7 +125,7 @@ class ParsedTable:
         return [tuple(record.cells[name] for name in names) for record in self.records]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableContext:
     """The identity of a table, the row of its heading, and the opening and the unit that it states."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cache
 
@@ -14,7 +14,6 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.importer.recognise.batch_words import BatchWords, batch_words
 from generator._internal.model.batch_name import BatchKind
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
@@ -38,7 +37,7 @@ _REGULAR = lazy_regex("(?:正常|常规|按月)?(?:发放)?|(?i:regular)")
 _YEAR = lazy_regex("(20[0-9]{2})(?:年度?)?")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowBatches:
     """What the rows of one table state, by row, and the ``columns`` that hold nothing else.
 

@@ -4,19 +4,18 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.quoting import typed
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.columns.mapped_direction import direction_of
 from generator._internal.tables.proposals.propose_mappings import PROPOSED, Proposal, numbered
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SheetProposals:
     """The choice among a sheet's proposals: by number on the command line, and by key at the desk."""
 

@@ -20,7 +20,6 @@ from generator._internal.formats.cells.title_dates import (
     written_time,
 )
 from generator._internal.messages import _, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Township, Village, distinct_names
@@ -42,7 +41,7 @@ _PART_OF_YEAR = lazy_regex(rf"(?i)(?<![a-z])(?:{MONTH_NAME}|quarter|half|q[1-4]|
 _POINT_IN_TIME_LAYOUTS = ("register", "project", "statement")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class GivenIdentity:
     """The identity that the caller gives a sheet; empty values are read from the sheet.
 
@@ -120,7 +119,7 @@ class UnidentifiedTableError(Exception):
         self.code, self.facts = code, facts
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableFileName:
     """The parts of a file name that cunwu wrote: finance-2026-03.csv, 2026Q1--farmland.csv."""
 

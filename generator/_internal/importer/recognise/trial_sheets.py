@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.formats.cells.book_names import name_in_titles
@@ -13,14 +14,13 @@ from generator._internal.importer.recognise.table_identity import (
     time_of,
     village_of,
 )
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import LEDGER
 from generator._internal.tables.cell_findings import FindingFactory
 from generator._internal.tables.layouts.trial_balance import TrialBalance, read_trial_balance
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TrialSheet:
     """An imported trial balance. Its ``village``, ``span`` and ``owner`` are empty unless it states them."""
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.formats.cells.damaged_text import harmless
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import WordedError, _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import ONLINE, UNREGISTERED, RegisterKind
 from generator._internal.records.editing.register_file import edited_register
@@ -24,7 +24,7 @@ class StatementError(WordedError, ValueError):
     """What was asked for cannot be registered; the message tells the clerk what to say instead."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Statement:
     """What somebody states about a record; what is empty stays as it is. A ``kind`` begins a new line."""
 

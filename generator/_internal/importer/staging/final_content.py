@@ -10,13 +10,13 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Collection
+from dataclasses import dataclass
 
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.import_target import TargetFile
 from generator._internal.model.entry_mark import REMARKS, with_mark
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
 from generator._internal.tables.schema_roles import ledger_sides
@@ -25,7 +25,7 @@ Cells = frozenset[tuple[str, int]]
 FIRST_LINE = 2
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FileChanges:
     """How a stored file differs from its draft. A cell is given by column and row.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from enum import StrEnum
 from pathlib import Path
 
@@ -20,7 +21,6 @@ from generator._internal.importer.staging.table_csv import (
 )
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.entry_mark import REMARKS, has_mark, without_mark
-from generator._internal.model.frozen import frozen
 from generator._internal.records.csv_file import canonical_csv
 from generator._internal.records.find_files import stored_table
 from generator._internal.records.village_mappings import item_mappings
@@ -39,7 +39,7 @@ class ImportState(StrEnum):
     HELD = "held"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TargetFile:
     """The file of a draft: absolute ``path``, ``display_path`` as findings name it, its new ``content``.
 

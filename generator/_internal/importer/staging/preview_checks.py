@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
@@ -28,7 +28,6 @@ from generator._internal.importer.staging.title_cells import title_cells
 from generator._internal.messages import WORDING, translate_message
 from generator._internal.model.entry_mark import REMARKS, with_mark
 from generator._internal.model.finding import Finding, Place, Severity
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Package, Publication, Resource, WordLine
@@ -55,7 +54,7 @@ _NO_SALT = "0" * 64
 _ERRORS_IN_DRAFTS = frozenset({"category-side"})
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class StagedTable:
     """A record file that is not written yet: its identity, its path as findings show it, and its bytes."""
 

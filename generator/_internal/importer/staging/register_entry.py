@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import csv
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
@@ -17,12 +18,11 @@ from generator._internal.formats.csv_text import format_csv
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.resource import Publication, RegisterKind
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DraftRegisterLine:
     """A register line, by column; a line with ``missing`` columns is only proposed, not written."""
 

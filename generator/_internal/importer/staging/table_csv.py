@@ -5,7 +5,7 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Container, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.changes.rows.manual_changes import MONEY_ROLES, find_manual_changes
 from generator._internal.changes.rows.table_diff import CellChange, TableDiff, compare_tables
@@ -14,14 +14,13 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.formats.yaml_table import as_csv
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.records.canonical_rows import read_rows
 
 Row = tuple[str, ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowsDiff:
     """The difference of two versions: added and removed rows, changed pairs, or only a new order.
 

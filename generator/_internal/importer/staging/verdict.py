@@ -6,11 +6,11 @@ Amounts are *proved* when an independent figure confirms them. A *tally* is one 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
 
 from generator._internal.messages import N_, _, join_texts, translate_message, translate_term
-from generator._internal.model.frozen import frozen
 
 
 class Witness(StrEnum):
@@ -28,7 +28,7 @@ _WITNESSES = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class GivenFigure:
     """A figure from outside the sheet: the passbook's balance, or the sum of the payment order.
 
@@ -42,7 +42,7 @@ class GivenFigure:
     is_registered: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableSums:
     """The sums of one account of a ledger, or of a whole list; ``result`` is its closing or its total.
 
@@ -106,7 +106,7 @@ class TableSums:
         )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableVerdict:
     """The tallies of one table; none where it has no amounts that add up.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache
 
@@ -19,7 +19,6 @@ from generator._internal.importer.staging.preview_checks import with_staged
 from generator._internal.importer.write.carry_forward import Known, caught_up_contents, sources_of
 from generator._internal.importer.write.later_tables import CarriedTable, carried_table, staged_table
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package, Resource
 from generator._internal.records.editing.next_version import EditError
 
@@ -27,7 +26,7 @@ from generator._internal.records.editing.next_version import EditError
 _COMMITS = 50
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CaughtUp:
     """A table before and after it followed, with its derived cells, and the bytes to write."""
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.checks.books.named_party import persons_named
@@ -16,7 +17,6 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.staging.import_target import ImportState, TargetFile, is_outside
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Package
 from generator._internal.model.village import Village
@@ -45,7 +45,7 @@ _LONG_NUMBER = re.compile(r"(?:\d[ *-]*){7,}[Xx]?")
 Names = tuple[dict[int, Parties], dict[int, Parties]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _StoredParties:
     """A ledger's stored parties (payee, handler, approver), keyed by the index of the imported row.
 

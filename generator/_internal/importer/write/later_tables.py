@@ -6,7 +6,7 @@ A table *follows* a change, or is *carried*, when its balances and totals are re
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from generator._internal.checks.arithmetic.continuity import Continuity
@@ -16,7 +16,6 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.staging.preview_checks import StagedTable, with_staged
 from generator._internal.importer.write.carry_forward import carried_contents
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Package, Publication, Resource
 from generator._internal.records.canonical_rows import rows_by_column
@@ -25,7 +24,7 @@ from generator._internal.records.editing.next_version import EditError, NextVers
 from generator._internal.records.table_reader import TableReader
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CarriedTable:
     """An existing table, and its bytes once its balances and sums have followed."""
 
@@ -40,7 +39,7 @@ def carried_table(table: Resource, recomputed: bytes) -> CarriedTable:
     return CarriedTable(table, edited_table(table.committed or b"", version, table.path, reader))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BrokenTable:
     """A table that would be held back, with its first error; ``is_same_item`` as a changed table."""
 
@@ -49,7 +48,7 @@ class BrokenTable:
     is_same_item: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Consequences:
     """The tables that follow a change, and those that are wrong after it all the same."""
 

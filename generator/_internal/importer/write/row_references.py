@@ -7,15 +7,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 
 from generator._internal.checks.arithmetic.cross_table import CrossTotal, Reference
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, ThingRule
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.spoken_references import reference_in
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowReference:
     """The ``key`` of the row that is meant, "" for the page; and the ``words`` of the row that says so.
 

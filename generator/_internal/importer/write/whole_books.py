@@ -7,7 +7,7 @@ column. A *draft* is a parsed table that is not written yet.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal, InvalidOperation
 from pathlib import Path
 
@@ -20,7 +20,6 @@ from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.stored_rows import stored_rows
 from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.records.stored_files import record_stem, stored_files
 from generator._internal.tables.answers import Series
@@ -28,7 +27,7 @@ from generator._internal.tables.answers import Series
 Cells = Mapping[str, str]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Transaction:
     """One receipt or payment; ``side`` is the name of its column."""
 

@@ -7,9 +7,8 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
+from dataclasses import dataclass
 from itertools import pairwise
-
-from generator._internal.model.frozen import frozen
 
 CELL = "\x1f"
 # The gap before a digit: NEAR is none, WEAK a separator within a number, WIDE words or a cell border,
@@ -23,7 +22,7 @@ _RUN = re.compile(r"[0-9]+|(?<=[0-9]{17})[X×](?![X×*])|(?<![A-Z×*])[X×](?![0
 _SEPARATORS = frozenset(" -._/\\()·+\n\r\u200b'\"")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DigitRun:
     """A run of digits, or one check digit X: where it appears in the joined digits and in the text."""
 
@@ -32,7 +31,7 @@ class DigitRun:
     end: int
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class JoinedDigits:
     """All digits of a normalised text; ``gaps[i]`` is the gap before digit ``i``, and FAR at the end."""
 

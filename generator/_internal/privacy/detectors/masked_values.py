@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Hashable, Iterator
+from dataclasses import dataclass
 from typing import Generic, TypeVar
 
-from generator._internal.model.frozen import frozen
 from generator._internal.privacy.detectors.check_digits import PROVINCES
 from generator._internal.privacy.detectors.normalise import MASK_MARKS, normalise
 from generator._internal.privacy.detectors.number_labels import NumberLabel, label_before, label_of_heading
@@ -32,7 +32,7 @@ _BLANKED = lazy_regex(
 _MIN_HIDDEN_DIGITS = {"mobile": 4, "card": 6}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MaskedValue:
     """A partly masked number: ``family`` is id, mobile or card; ``seen`` has * for each hidden character."""
 

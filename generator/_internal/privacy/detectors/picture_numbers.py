@@ -8,11 +8,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from urllib.parse import unquote
 
 from generator._internal.formats.ocr.text_lines import Box, Code, PictureText, TextLine
-from generator._internal.model.frozen import frozen
 from generator._internal.privacy.detectors.check_digits import is_mobile
 from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row
 from generator._internal.privacy.detectors.joined_numbers import (
@@ -50,7 +49,7 @@ _INVOICE = lazy_regex(
 _SERIALS = lazy_regex(r"[A-Z]{2,10}://|CZ-EI-")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Group:
     """Digits that stand together on a line, from ``start`` to ``end``."""
 
@@ -69,7 +68,7 @@ class Group:
 Phrase = tuple[Group, ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ShownRow:
     """Lines on one ``view`` of a picture that the detectors read together.
 

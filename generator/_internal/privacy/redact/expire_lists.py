@@ -6,13 +6,13 @@ The hash is the list's commitment. The register is the village's publications.cs
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
 from generator._internal.checks.merged_lists import merged_version, with_merged_lists
 from generator._internal.checks.new_commitment import new_commitment
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package, RegisterKind, Resource, only_held_back, postings_of
 from generator._internal.model.village import Village
 from generator._internal.privacy.redact.unmerged_lists import last_day_of_unmerged
@@ -25,7 +25,7 @@ from generator._internal.records.stored_files import COMMITMENT_SUFFIX, SALT_SUF
 from generator._internal.system.atomic_write import write_atomic
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CommittedList:
     """A list whose commitment was written to ``path`` (below the content root)."""
 
@@ -34,7 +34,7 @@ class CommittedList:
     rows: int
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DeletedList:
     """A deleted list, with its number of rows and its last day of display."""
 

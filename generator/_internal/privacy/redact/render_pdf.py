@@ -7,14 +7,12 @@ import io
 import math
 import threading
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Any
 
 import pypdfium2 as pdfium
 from PIL import Image, ImageChops
 from pypdfium2 import raw
-
-from generator._internal.model.frozen import frozen
 
 Point = tuple[float, float]
 _Area = tuple[int, int, int, int]
@@ -29,7 +27,7 @@ _QUALITIES = (82, 66, 50, 35, 20)
 _LOCK = threading.Lock()  # PDFium is not thread-safe, and the desk has threads
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Letter:
     """A character on its baseline, in points of the upright page; ``joins`` if it continues the last one."""
 
@@ -41,7 +39,7 @@ class Letter:
     joins: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SeenPage:
     """A page as a picture, with the letters that can be read on it.
 

@@ -7,6 +7,7 @@ import json
 import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from pathlib import Path
@@ -14,7 +15,6 @@ from pathlib import Path
 from generator._internal.formats.ocr.reader import models_folder, ocr_cache_folder, ocr_problem, use_models
 from generator._internal.formats.text_piece import Limits
 from generator._internal.model.finding import HaltError, Severity
-from generator._internal.model.frozen import frozen
 from generator._internal.privacy.allowlist import Allowlist, ruleset_hash
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import Leak
@@ -23,7 +23,7 @@ from generator._internal.system.cache_file import read_cache, write_cache
 from generator._internal.system.parallel_map import parallel_map
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Picture:
     """A picture or scanned PDF to scan; ``sha256`` is set when the file is named by its digest.
 

@@ -7,9 +7,8 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.publish.mirrors.bucket_objects import (
     BOOKKEEPING,
@@ -25,7 +24,7 @@ _SINGLE_FILE_FORMAT = 2
 _FORMAT = 3
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class IndexedVillage:
     """A village in the index: its digest (``digest``, "" during an upload) and its number of objects."""
 
@@ -33,7 +32,7 @@ class IndexedVillage:
     count: int
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BucketIndex:
     """The root of the index: the digest of each portal object, and the villages by manifest path."""
 

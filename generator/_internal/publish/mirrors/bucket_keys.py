@@ -8,20 +8,19 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Mapping
-from dataclasses import asdict, field
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.publish.mirrors.known_mirrors import KnownMirror
 from generator._internal.system.atomic_write import write_atomic
 
 _FILE = "cunwu-buckets/keys.json"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BucketKeys:
     """What signs a request to a bucket; only temporary keys have a ``token``."""
 

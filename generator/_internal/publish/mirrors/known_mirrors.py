@@ -6,13 +6,12 @@ import json
 import re
 from collections.abc import Collection, Mapping
 from contextlib import AbstractContextManager
-from dataclasses import asdict, field, replace
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.publish.storage.release_folders import RELEASES, kept_releases
 from generator._internal.system.atomic_write import write_atomic
@@ -25,7 +24,7 @@ _TARGETS = "cunwu-targets"
 _CREDENTIALS = re.compile(r"(https?://)[^/\s]+@")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class KnownMirror:
     """A copy of the site in a bucket, on another machine or in a branch, as given to ``cunwu publish``."""
 

@@ -15,7 +15,6 @@ from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest
 from generator._internal.publish.mirrors.bucket_client import THREADS, Bucket, put_object, staged_key
@@ -44,7 +43,7 @@ from generator._internal.publish.releases.stage_release import manifest_in, name
 from generator._internal.publish.storage.release_folders import own_files_below
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SyncResult:
     """How many objects were uploaded, deleted and left unchanged, and how many bytes were sent.
 
@@ -132,7 +131,7 @@ def mirror(folder: Path, bucket: Bucket, list_pattern: str, withheld: Container[
     return SyncResult(len(uploader.done), len(gone), same, uploader.sent, uploader.staged, touched)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _BucketVillage:
     """A village with ``count`` current objects in the bucket; the keys ``gone`` are still to be deleted."""
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import hashlib
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, ManifestError, read_manifest, sound_manifest
 from generator._internal.publish.mirrors.bucket_client import Bucket, put_object, staged_key
@@ -18,7 +18,7 @@ from generator._internal.publish.mirrors.bucket_objects import BucketObject, Hea
 _THREADS = 8
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class StagingUploader:
     """Stages villages in the bucket at ``address`` ("s3://name/prefix"); can be sent to workers.
 

@@ -15,7 +15,6 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.permissions import BANK_MARKS
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import FORMATS
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import UNBUILT, Manifest
@@ -54,7 +53,7 @@ class KeepReason(Enum):
     UNREACHED = "unreached"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class KeptVillage:
     """A village that keeps its live pages instead of getting the newly built ones.
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
@@ -16,7 +17,6 @@ from generator._internal.git.run_git import git_output
 from generator._internal.history.public_versions import is_record, record_of
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, KEPT, Manifest
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.publication_log import LogKind
@@ -46,7 +46,7 @@ from generator._internal.records.stored_files import COMMITMENT_SUFFIX, book_pat
 _ASSETS = "assets/"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReleaseNotice:
     """The warnings that a publication prints in addition to its file counts.
 
@@ -74,7 +74,7 @@ class ReleaseNotice:
 NO_NOTICE = ReleaseNotice()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReleasePlan:
     """A release's manifest and record hashes; the ``carried`` files are taken from the live release."""
 

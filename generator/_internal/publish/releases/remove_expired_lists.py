@@ -12,7 +12,7 @@ import hashlib
 import html
 import json
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache
 from pathlib import Path
@@ -20,7 +20,6 @@ from pathlib import Path
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _, use_language
 from generator._internal.messages.languages import Language
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, read_manifest
 from generator._internal.model.shown_records import NAME as SHOWN
@@ -52,7 +51,7 @@ _NOTICE = """<!doctype html><html><meta charset="utf-8"><meta name="viewport" co
 """
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RemovedLists:
     """How many lists were removed from a release, in which villages, and the release's new manifest."""
 

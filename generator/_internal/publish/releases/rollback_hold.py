@@ -5,13 +5,13 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Collection
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.engine_version import LOCK
 from generator._internal.config.site_address import SERVED_AT
 from generator._internal.git.run_git import git_output, try_git
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, Manifest
 from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.publish.storage.release_folders import RELEASES
@@ -22,7 +22,7 @@ _STATE_FILE = f"{RELEASES}/.held-villages"
 _CONFIG_PATHS = (*SET_UP_PATHS, f":(exclude){LOCK}", f":(exclude){SERVED_AT}")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Difference:
     """The villages' folders that differ between two commits, and whether the configuration does."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import html
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import cache, partial
 from itertools import islice
@@ -15,7 +15,6 @@ from generator._internal.history.county_erasures import county_erasures
 from generator._internal.history.public_versions import is_record, record_of
 from generator._internal.messages import _, use_language
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest
 from generator._internal.model.publication_log import CHINA, LogEntry, LogKind, state_after
@@ -75,7 +74,7 @@ _PAGE = "corrections/index.html"
 _MOST_VILLAGES = 50
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RollbackResult:
     """A finished rollback: its publication, the number of the restored log entry, and the removed lists."""
 
@@ -216,7 +215,7 @@ def _original_line(served: Path, log: LogFile) -> int:
     return entry.number
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SkippedLines:
     """The log entries (``lines``) that are undone by rolling back to entry ``number`` on ``day``."""
 

@@ -12,11 +12,10 @@ import os
 import re
 import shutil
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import asdict, replace
+from dataclasses import asdict, dataclass, replace
 from datetime import date
 from pathlib import Path
 
-from generator._internal.model.frozen import frozen
 from generator._internal.publish.storage.release_folders import (
     LAST_DAYS,
     UNFINISHED,
@@ -37,7 +36,7 @@ _NAME = re.compile(r"(?P<stem>[^.].*-[0-9a-f]{32})(\.(?P<turn>[0-9]+))?")
 _STORED_KEYS = {"rules_digest": "mark"}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DisplayedList:
     """A published list of persons: its last date of display (``end``), and its pages and data files."""
 
@@ -56,7 +55,7 @@ class DisplayedList:
         return day > (min(last, now) if now is not None else last)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TreeMetadata:
     """A tree's manifest path (``part``), the folders that releases link to (``tops``), and its lists.
 
@@ -73,7 +72,7 @@ class TreeMetadata:
     file_count: int = 0
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageTree:
     """A village's files in ``folder``, with their metadata."""
 
@@ -146,7 +145,7 @@ def place_tree(tree: VillageTree) -> VillageTree:
     return replace(tree, folder=placed)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageTrees:
     """An index of stored village trees: the highest serial number and its folder, by village and hash."""
 

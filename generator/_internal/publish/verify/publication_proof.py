@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.settings import Settings
@@ -12,7 +13,6 @@ from generator._internal.git.queries import stored_setting
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.run_git import git_output, git_text, run_git, try_git
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import (
@@ -41,7 +41,7 @@ _MAX_PATHS_LISTED = 3
 _HIDDEN = (ShownState.HELD, ShownState.MISSING)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PublicationProof:
     """The message to print, and whether a publication that should have happened by now has not."""
 

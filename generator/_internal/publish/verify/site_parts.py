@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from itertools import groupby
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, sound_manifest
 from generator._internal.model.publication_log import is_log_file
@@ -14,7 +14,7 @@ from generator._internal.publish.storage.precompress import original_of
 from generator._internal.system.packed_paths import PackedPaths
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SitePart:
     """Files of a site with the SHA-256 that the manifest ``name`` gives them.
 

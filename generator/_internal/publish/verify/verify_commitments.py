@@ -9,13 +9,13 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 from html import unescape
 
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.model.publication_log import LogEntry
 from generator._internal.model.shown_records import is_displayed
@@ -74,7 +74,7 @@ def verify_commitments(
             yield Finding.of("seal-page-differs", Place(page or path))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReplacedCommitments:
     """The paths of a site's commitments that took the place of another one in the log."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
@@ -16,7 +17,6 @@ from generator._internal.git.queries import read_head_state
 from generator._internal.git.run_git import has_git
 from generator._internal.messages import _, ngettext
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.long_log_lines import read_long_line
 from generator._internal.model.manifest import Manifest
@@ -65,7 +65,7 @@ from generator._internal.records.stored_files import possible_paths
 from generator._internal.system.packed_paths import PackedPaths
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VerifyOptions:
     """What to check besides the log; ``site`` is a folder or an address.
 
@@ -83,7 +83,7 @@ class VerifyOptions:
     read_config: Callable[[Path], CountyConfig] = load_config
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Verification:
     """The mismatches found, with messages about what was checked (``notes``) and what was ``skipped``."""
 

@@ -21,7 +21,6 @@ from typing import Any
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.rule_files import built_in_folders
 from generator._internal.model.finding import Finding, HaltError, Place
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.village import Village
 from generator._internal.programs.server_user import would_leave_root_files
@@ -77,7 +76,7 @@ class ExpiryWatcher:
                 yield Finding.of("list-over", Place(path), day=day.isoformat())
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VerifyCache:
     """A cache of what passed verification, in the file ``path``; None turns it off.
 
@@ -115,7 +114,7 @@ def verify_cache_of(root: Path, site: str, reads_all: bool) -> VerifyCache:
     return VerifyCache(path, location, racy_threshold(), forgets=reads_all)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _PartReport:
     """The result for one manifest: findings, a digest of file stats ("" if unreliable), and expiry dates."""
 
@@ -190,7 +189,7 @@ def _stats_digest(folder: Path, part: SitePart, before: int) -> str:
     return digest(stats)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ListReport:
     """How many lists the private content folder holds, how many of them were skipped, and the findings."""
 

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place, SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class NextVersion:
     """The canonical ``rows`` that a file must read as, under the columns ``header``.
 

@@ -7,11 +7,10 @@ import json
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from generator._internal.git.run_git import git_lines, git_output, run_git
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import PURGES
 from generator._internal.model.receipt import SHA256
@@ -40,7 +39,7 @@ RESTORING = "cunwu-restoring"
 _OUTCOME = "cunwu-backup.json"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BackupOutcome:
     """The last good backup (its ISO time, place and ``erasure_tag``), and why a later one failed.
 

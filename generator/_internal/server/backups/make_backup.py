@@ -10,7 +10,7 @@ import math
 import os
 import secrets
 import shutil
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from pathlib import Path
 
@@ -22,7 +22,6 @@ from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.run_git import git_output, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import CHINA
 from generator._internal.privacy.redact.expire_lists import last_days_of_files
 from generator._internal.programs.restic import Restic, without_password
@@ -46,7 +45,7 @@ _NOT_BEGUN = b"not begun\n"
 _SETTINGS = ("alarm", "timestamp", FORMER_PLACES)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BackupSummary:
     """What a backup holds, how many earlier ones were deleted, and ``BackupOutcome.parts``.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 from typing import NoReturn
@@ -11,7 +12,6 @@ from generator._internal.config.county_config import load_config
 from generator._internal.git.hooks.hook_templates import NIGHT
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError, SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import CHINA, LogKind, read_log
 from generator._internal.programs.restic import Restic, ResticSnapshot
 from generator._internal.programs.run_program import run_program
@@ -44,7 +44,7 @@ from generator._internal.system.console import Console
 from generator._internal.system.file_lock import file_lock
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RestoreJob:
     """What to restore from, and what the operator vouches for; ``given_log`` may be newer than the backup."""
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import tempfile
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator._internal.config.settings import load_settings
@@ -23,7 +23,6 @@ from generator._internal.git.run_git import git_output, git_text, try_git
 from generator._internal.git.ssh_signatures import find_signer
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.server.erasure.purge_host import host_has_forgotten
 from generator._internal.server.erasure.purge_lists import county_beside, holds_lists
@@ -43,7 +42,7 @@ _HOST_REF_PREFIXES = (
 _RECEIPTS = "refs/receipts/"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PurgedRemote:
     """A remote before the purge: the ids of its ``refs``, its ``main`` branch, and its built ``sites``.
 

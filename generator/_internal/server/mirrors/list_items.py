@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.publish.serving_rules import temporary_lists, temporary_pages_pattern
 from generator._internal.publish.storage.village_trees import trees_of
 from generator._internal.scaffold.template_files import shipped_catalogue
@@ -15,7 +15,7 @@ from generator._internal.server.web_server import languages_below
 _ANY_LANGUAGE = "[^/]+"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ListItems:
     """The ``names`` of the items, and a ``pattern`` for the addresses of their pages and downloads."""
 

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from generator._internal.config.commit_subjects import commit_subject
 from generator._internal.git.remote.copy_to_branch import branch_head, has_held
 from generator._internal.messages import _, ngettext
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.programs.rsync import has_releases
 from generator._internal.publish.mirrors.bucket_keys import environment_keys, stored_keys
 from generator._internal.publish.mirrors.bucket_ownership import versions_problem
@@ -33,7 +32,7 @@ from generator._internal.server.mirrors.mirror_access import copies_command, ope
 from generator._internal.system.console import Console
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MirrorUpdate:
     """Whether a mirror now equals the release, and which paths were written or deleted in a bucket."""
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import tempfile
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from generator._internal.config.desk_settings import DESK_KEYS
@@ -22,7 +22,6 @@ from generator._internal.git.repository import Repository
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place, SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import PURGES
 from generator._internal.server.push.pushed_log import foreign_log_lines
 from generator._internal.server.push.pushed_purges import (
@@ -38,7 +37,7 @@ _COUNTY = "site_config/county.yaml"
 _SHORT = 7
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Push:
     """A push that moves a branch from the trusted commit ``before`` to ``tip``; see ``check_push``."""
 

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import Person, folders_without_permission, is_key_name, staff_in
 from generator._internal.git.git_log import Commit
 from generator._internal.git.repository import Repository
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.server.push.review_signatures import SIGNERS
 
 _REVIEWER = "reviewer"
@@ -22,7 +22,7 @@ _SIGNER = "signer"
 _KEY = re.compile(r"ssh-ed25519 [A-Za-z0-9+/]{68}")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Entry:
     """A ``person`` in the list ``kind`` of people.yaml, or a ``line`` of allowed_signers."""
 

@@ -5,14 +5,13 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from generator._internal.checks.arithmetic.own_words import category_column
 from generator._internal.formats.cells.damaged_text import harmless
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.resource import WORDS, Resource
 from generator._internal.model.site import TOTALS_HEADER, File, file_name
@@ -47,7 +46,7 @@ _TOTALS_SCHEMA = json.dumps(_TOTALS_FIELDS, ensure_ascii=False, separators=(",",
 _SCHEMA_JSON: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PackageEntry:
     """One resource of a Data Package: its properties (``described``), and its ``schema`` as JSON.
 
@@ -60,7 +59,7 @@ class PackageEntry:
     part: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ResourceFiles:
     """The downloadable files of one resource.
 

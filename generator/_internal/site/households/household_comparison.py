@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby
 
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, stored_word, translate_term
 from generator._internal.model.book_kinds import standard_name
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.records.row_doubts import list_warnings
@@ -41,7 +41,7 @@ INCOME = stored_word("收入", "income")
 EXPENSE = stored_word("支出", "expense")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ComparisonGroup:
     """Villages that may be compared: one kind of village, one class, one figure over one period.
 

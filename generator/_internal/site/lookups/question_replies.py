@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.messages import pgettext
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import reference_of, row_keys
 from generator._internal.model.table import Table
@@ -16,7 +15,7 @@ ASKED = "asked"  # the role of the column with the reference that was asked abou
 ANSWERED = "answered"  # the role of the column with the date of the answer
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Reply:
     """One answer that is published: to which row ("" for the page), what was asked and answered, and when.
 

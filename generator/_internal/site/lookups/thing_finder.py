@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -12,7 +13,6 @@ from typing import Any, TypeAlias
 from generator._internal.checks.arithmetic.cross_table import CrossTotal, Reference
 from generator._internal.checks.books.newest_rows import is_same_thing
 from generator._internal.checks.phrases.wording import are_apart
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, ThingRule
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, without_lists
@@ -27,7 +27,7 @@ ThingId: TypeAlias = tuple[str, str]
 _OPEN = ("未开工", "施工中", "停工", "执行中")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Entry:
     """A row, or the header of a document, that concerns a thing; ``row`` is its key on the page."""
 
@@ -69,7 +69,7 @@ class Entry:
         return in_unit(plain_amount(Decimal(number)), self.table.schema.field_named(name).unit)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Thing:
     """One subject: the rows that define it (``own``), oldest first, and those that cite it (``others``)."""
 

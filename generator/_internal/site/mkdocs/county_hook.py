@@ -8,6 +8,7 @@ import os
 import shutil
 from collections.abc import Callable, Iterator, Set
 from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 
 import jinja2
@@ -25,14 +26,13 @@ from generator._internal.config.own_site.own_files import WELL_KNOWN
 from generator._internal.config.user_language import choice_in_county
 from generator._internal.messages import _, for_user
 from generator._internal.model.finding import HaltError, SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.site.mkdocs.mkdocs_hook import OneVillage
 
 _LOG = logging.getLogger("mkdocs.plugins.cunwu")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BuiltCounty:
     """What a build left: its public site, and the folders that it was built from.
 

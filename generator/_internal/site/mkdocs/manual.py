@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from os.path import relpath
 from pathlib import Path
 
@@ -13,7 +13,6 @@ from generator._internal.config.settings import Settings
 from generator._internal.config.translations import load_language
 from generator._internal.messages import _, use_language
 from generator._internal.messages.languages import SOURCE
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Edition, File, NavEntry, Page, Site
 from generator._internal.site.mkdocs.assets import linked_files, theme_files
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
@@ -104,7 +103,7 @@ _FOLDER_LINK = re.compile(rb'(<a [^>]*?href="(?![a-z]+:)[^"#]*/)(?=["#])')
 _MARKDOWN_LINK = re.compile(r"\[([^]]*)\]\([^)]*\)")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Chapter:
     """One page of the manual: its address, its first heading, its first paragraph and its finished HTML."""
 

@@ -17,7 +17,6 @@ from generator._internal.config.own_site.mkdocs_file import THEME, MkDocsFile
 from generator._internal.config.settings import Settings
 from generator._internal.messages import translate_term
 from generator._internal.messages.languages import SOURCE
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import month_name
 from generator._internal.model.site import Edition, File, Page, Site
 from generator._internal.site.mkdocs.mkdocs_config import NOTHING, short_name, site_address, with_names
@@ -41,7 +40,7 @@ if TYPE_CHECKING:
     from mkdocs.config.defaults import MkDocsConfig
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PageFrame:
     """A rendered layout: static ``parts`` (UTF-8), with one named placeholder (``gaps``) between each two."""
 

@@ -6,17 +6,17 @@ import contextlib
 import io
 import logging
 from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import Any
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 
 _SYSTEM = "libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0 fonts-noto-cjk"
 _PROBE = ord("公")  # on every sheet, and in every font for Chinese
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Pdf:
     """A PDF: its bytes, its number of pages, and the characters that no font of this machine can draw."""
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Edition, NavEntry, Page, Site
 
 NOT_FOUND_PAGE = "404.html"
@@ -24,7 +23,7 @@ def placeholder(gap: str) -> str:
     return f"{_OPEN}{gap}{_CLOSE}"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Menu:
     """Navigation entries whose addresses begin with a placeholder instead of the site's address."""
 
@@ -75,7 +74,7 @@ class Menu:
         return {section: menus[places] for section, places in holders.items()}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FrameKey:
     """Everything that makes one page's frame differ from other frames with the same menu.
 

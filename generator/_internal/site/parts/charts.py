@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ZERO
 from generator._internal.site.parts.number_text import YUAN, amount, ledger_figure
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Bar:
     """One bar: what it stands for, its figure as printed, and its length in per cent of the longest."""
 
@@ -20,7 +20,7 @@ class Bar:
     link: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BarChart:
     """A titled list of bars; ``tone`` selects the style: "in" (income), "out" (expense) or "plain".
 

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import date
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.site.parts.status_badges import Badge
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ListLink:
     """One link in a list, with a note below it and a status badge (``chip``) beside it.
 
@@ -24,7 +24,7 @@ class ListLink:
     last: date | None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MenuEntry:
     """A large link on a home page; ``icon`` is the name of its icon."""
 

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
 from generator._internal.changes.rows.redaction import redact_text
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.messages import N_, NP_, _, ngettext, pgettext, translate_message
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import ONLINE
 from generator._internal.site.parts.number_text import day, day_beside
 
@@ -23,7 +23,7 @@ class Tone(StrEnum):
     HELD = "held"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Badge:
     """A status label with a background colour.
 

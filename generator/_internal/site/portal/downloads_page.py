@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from generator._internal.messages import _, ngettext
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Page
 from generator._internal.site.parts.number_text import size_text
 from generator._internal.site.renderer import Renderer
@@ -15,7 +15,7 @@ SQLITE = "county.sqlite"
 TABLES = "county.zip"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Download:
     """One file below ``DOWNLOADS``: its name, its size in bytes and its SHA-256."""
 
@@ -24,7 +24,7 @@ class Download:
     sha256: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Downloads:
     """The county's downloads; ``held`` tables and the villages in ``withheld`` are not in them."""
 

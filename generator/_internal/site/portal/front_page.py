@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
 from itertools import groupby
 from typing import Any
@@ -11,7 +12,6 @@ from typing import Any
 from generator._internal.config.settings import Settings
 from generator._internal.formats.pinyin import letter_of, order_of, typed
 from generator._internal.messages import _, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Page
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import VillageSummary
@@ -131,7 +131,7 @@ def village_lines(summaries: Sequence[VillageSummary]) -> dict[str, list[ListLin
     return lines
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TownshipLink:
     """A link to a township, with its number of villages and its pinyin search keys (``typed``).
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from itertools import groupby
 
 from generator._internal.formats.pinyin import letter_of, order_of, spelling
 from generator._internal.messages import _, pgettext
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import File, Page
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import VillageSummary
@@ -27,7 +27,7 @@ _COMMON = 8
 _OTHER = "other"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class NamesPart:
     """One page of the village names that begin with one letter."""
 

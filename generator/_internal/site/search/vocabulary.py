@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.formats.pinyin import common_characters
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import File
 from generator._internal.site.parts.synonyms import synonym_lines
 from generator._internal.site.search.village_search import compact, search_url
@@ -21,7 +21,7 @@ _ENGLISH = "="
 _FIGURES = "%"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Concept:
     """Words of about one meaning; ``kind`` is their line's mark."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Container, Iterable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from generator._internal.checks.calendar.obligations import (
@@ -14,7 +14,6 @@ from generator._internal.checks.calendar.obligations import (
     nil_lines,
 )
 from generator._internal.messages import _, translate_again
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import File, Page
 from generator._internal.site.guides.whom_to_ask import first_contact, whom_to_ask_url
 from generator._internal.site.parts.icalendar import Event, icalendar
@@ -34,7 +33,7 @@ from generator._internal.site.village_data import VillageData
 _DATES_FILE = "dates.ics"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CalendarView:
     """The sections of a village's calendar, and the URL of its iCalendar ``file``.
 

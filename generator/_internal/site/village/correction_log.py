@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import groupby, islice
 from typing import NamedTuple
 
@@ -19,7 +19,6 @@ from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.mistakes import mistakes_of
 from generator._internal.history.corrections.row_sentences import compared_rows
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Page
 from generator._internal.site.feeds.atom_feeds import feed_url
 from generator._internal.site.feeds.correction_reasons import offices_of
@@ -45,7 +44,7 @@ _LONGEST_FIGURE = 16
 _LONGEST_HEADLINE = 90
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CorrectionCard:
     """One mistake. ``notes`` are shown beside the ``values``, and ``details`` are folded away.
 

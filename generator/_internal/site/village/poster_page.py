@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
@@ -13,7 +13,6 @@ from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.arithmetic.totals import Total, total_row
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.resource import UNREGISTERED, Publication, Resource
 from generator._internal.model.spoken_references import reference_of
@@ -40,7 +39,7 @@ _MAX_SHORT_COLUMNS = 11
 _HEAD_DIGITS = 16
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Signature:
     """One signature field: its label, the registered value ("" to fill in by hand), and a prompt."""
 
@@ -49,7 +48,7 @@ class Signature:
     blank: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DigestText:
     """The SHA-256 of what is published of the records, and its beginning in groups of four."""
 
@@ -57,7 +56,7 @@ class DigestText:
     short: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PosterView:
     """A poster: the web page's view, reduced to what is printed.
 

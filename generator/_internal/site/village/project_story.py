@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.checks.books.meetings import Result
 from generator._internal.messages import _, pgettext, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import AnswerLine
 from generator._internal.site.answers.project_funding import Funding, current_projects, funding_of
@@ -42,7 +42,7 @@ class Progress(NamedTuple):
     percent: int
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ProjectStory:
     """The facts about a project that come before its timeline."""
 

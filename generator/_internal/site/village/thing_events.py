@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from operator import itemgetter
 
 from generator._internal.checks.arithmetic.row_arithmetic import Counts
 from generator._internal.checks.books.meetings import Result
 from generator._internal.messages import _, pgettext, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.spoken_references import is_sayable
 from generator._internal.site.answers.documents import head_cell, meetings_named, title_notes
 from generator._internal.site.lookups.question_replies import row_anchor
@@ -40,7 +39,7 @@ _RESOLUTION = "决议"
 Question = tuple[str, str, str]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ThingEvent:
     """A past or planned event of a thing; ``url`` links to its record, if there is one."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 
 from generator._internal.changes.rows.file_diff import TableChange
 from generator._internal.changes.rows.plain_cells import CellFields
@@ -12,7 +13,6 @@ from generator._internal.history.corrections.former_rows import omitted_lines
 from generator._internal.history.corrections.row_names import ArticleNames
 from generator._internal.history.corrections.row_sentences import row_sentences
 from generator._internal.messages import _, pgettext, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.shown_records import aspect_digest
 from generator._internal.site.parts.number_text import in_unit
@@ -20,7 +20,7 @@ from generator._internal.site.public_corrections import is_on_site, public_corre
 from generator._internal.site.village_data import VillageData
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FormerView:
     """A withdrawn record's ``rows``, ``notes`` on what is missing, and (title, url) of its successors."""
 

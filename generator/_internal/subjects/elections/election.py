@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from generator._internal.config.catalogue.statutes import Statutes
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import STATUTORY_POSTS
 from generator._internal.model.resource import Resource
 from generator._internal.records.elections.election_rows import group_in_name
@@ -21,7 +20,7 @@ from generator._internal.subjects.elections.majority import (
 CHAIR, DEPUTY_CHAIR, MEMBER = STATUTORY_POSTS
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Post:
     """A post as the record has it (``written``), as pages print it (``name``) and as rules compare it.
 
@@ -43,7 +42,7 @@ class Post:
         return not self.is_chair, DEPUTY_CHAIR not in self.standard
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Candidate:
     """One person's votes for one post in one round.
 
@@ -66,7 +65,7 @@ class Candidate:
         return self.votes or 0
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Round:
     """One round of voting. ``counts`` has the stated numbers of voters and ballots, by their column's role.
 
@@ -123,7 +122,7 @@ class Round:
         return [Threshold(one, self.registered) for one in law.in_force(self.turnout_articles, self.day)]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Race:
     """The candidates for one post in one round, in the record's order, and the seats stated for them."""
 
@@ -164,7 +163,7 @@ class Race:
         return races
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Motion:
     """A motion to recall one person: the petition, and the vote on it."""
 
@@ -187,7 +186,7 @@ class Motion:
         ]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Election:
     """One record of an election, a by-election or a recall. Its lists are in the record's order.
 

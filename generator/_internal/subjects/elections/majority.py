@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 
 from generator._internal.config.catalogue.statutes import Article
-from generator._internal.model.frozen import frozen
 
 Keys = tuple[str, ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Mode:
     """An election method: the articles on turnout, and on the votes needed in round one and in a runoff."""
 
@@ -76,7 +76,7 @@ RECALL_ARTICLES: Mapping[str, Mapping[str, tuple[str, ...]]] = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Threshold:
     """The share of ``whole`` voters or ballots that an article requires."""
 

@@ -9,7 +9,6 @@ from itertools import pairwise
 from operator import add, itemgetter, sub
 from typing import Any, ClassVar, Self
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.per_village import per_village
 from generator._internal.model.resource import Resource
@@ -20,7 +19,7 @@ from generator._internal.model.table import ZERO, Table
 Series = tuple[Any, ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Flow:
     """One account's figures for one period: opening + income − expense + moved = closing.
 
@@ -40,7 +39,7 @@ class Flow:
     moved: Decimal = ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Turnover:
     """One account's income and expense for one period. Used instead of ``Flow`` if its balance is unknown."""
 
@@ -52,7 +51,7 @@ class Turnover:
     closing: None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LedgerSeries:
     """A ledger's amount columns, and the indexes of each account's ``rows`` in order of appearance.
 

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from operator import attrgetter
 
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.nature import Nature
 from generator._internal.model.table import ZERO, known_sum
@@ -19,7 +18,7 @@ _MOVEMENTS = ("income", "expense", "moved", "passed_in", "passed_out")
 SIDES = ("income", "expense")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class EntityTotals:
     """The totals of one accounting entity: opening + ``change`` = closing.
 
@@ -172,7 +171,7 @@ class CategoryTotals:
                     self.unclassified[key] = self.unclassified.get(key, ZERO) + entry.amount
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableTotals:
     """The totals of one ledger or statement, in its unit."""
 

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from generator._internal.formats.cells.article_numbers import UNNUMBERED, usual_label
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.model.text_layout import NO_LAYOUT, Layout, Layouts, layout_key
@@ -21,7 +20,7 @@ class Line(NamedTuple):
     layout: Layout = NO_LAYOUT
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Article:
     """One article, or an unnumbered passage among the articles."""
 

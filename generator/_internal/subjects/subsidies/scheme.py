@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 from itertools import combinations, product
 
 from generator._internal.model.batch_name import BatchKind
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.subjects.subsidies.batch import Batch, batches_of
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Total:
     """The sum of some batches. ``covered`` are their periods, which may leave gaps in a quarter or year."""
 
@@ -28,7 +28,7 @@ class Total:
         return self.paid - self.recovered
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Comparison:
     """A ``committed`` total, and the sum of the lists of its period."""
 
@@ -41,7 +41,7 @@ class Comparison:
         return self.committed.amount in (self.listed.paid, self.listed.net)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Scheme:
     """One village's batches of one scheme, oldest first. A scheme ``is_known`` if a schema lists it."""
 

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, Workbook, text_cell
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.tables.row_data.row_records import Record
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AddedColumns:
     """The columns added to one table, by index, and the number of its header row. Both count from 0."""
 

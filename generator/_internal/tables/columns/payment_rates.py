@@ -8,6 +8,7 @@ is a number of something in each row.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from itertools import combinations
 from math import prod
@@ -16,7 +17,6 @@ from generator._internal.formats.cells.counted_units import TIME_UNITS
 from generator._internal.formats.cells.grid import BLANK, text_cell
 from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.messages import _, join_texts, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.columns.column_contents import Figures, figure_in, is_product
@@ -40,7 +40,7 @@ _OF_HOUSEHOLDS = lazy_regex("户|(?i:household)")
 _HOUSEHOLD_SUM = lazy_regex("金|额")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Count:
     """A number of ``unit`` in each row. ``label`` is None if no column has it, and ``unit`` may be ""."""
 

@@ -7,13 +7,13 @@ this module the two sides are receivables (债权) and payables (债务).
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.formats.cells.book_names import name_in_titles, own_name
 from generator._internal.formats.cells.grid import BLANK, Grid, column_name, text_cell
 from generator._internal.formats.cells.normalise_label import listed_word, normalise_label, without_brackets
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.answers import Answers
@@ -34,7 +34,7 @@ _WHO_OWES = lazy_regex(
 VILLAGE = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _SectionLabel:
     """A possible section heading, which sets the field ``name`` (or VILLAGE) to ``value`` for its rows.
 

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import Grid, Kind
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.formats.cells.units import money_factor, split_scale, stated_factors, unit_called
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory
 from generator._internal.tables.columns.column_plan import ColumnPlan
@@ -25,7 +24,7 @@ _SMALL = 100
 _TEN_THOUSANDS = lazy_regex(r"([0-9]+(?:\.[0-9]+)?)万")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SheetUnit:
     """The unit of a table's money.
 
@@ -38,7 +37,7 @@ class SheetUnit:
     name: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Mention:
     row: int | None
     column: int | None

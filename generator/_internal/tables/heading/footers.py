@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 
 _PREPARED = "制表人|制表|填表人|编制人|编制|报账员|会计|出纳|文书|经办人"
@@ -42,7 +41,7 @@ _SIGNED_ON = lazy_regex(r"[,;]?(?:\((?:[盖公签]章|签[字名])\))?(?:[0-9]{1
 _TO = lazy_regex(r"[-—–~至到]+")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Footer:
     """The values of a footer that go into the publication register. Signers are job titles, never names."""
 

@@ -6,7 +6,7 @@ A ``vocabulary`` matches heading texts to schema fields. A ledger's two sides ar
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
@@ -17,7 +17,6 @@ from generator._internal.formats.cells.normalise_label import (
     readable_label,
     without_brackets,
 )
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -32,7 +31,7 @@ _NUMBER = lazy_regex(r"[-(]?([0-9]{1,2})\)?栏?(?:\(?[=≥≤].+)?")
 _MIN_COLUMN_NUMBERS = 3
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class HeadingLabel:
     """The heading of one column, which may span several header rows.
 
@@ -60,7 +59,7 @@ class HeadingLabel:
         return readable_label(self.original or self.lower)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Heading:
     """A table's header: its first row, its number of rows, and the heading of each column that has one."""
 
@@ -74,7 +73,7 @@ class Heading:
         return tuple(label.text for label in self.labels)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MappedColumn:
     """A sheet column that is mapped to a schema field. ``factor`` converts its amounts to yuan.
 
@@ -89,7 +88,7 @@ class MappedColumn:
     shared: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SplitDate:
     """A date split over two columns. ``month`` and ``day`` are column indexes; ``year`` is a value."""
 
@@ -99,7 +98,7 @@ class SplitDate:
     year: int | None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class GroupStart:
     """The ``row`` from which a list's persons belong to a villagers' ``group``; "" if it is not stated.
 
@@ -111,7 +110,7 @@ class GroupStart:
     is_caption: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableBlock:
     """One of the tables that are side by side on a sheet, from column ``first`` to column ``last``.
 

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import pairwise
 
 from generator._internal.formats.cells.amounts import is_money, read_amount
 from generator._internal.formats.cells.grid import Cell, Grid, Kind
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.heading.header_rows import BY_SIGN, MappedColumn, TableBlock
@@ -21,7 +20,7 @@ from generator._internal.tables.table_reading import TableReading
 _REFUND = lazy_regex("退[回还款费多]|更正|调减|^冲(?![洗水刷锋沟])|^退(?![耕役休伍])")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Figure:
     """A positive amount in a column, with its colour and the text cells of its row."""
 

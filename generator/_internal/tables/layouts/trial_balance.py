@@ -6,6 +6,7 @@ A trial balance has a row for each account and sub-account, with its opening and
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.config.catalogue.chart import read_title
@@ -14,7 +15,6 @@ from generator._internal.formats.cells.grid import Cell, Grid
 from generator._internal.formats.cells.header_names import DEBIT
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.units import money_factor, stated_factor, unit_of_heading
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.columns.column_contents import figure_in
 from generator._internal.tables.columns.single_amount import CREDIT
@@ -35,7 +35,7 @@ _HEAD_ROWS = 12
 _DEEPEST_HEADING = 3
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class StatedBalance:
     """A balance and its cell, counted from 0. ``amount`` is None if the cell is not a number."""
 
@@ -44,7 +44,7 @@ class StatedBalance:
     amount: Decimal | None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MoneyBalances:
     """The balances of all cash, or of all bank deposits. ``account`` is 现金 or 银行."""
 
@@ -53,7 +53,7 @@ class MoneyBalances:
     closing: StatedBalance
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TrialBalance:
     """What is read of a trial balance. With ``opens_year``, its openings are those of 1 January."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import islice
 
@@ -14,7 +14,6 @@ from generator._internal.messages import N_, _, join_texts, pgettext, translate_
 from generator._internal.messages.report_lines import CONTINUATION, one_line
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.mapped_item import mapped_schema
 from generator._internal.model.period import Period
@@ -61,7 +60,7 @@ _MOST_TRIED = 24
 _MOST_PROPOSED = 8
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Proposal:
     """A mapping, with the money in and out that would follow; None if an entry cannot be read."""
 

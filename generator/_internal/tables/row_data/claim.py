@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory, answer_address
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Claim:
     """A balance, or a total of the column ``field``, that the sheet states and that must be verified.
 

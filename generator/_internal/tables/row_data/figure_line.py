@@ -11,7 +11,6 @@ from decimal import Decimal
 from enum import IntEnum
 
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.model.frozen import frozen
 
 # Keys for two further sums that a ledger's total may state: income minus expense, and income plus expense.
 NET = "net"
@@ -84,7 +83,7 @@ class FigureLine:
         return self.figure if sum(map(bool, self.amounts.values())) <= 1 else None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableFacts:
     """The facts about a whole table that are needed to classify its rows.
 

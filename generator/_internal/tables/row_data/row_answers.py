@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import lru_cache
 from string import ascii_letters
 from typing import Protocol
@@ -11,7 +11,6 @@ from typing import Protocol
 from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import ANSWERS, Role, answer_word
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.heading.header_rows import TableBlock
 from generator._internal.tables.row_data.figure_line import FigureLine, Likeness
@@ -43,7 +42,7 @@ class Memory(Protocol):
         """Record an answer."""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowAnswers:
     """The clerk's answers for one sheet.
 

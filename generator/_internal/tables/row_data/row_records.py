@@ -18,7 +18,6 @@ from generator._internal.formats.cells.grid import Cell, Grid, parse_cell_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import NO_LEDGER_COLUMNS, Field, LedgerColumns, TableSchema
 from generator._internal.model.period import Period
 from generator._internal.model.table import WrittenAccount
@@ -123,7 +122,7 @@ class Record:
         return None if balance is None else balance - self.net_amount
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Divider:
     """A total or balance row between data rows. ``counted`` are the rows that a monthly total adds up."""
 
@@ -133,7 +132,7 @@ class Divider:
     counted: Sequence[int] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Subtotal:
     """A verified subtotal and the rows that it adds up. For "Group 2 subtotal", ``name`` is "Group 2"."""
 
@@ -168,7 +167,7 @@ class TableRows:
     subtotals: list[Subtotal] = field(default_factory=list)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReadContext:
     """The state shared by all rows of one table; ``reading`` collects the result.
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import unicodedata
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.formats.cells.amounts import read_amount
@@ -11,7 +12,6 @@ from generator._internal.formats.cells.grid import Cell, Kind, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.formats.cells.row_words import Role, proposed_role
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NUMBER = r"-?(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?:\.[0-9]+)?"
@@ -54,7 +54,7 @@ _NOT_MONEY = lazy_regex(
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class StatedFigure:
     """A number in ``column`` and its label. ``role`` is None if the label does not say what the number is."""
 

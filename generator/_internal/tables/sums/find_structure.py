@@ -7,13 +7,12 @@ A *line* is a sheet row with amounts. It is *bare* if it lacks the date or numbe
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from generator._internal.formats.cells.row_words import (
     Role,
 )
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.row_data.figure_line import NET, FigureLine, TableFacts
 from generator._internal.tables.sums.balance_chain import BalanceChain, follow_balances
 from generator._internal.tables.sums.check_totals import CheckedTotals, check_totals
@@ -28,7 +27,7 @@ from generator._internal.tables.sums.repeated_figures import has_own_balance, re
 from generator._internal.tables.sums.worded_roles import Roles
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Structure:
     """The classification of a table's rows.
 

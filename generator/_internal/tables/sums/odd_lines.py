@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 from itertools import zip_longest
 
@@ -11,7 +12,6 @@ from generator._internal.formats.cells.row_words import (
     names_only_a_sum,
     speaks_of_all,
 )
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.row_data.figure_line import FigureLine, Likeness
 from generator._internal.tables.sums.find_balances import is_about
 from generator._internal.tables.sums.line_search import LineSearch
@@ -22,7 +22,7 @@ _MIN_SHARE = Decimal("0.6")
 _MAX_SHARE = Decimal("1.6")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Column:
     """The count, sum and maximum of the data rows' amounts in one column."""
 

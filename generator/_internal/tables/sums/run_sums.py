@@ -8,12 +8,12 @@ its figures can be read as a total.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 from itertools import combinations
 from operator import add
 
 from generator._internal.formats.cells.row_words import Role, speaks_of_all
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.row_data.figure_line import (
     GROSS,
     NET,
@@ -28,7 +28,7 @@ _SLACK = "slack"
 _Checkpoint = tuple[int, tuple[Decimal, ...]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Run:
     """A range of consecutive data rows, with their ``counted`` sums and the sums ``stated`` by a total."""
 

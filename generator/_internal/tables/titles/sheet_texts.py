@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator
+from dataclasses import dataclass
 from enum import Enum, auto
 
 from generator._internal.formats.cells.grid import Grid, Kind
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.heading.row_kinds import RowKind, role_of
 from generator._internal.tables.heading.split_tables import SheetTable
@@ -36,7 +36,7 @@ class Where(Enum):
     FOLDER = auto()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SheetText:
     """A normalised text, or the ``value`` behind a ``label``, and its cell if it has one."""
 

@@ -35,7 +35,6 @@ from generator._internal.messages import (
 )
 from generator._internal.messages.languages import ENGLISH
 from generator._internal.messages.translate import user_language
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import Village
@@ -62,7 +61,7 @@ class Turn(StrEnum):
     IDLE = "idle"  # of a village that has no table to show, so that nothing is done either
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Button:
     """A link, or with ``fields`` a form to post. A form that ``takes_files`` opens the file chooser."""
 
@@ -72,7 +71,7 @@ class Button:
     takes_files: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Entry:
     """One table in one state; ``item`` is None for a draft whose tables are not recognised yet.
 

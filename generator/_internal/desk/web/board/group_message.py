@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.board.correction_notice import correction_notice
@@ -11,7 +12,6 @@ from generator._internal.desk.web.board.loudspeaker import loudspeaker_text
 from generator._internal.desk.web.board.public_links import villagers_link
 from generator._internal.desk.web.board.published_view import PublishedTable
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.model.schemes import spelt_name
 from generator._internal.site.answers.answer import Answer
@@ -27,7 +27,7 @@ from generator._internal.site.year.month_bill import MonthBill
 _MOST_LINES = 6
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class GroupMessage:
     """``points`` is the JSON from which picture.js draws; only a ledger has a ``loudspeaker`` text."""
 

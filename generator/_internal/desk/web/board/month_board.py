@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import StrEnum
 from typing import NamedTuple
@@ -27,7 +28,6 @@ from generator._internal.desk.web.county.account_faults import AccountFault, acc
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import _, join_texts, pgettext, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import CADENCES, DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village, distinct_names
@@ -58,7 +58,7 @@ class VillageEntries(NamedTuple):
     entries: Sequence[Entry]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class LedgerLine:
     """A village of the packet, and the most pressing entry about its ledger of the month."""
 
@@ -67,7 +67,7 @@ class LedgerLine:
     entry: Entry | None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BoardRow:
     """One village: the month's entries by column, what comes ``first``, and the ``others`` to unfold."""
 
@@ -84,7 +84,7 @@ class BoardRow:
         return Turn.NOBODY if any(self.cells) else Turn.IDLE
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Banner:
     """The next thing to do; without a ``button`` it only says how things stand."""
 
@@ -93,7 +93,7 @@ class Banner:
     button: Button | None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TownshipTab:
     """A township to choose, and how many of its drafts or submissions wait for the person at the desk."""
 
@@ -102,7 +102,7 @@ class TownshipTab:
     waiting: int
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MonthBoard:
     """The first page; ``trouble`` is why submissions cannot be read, ``refusal`` why the server refused."""
 

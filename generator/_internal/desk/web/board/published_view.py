@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 
 from generator._internal.checks.calendar.obligations import least_display
@@ -19,12 +20,11 @@ from generator._internal.desk.web.stores.table_location import TablePath, parse_
 from generator._internal.desk.web.views.contacts_view import village_of
 from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import ONLINE
 from generator._internal.model.village import Village
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PublishedTable:
     """One table of an approved submission; ``number`` counts the submission's paths.
 
@@ -43,7 +43,7 @@ class PublishedTable:
         return correction_button(_("Correct a mistake"), self.location.village, self.record)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PostingProposal:
     """What the form for a posting begins with; ``basis`` is the rule that asks for ``least`` days."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import dataclass
 from enum import StrEnum
 from functools import cache, partial
 
@@ -11,7 +12,6 @@ from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.stores.record_status import RecordKey, RecordStatus
 from generator._internal.desk.web.stores.served_site import ServedRelease
 from generator._internal.messages import N_, NP_, translate_message
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.publish.releases.rollback_hold import still_held
 
@@ -86,7 +86,7 @@ _RANKS = {state: rank for rank, state in enumerate(State)}
 SHAREABLE = (State.LIVE, State.APPROVED, State.FILED)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PublicationProof:
     """What this desk knows of the public site.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 
 from generator._internal.desk.accounts.account import Account, AccountState
 from generator._internal.desk.accounts.account_store import AccountEvent
@@ -11,7 +12,6 @@ from generator._internal.desk.web.county.account_faults import AccountFault
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import N_, join_texts, translate_message
-from generator._internal.model.frozen import frozen
 
 # The word, look and icon of each state.
 _STATES = {
@@ -31,7 +31,7 @@ _EVENTS = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AccountView:
     """An account with the titles of its places, and the word, look and icon of its state."""
 

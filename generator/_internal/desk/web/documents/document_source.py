@@ -6,6 +6,8 @@ out, or not yet assigned (OPEN).
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.stores.source_account import read_document_source, source_blocks
@@ -17,14 +19,13 @@ from generator._internal.importer.documents.identify_document import identify_do
 from generator._internal.importer.documents.reading.text_source import Block, read_source
 from generator._internal.importer.recognise.table_identity import CountyIndex
 from generator._internal.messages.translate import _, desk_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 
 # The file name of a pasted text in an upload.
 PASTED = ".txt"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SourceView:
     """The source text: each line with the titles of the fields that it filled, "" for none.
 

@@ -5,13 +5,12 @@ from __future__ import annotations
 import io
 import sys
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 
 from flask import Flask, Request, Response
 
-from generator._internal.model.frozen import frozen
 
-
-@frozen
+@dataclass(frozen=True, slots=True)
 class ForwardedResponse:
     """A complete HTTP response."""
 
@@ -25,7 +24,7 @@ class ForwardedResponse:
         return Response([self.body], self.status, list(self.headers))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ForwardedRequest:
     """The text variables of a request's WSGI environment, and its body."""
 

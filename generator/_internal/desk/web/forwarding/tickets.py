@@ -5,16 +5,16 @@ from __future__ import annotations
 import secrets
 import threading
 from concurrent.futures import Future
+from dataclasses import dataclass
 
 from generator._internal.desk.web.forwarding.forwarded_request import ForwardedResponse
-from generator._internal.model.frozen import frozen
 
 # A response may show a list of persons, so one that nobody fetches is soon forgotten.
 _KEPT_SECONDS = 120
 _OF_FORM = "form-"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Ticket:
     account_number: int | None
     response: Future[ForwardedResponse]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.board.month_board import Banner, MonthBoard
@@ -11,12 +12,11 @@ from generator._internal.desk.web.handouts.month_handouts import Handout, month_
 from generator._internal.desk.web.handouts.owed_message import OwedMessage, owed_message
 from generator._internal.desk.web.packet.month_packet import MonthPacket
 from generator._internal.messages.translate import _, ngettext
-from generator._internal.model.frozen import frozen
 
 _MOST_NAMED = 3
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class HandoutCards:
     """The cards come before the board's table if they have a ``banner``, and after it otherwise."""
 

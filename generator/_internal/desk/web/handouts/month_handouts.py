@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 from generator._internal.changes.rows.row_updates import is_kept_by_row
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.board.states import SHAREABLE, PublicationProof
 from generator._internal.desk.web.stores.record_status import RecordStatus
 from generator._internal.messages import _, join_texts, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import RegisterKind, Resource
 from generator._internal.model.village import Village, distinct_names
@@ -18,7 +18,7 @@ from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.village_data import VillageData
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Handout:
     """One public record to pass on. ``place`` is the village's name, made distinct from its namesakes'."""
 

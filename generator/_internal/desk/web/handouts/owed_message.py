@@ -6,6 +6,7 @@ The message has only titles and states. File names, errors and reasons may name 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.board.entries import Entry, Turn
@@ -14,7 +15,6 @@ from generator._internal.desk.web.board.states import State
 from generator._internal.desk.web.year_end.annual_tables import AnnualTables
 from generator._internal.messages import _
 from generator._internal.messages.translate import translated_as
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period, month_name
 from generator._internal.records.find_files import LEDGER
 from generator._internal.site.parts.number_text import month_day
@@ -22,7 +22,7 @@ from generator._internal.site.parts.number_text import month_day
 _MOST_NAMED = 12
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OwedMessage:
     """A heading, and the title and lines of the part for reviewers and the part for clerks."""
 

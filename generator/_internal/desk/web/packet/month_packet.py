@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.web.app_context import AppContext
@@ -14,7 +15,6 @@ from generator._internal.desk.web.packet.statement_questions import unplaced_sta
 from generator._internal.desk.web.packet.village_month import own_drafts, village_months
 from generator._internal.desk.web.stores.month_checks import Figures
 from generator._internal.messages.translate import N_, NP_, _, ngettext, translate_message
-from generator._internal.model.frozen import frozen
 from generator._internal.model.table import known_sum
 
 _TITLES = {
@@ -25,7 +25,7 @@ _TITLES = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowGroup:
     """The rows of one stage. ``villages`` counts those that are not files of an unknown village."""
 
@@ -40,7 +40,7 @@ class RowGroup:
         return sum(1 + row.has_second_line for row in self.rows) + (self.total is not None)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MonthPacket:
     """The ledgers' tab of the board. ``banner`` is None once every village is submitted."""
 

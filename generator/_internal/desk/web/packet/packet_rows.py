@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from itertools import chain
 
@@ -24,7 +24,6 @@ from generator._internal.desk.web.packet.village_month import DraftLedger, Villa
 from generator._internal.desk.web.reconcile.questions import Topic
 from generator._internal.desk.web.stores.month_checks import Figures, MonthCheck
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 
 
 class Stage(StrEnum):
@@ -36,7 +35,7 @@ class Stage(StrEnum):
     SUBMITTED = "submitted"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PacketRow:
     """One village, or one file whose village is unknown."""
 

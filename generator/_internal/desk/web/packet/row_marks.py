@@ -6,7 +6,7 @@ A tick always stands for a comparison of two independent figures.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from generator._internal.desk.web.packet.village_month import DraftLedger, VillageMonth
@@ -14,11 +14,10 @@ from generator._internal.desk.web.reconcile.comparison import ComparedLine, comp
 from generator._internal.desk.web.stores.month_checks import BankCheck, BankState, Figures
 from generator._internal.importer.staging.verdict import Witness, money
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Mark:
     """A word with the CSS class and the icon of a board state. The default is a dash: nothing compared."""
 

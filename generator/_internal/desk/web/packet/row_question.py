@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from generator._internal.desk.web.board.entries import Button
 from generator._internal.desk.web.packet.village_month import VillageMonth
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import LEDGER
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowQuestion:
     """A question and its answers. The ``village_picker`` is a form that also offers a list of villages."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.desk.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext
@@ -17,13 +17,12 @@ from generator._internal.desk.web.submitting.build_submission import NOTHING, ch
 from generator._internal.desk.web.submitting.previews import changes_of_submission
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.staging.import_target import ImportState
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import LEDGER
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DraftLedger:
     """One ledger in a draft. A township's workbook may hold other villages' tables as well."""
 
@@ -47,7 +46,7 @@ class DraftLedger:
         return replace(self.imported, upload=replace(self.upload, given_up=(*self.upload.given_up, *others)))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageMonth:
     """The inputs of one row of the packet."""
 

@@ -7,7 +7,7 @@ one that equals ours or follows from the sheet's totals, or one that the import 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
@@ -19,7 +19,6 @@ from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.staging.verdict import TableSums, Witness, money
 from generator._internal.messages import _, join_texts, npgettext, translate_term
 from generator._internal.model.book_kinds import AccountKind, account_kind
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import SkippedCells
 from generator._internal.tables.row_data.row_records import Record
 from generator._internal.tables.schema_roles import ledger_sides
@@ -30,7 +29,7 @@ _ZERO = Decimal(0)
 _Skipped = Sequence[tuple[str, SkippedCells]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SourcedFigure:
     """An amount and where it comes from."""
 
@@ -38,7 +37,7 @@ class SourcedFigure:
     source: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ComparedLine:
     """One line of the comparison; ``sign`` joins it to the line above, ``count`` tells its entries."""
 
@@ -59,7 +58,7 @@ class ComparedLine:
         return abs(self.hers.amount - self.ours.amount) if self.hers and self.ours else _ZERO
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AccountComparison:
     """The lines of one account or list; none while the clerk is asked for the passbook.
 

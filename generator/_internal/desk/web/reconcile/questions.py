@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
 from itertools import accumulate
@@ -36,7 +36,6 @@ from generator._internal.importer.recognise.identity.sheet_wording import UNREAD
 from generator._internal.importer.recognise.identity.welfare_rows import WELFARE_NAMES
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.write.whole_lists import PART_OF_PERIOD, ROWS_LOST
-from generator._internal.model.frozen import frozen
 from generator._internal.privacy.detectors.placeholders import has_masked_name
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding, without_answered
 from generator._internal.tables.row_data.row_answers import wording_of
@@ -69,7 +68,7 @@ class Topic(StrEnum):
     LINK = "link"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class AskedEntry:
     """A ledger entry: its summary, its amount, and the categories of its side with the one that it has."""
 
@@ -81,7 +80,7 @@ class AskedEntry:
     is_income: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Question:
     """One question, the sheet and row (0: none) that it is about, and what its topic needs.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from enum import StrEnum
 
 from generator._internal.desk.web.stores.import_cache import ROW_QUESTIONS
@@ -14,7 +15,6 @@ from generator._internal.formats.cells.grid import column_name
 from generator._internal.formats.cells.row_words import ANSWERS, Role
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.messages import N_, _, translate_message
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import SkippedCells, SkippedKind
 
 
@@ -62,7 +62,7 @@ _BY_ROLE = {
 _OF_PROSE = (Tint.TITLE, Tint.NOTE, Tint.LEFT_OUT)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowGroup:
     """Rows of the grid under a caption; "" for none."""
 
@@ -70,7 +70,7 @@ class RowGroup:
     rows: Sequence[RowView]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class GridLayout:
     """How the grid is drawn.
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.audit.flags.record_index import IndexedRow
 from generator._internal.desk.web.stores.desk_flags import ListedRecord
 from generator._internal.formats.cells.amounts import read_amount
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.masking import masked_cells
 from generator._internal.records.record_path import RecordPath
@@ -20,7 +20,7 @@ _NUMBER = re.compile(r"(?:^-|(?<![0-9.-]))([0-9]+(?:\.[0-9]+)?)(?![0-9.-])")
 _EXCERPT = 60
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FoundCell:
     """A cell of a row that was found; a long ``text`` is cut down to the part around the match."""
 
@@ -29,7 +29,7 @@ class FoundCell:
     is_match: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FoundRow:
     """A row that matches every term. ``key`` is "" for a row of a document."""
 
@@ -38,7 +38,7 @@ class FoundRow:
     cells: Sequence[FoundCell]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Term:
     """A word, or an ``amount``. Every matching cell contains ``text``."""
 

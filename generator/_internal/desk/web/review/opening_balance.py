@@ -6,13 +6,13 @@ The two balances are those of the public pages, and the continuity check has com
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from generator._internal.checks.arithmetic.balances import no_balance_text
 from generator._internal.checks.arithmetic.continuity import Continuity, opens_as_closed, reaches
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.figures import money
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.time_spans import files_of
@@ -22,7 +22,7 @@ from generator._internal.site.year.ledger_charts import in_yuan
 from generator._internal.subjects.finance.totals import EntityTotals
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OpeningNotes:
     """What the period before a table proves of its opening balance, contradicts, and leaves open."""
 

@@ -6,9 +6,9 @@ Nothing is added up here: the figures come from the models that the public page 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 from generator._internal.messages import _, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.ledger_answers import month_answer
 from generator._internal.site.answers.time_spans import ledgers_together, shows_whole_period
@@ -22,7 +22,7 @@ from generator._internal.site.year.month_sum import SumLine
 _SIGNS = {1: "+ ", -1: "− ", 0: ""}
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ShownSum:
     """One sum of a page, as (label, figure). The ``closing`` balance is None if the page has none."""
 
@@ -31,7 +31,7 @@ class ShownSum:
     closing: tuple[str, str] | None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PageLead:
     """The beginning of a page. ``unit`` is set if the figures of the ``sums`` do not name their own."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from werkzeug.datastructures import MultiDict
 
@@ -11,12 +12,11 @@ from generator._internal.desk.web.review.table_review import TableReview
 from generator._internal.desk.web.review.table_rows import RowCard
 from generator._internal.desk.web.views.ticked_reasons import TickedReason
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 
 _MAX_ABOUT_ROWS = 4
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReturnReason:
     """A request to the clerk, about one ``row`` or all of the submission."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.desk.submission_service import Submission
 from generator._internal.desk.web.app_context import AppContext
@@ -17,11 +17,10 @@ from generator._internal.desk.web.views.questioned_rows import moved_references
 from generator._internal.importer.staging.preview_checks import with_staged
 from generator._internal.importer.write.later_tables import consequences_of
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package, RegisterKind
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RevertReview:
     """One table of a revert; ``changes`` lead from ``now`` to ``after``.
 

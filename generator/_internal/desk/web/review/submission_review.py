@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.changes.rows.row_updates import only_adds_receipts
 from generator._internal.desk.submission_service import Submission, SubmissionStatus
@@ -34,7 +34,6 @@ from generator._internal.git.queries import NO_VERSIONS
 from generator._internal.importer.staging.preview_checks import with_staged
 from generator._internal.messages import _, translate_message
 from generator._internal.messages.stored_notes import translatable_note
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import MAPPING_FILE, WORDS, Publication, Resource
 from generator._internal.model.village import Village
 from generator._internal.site.parts.html_tables import heading
@@ -48,7 +47,7 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
     return _SubmissionReview(context, submission).tables()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _ReviewedTable:
     """A submitted table, and the version that it replaces. Empty content means "nothing to report"."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from generator._internal.checks.check_village import check_village
@@ -18,7 +18,6 @@ from generator._internal.desk.web.submitting.clerk_reminders import reminders_in
 from generator._internal.desk.web.views.diff_view import TableChanges, new_record
 from generator._internal.git.queries import NO_VERSIONS
 from generator._internal.messages import for_user, in_user_language
-from generator._internal.model.frozen import frozen
 from generator._internal.model.reading import Reading
 from generator._internal.model.resource import Package, Publication
 from generator._internal.site.list_masks import masked
@@ -29,7 +28,7 @@ from generator._internal.site.village_data import VillageData, village_data
 Notes = Sequence[tuple[str, str]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableReview:
     """One table, document or nil report of a submission.
 

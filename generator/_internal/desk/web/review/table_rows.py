@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.changes.rows.manual_changes import MONEY_ROLES
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.desk.submissions.submission_contents import SubmittedVersions
 from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.messages.translate import ngettext
-from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.table import Table
 from generator._internal.records.party_file import NOBODY, Parties, entry_keys, fit_lines, read_party_lines
 from generator._internal.site.parts.html_tables import TableLayout, format_cell, heading
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowCard:
     """One row, counted from 1: what it is about, its amounts, and its other cells as (heading, text).
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 
 from generator._internal.desk.web.review.table_rows import RowCard
 from generator._internal.desk.web.stores.import_cache import IGNORED_CODES
@@ -10,7 +11,6 @@ from generator._internal.desk.web.submitting.clerk_reminders import Reminder
 from generator._internal.desk.web.views.ticked_reasons import TickedReason
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.messages.translate import translated_as
-from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Resource
 from generator._internal.site.ledger_summary import LedgerSummary
@@ -21,7 +21,7 @@ from generator._internal.subjects.finance.ledger_file import LedgerFile
 from generator._internal.subjects.finance.rows import LedgerEntry
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Remark:
     """One fact about the row at ``index``, or about the table; ``request`` is what to ask of the clerk."""
 
@@ -30,7 +30,7 @@ class Remark:
     request: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Unusual:
     """The remarks on one row, or one remark on the whole table."""
 

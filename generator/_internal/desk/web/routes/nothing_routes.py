@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 
 from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
@@ -26,13 +27,12 @@ from generator._internal.desk.web.submitting.nil_tables import nil_table, obliga
 from generator._internal.desk.web.submitting.submission_accounts import note_handed_in
 from generator._internal.desk.web.views.choices import village_choices
 from generator._internal.messages import _, join_texts, translate_term
-from generator._internal.model.frozen import frozen
 
 nothing = Blueprint("nothing", __name__)
 _MAX_LISTED = 60
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OpenPeriod:
     """An open obligation; ``value`` is its name in the form."""
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from dataclasses import dataclass
 
 from generator._internal.changes.rows.row_updates import is_kept_by_row
 from generator._internal.checks.books.things import things_of
@@ -17,7 +18,6 @@ from generator._internal.desk.web.stores.row_drafts import TablesSoFar
 from generator._internal.desk.web.views.choices import Choice, ChoiceGroup, table_items
 from generator._internal.importer.links.link_choices import link_word
 from generator._internal.messages import _, join_texts
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.spoken_references import is_sayable
 from generator._internal.model.village import Village
@@ -25,7 +25,7 @@ from generator._internal.model.village import Village
 _NAME_AND_CITATION = re.compile(r"(.*)(（[^（）]+）)")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ThingChoice:
     """The things to choose from, and the ``chosen`` one; ``named`` are those that the form's texts name."""
 

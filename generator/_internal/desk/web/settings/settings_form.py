@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from itertools import zip_longest
 from typing import Any
 
@@ -18,7 +19,6 @@ from generator._internal.desk.submissions.privacy_check import validate_cell
 from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.messages import _, join_texts, translate_message
-from generator._internal.model.frozen import frozen
 from generator._internal.model.shown_records import aspect_digest
 from generator._internal.privacy.detectors.person_names import names_person
 
@@ -28,7 +28,7 @@ _AMOUNT = re.compile(r"[0-9]{1,12}(\.[0-9]{1,2})?")
 _MOBILE = re.compile(r"1[3-9][0-9](?:[- ]?[0-9]{4}){2}")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Entry:
     """A setting's ``stored`` rows and those of the form; a single value is one row of one cell.
 

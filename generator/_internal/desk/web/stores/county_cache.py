@@ -6,19 +6,18 @@ import os
 import threading
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, list_files, walk_county
 
 FileStats = tuple[tuple[str, int, int], ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CountySnapshot:
     """A county's configuration and villages; ``generation`` counts the reloads."""
 

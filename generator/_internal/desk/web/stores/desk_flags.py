@@ -6,7 +6,7 @@ import sys
 import threading
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from generator._internal.audit.flags.corrections.corrected_books import CorrectedBooks
@@ -22,7 +22,6 @@ from generator._internal.git.queries import read_head_state
 from generator._internal.history.corrections.published_corrections import read_corrections
 from generator._internal.history.history_cache import PackedHistory
 from generator._internal.history.kept_histories import packed_histories
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.record_path import RecordPath, parse_record_path
@@ -32,7 +31,7 @@ from generator._internal.system.file_stats import StatUnreliableError, digest, t
 ListedRecord = tuple[RecordPath, IndexedRecord]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Standing:
     """The county at one commit and day; ``examined`` are the villages that were looked at since."""
 
@@ -49,7 +48,7 @@ class _Standing:
         return VillageInputs(self.config, village, self.day, history, _stats(village, self.config))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _CachedFlags:
     inputs: VillageInputs
     examined: ExaminedVillage

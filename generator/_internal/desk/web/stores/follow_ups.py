@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import cached_property
 from pathlib import Path
 
-from generator._internal.model.frozen import frozen
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.system.deletions import Deletions
 
@@ -21,7 +20,7 @@ class FollowUpKind(StrEnum):
     TAKE_UP = "take-up"  # its typed rows or events are drafts again; the fields are their keys
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FollowUp:
     """A clerk's ``role``, and the ``fields`` that its kind describes."""
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from generator._internal.checks.succession import ending_text, outside_text
@@ -37,7 +37,6 @@ from generator._internal.importer.write.whole_lists import PART_OF_PERIOD, ROWS_
 from generator._internal.messages import _
 from generator._internal.model.column_mapping import ColumnMapping
 from generator._internal.model.finding import Finding, Place, Severity
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village, distinct_names
 from generator._internal.privacy.leaks import NAMED_KINDS
@@ -93,7 +92,7 @@ IGNORED_CODES = frozenset({"sheet-register-open", "seal-missing", "seal-stale", 
 FOLLOWING_CODES = frozenset({"sheet-later-follows", "sheet-other-wrong"})
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ImportedUpload:
     """An upload with its import report."""
 
@@ -186,7 +185,7 @@ def is_question(finding: CellFinding) -> bool:
     return finding.finding.code in _QUESTIONS
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _CachedImport:
     """An import result, the stats of its villages' files, and their ledgers that waited for review."""
 

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from enum import Enum, auto
 from typing import NamedTuple
 
 from generator._internal.checks.bank_marks.lines import Override
-from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ZERO
 
 
@@ -33,7 +32,7 @@ class BankState(Enum):
     AGREES = auto()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Unmatched:
     """A transaction that only the ledger, or only the bank, has."""
 
@@ -42,7 +41,7 @@ class Unmatched:
     is_in_ledger: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Refusal:
     """Why a statement cannot be filed, and what its bringer could confirm to allow that."""
 
@@ -52,7 +51,7 @@ class Refusal:
     choices: tuple[str, ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BankCheck:
     """A month's comparison with the bank. ``refusals`` are keyed by the number of the waiting statement."""
 
@@ -65,7 +64,7 @@ class BankCheck:
     undivided: frozenset[int] = frozenset()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MonthCheck:
     """A month's figures, the balance at the end of the month before, and what to read before submitting."""
 

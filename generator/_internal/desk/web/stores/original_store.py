@@ -8,13 +8,13 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
 from generator._internal.desk.web.stores.former_forms import current_sheet
 from generator._internal.desk.web.stores.stored_values import UNREADABLE, decoded, encoded
 from generator._internal.desk.web.stores.uploads import Upload, UploadNotFoundError, UploadStore
-from generator._internal.model.frozen import frozen
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.system.deletions import Deletions
 
@@ -23,7 +23,7 @@ _SHEETS = "sheets.json"
 _DRAFT = "draft"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OriginalCell:
     """A cell as uploaded; ``heading`` is the field that it filled, ``edit`` what the clerk typed over it."""
 
@@ -32,7 +32,7 @@ class OriginalCell:
     edit: str | None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OriginalRow:
     """A row by its number in the sheet, or a paragraph; ``remark`` says why it is no record."""
 
@@ -41,7 +41,7 @@ class OriginalRow:
     remark: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OriginalSheet:
     """A sheet or a text; of one that ``is_excerpt``, rows that may be another village's are missing."""
 
@@ -50,7 +50,7 @@ class OriginalSheet:
     is_excerpt: bool = False
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Original:
     """What is kept of a submission's upload, which was ``begun`` at that moment.
 

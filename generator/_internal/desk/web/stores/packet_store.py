@@ -10,7 +10,7 @@ import json
 import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from generator._internal.checks.bank_marks.lines import Override
@@ -19,7 +19,6 @@ from generator._internal.desk.web.stores.stored_values import decoded, encoded
 from generator._internal.desk.web.stores.uploads import KEPT_DAYS
 from generator._internal.importer.bank.clean_export import CleanExport
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 
 # Without secure_delete, a deleted statement would stay in the file's free pages.
@@ -32,7 +31,7 @@ CREATE TABLE IF NOT EXISTS nil_months (village TEXT, month TEXT, PRIMARY KEY (vi
 """
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class WaitingStatement:
     """A bank statement that is not filed yet. One without an ``export`` has only a ``problem`` to report."""
 

@@ -18,7 +18,6 @@ from generator._internal.importer.staging.preview_checks import StagedTable, wit
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
 from generator._internal.messages.translate import user_language
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import stem_of
 from generator._internal.model.resource import Package, Publication
 from generator._internal.model.site import Site, page_path
@@ -41,7 +40,7 @@ _CACHED_BYTES = 64 * 1024 * 1024
 _BYTES_OF_ANY = 100_000
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DraftChange:
     """The unpublished tables of one village, and their lines of publications.csv."""
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import threading
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -26,7 +26,6 @@ from generator._internal.desk.web.stores.county_cache import (
 )
 from generator._internal.history.corrections.register_aspects import nil_aspects, register_aspects
 from generator._internal.history.public_versions import record_name
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.publication_log import NAME as LOG
@@ -41,7 +40,7 @@ from generator._internal.records.package_reader import PackageReader
 RecordKey = tuple[str, str]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RecordStatus:
     """One table, document or nil report of a village, or a period for which it has none yet.
 
@@ -94,7 +93,7 @@ class RecordStatus:
         return approved if approved and self.period.start <= approved < self.period.end else self.period.end
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageStatus:
     """The status of a village's records, which holds from ``first_day`` until ``next_change``."""
 
@@ -105,7 +104,7 @@ class VillageStatus:
     log: FileStats | None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _CachedVillage:
     inputs: tuple[PackageReader, Village, FileStats]
     status: VillageStatus

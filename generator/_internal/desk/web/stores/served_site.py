@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator._internal.desk.web.stores.record_status import RecordKey, RecordStatus
-from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_line, state_after
 from generator._internal.model.shown_records import NAME as SHOWN
@@ -24,7 +23,7 @@ from generator._internal.model.village import Village
 from generator._internal.publish.storage.release_folders import current_release
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ServedRelease:
     """The release in ``folder``, and the SHA-256 that its log gives for each record; None: there is none."""
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.audit.flags.flag_log import read_flag_log
@@ -15,7 +16,6 @@ from generator._internal.builder.flag_inputs import HashedFiles, flag_inputs, ha
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.web.stores.keyed_cache import KeyedCache
 from generator._internal.history.history_cache import PackedHistory
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.programs.desk_gate import FLAGS
 from generator._internal.programs.run_program import run_program
@@ -27,7 +27,7 @@ _BATCH = 50
 FlagsAndIndex = tuple[ExaminedVillage, Sequence[IndexedRecord]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VillageInputs:
     """What a village's flags depend on in the desk's clone. ``stats`` changes with any of its files."""
 

@@ -7,7 +7,7 @@ slug.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
 
@@ -19,7 +19,6 @@ from generator._internal.importer.staging.preview_checks import StagedTable
 from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.book_kinds import group_number
 from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Village
@@ -32,7 +31,7 @@ from generator._internal.records.stored_files import format_of
 _MAX_PER_DAY = 99
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PublishedDocument:
     """A published document: the stem of its file name, and its title."""
 
@@ -40,7 +39,7 @@ class PublishedDocument:
     title: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TablePath:
     """The village, item and period of the record file at the path ``display_path``."""
 

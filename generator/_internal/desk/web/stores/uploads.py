@@ -10,7 +10,7 @@ import shutil
 import threading
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 from pathlib import Path
@@ -21,7 +21,6 @@ from generator._internal.desk.web.stores.stored_values import UNREADABLE, TupleM
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.importer.staging.verdict import GivenFigure
-from generator._internal.model.frozen import frozen
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.system.deletions import Deletions
 
@@ -32,7 +31,7 @@ _STATE = "work.json"
 _KEPT_VERSIONS = 20
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableHints:
     """What the clerk says a sheet is about: a village's slug, an item, a period and the file's slug."""
 
@@ -42,7 +41,7 @@ class TableHints:
     slug: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ImportSummary:
     """What an upload's last import found: the display paths of its tables, and its first error or ""."""
 
@@ -54,7 +53,7 @@ class ImportSummary:
     english_problem: str = ""
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Upload:
     """One upload: its stored files by display name, and all the clerk's edits and answers.
 
@@ -121,7 +120,7 @@ class RemovalReason(StrEnum):
     RECEIPT = "receipt"  # one was erased
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Removal:
     """What stays of an upload that the desk deleted at ``moment``: nothing of its contents or names."""
 

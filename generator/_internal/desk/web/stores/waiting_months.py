@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.checks.derived_cells import complete_package
 from generator._internal.desk.submission_service import (
@@ -16,13 +16,12 @@ from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.stores.table_location import TablePath, parse_table_path
 from generator._internal.importer.recognise.last_balances import closings_in
 from generator._internal.importer.staging.preview_checks import StagedTable, with_staged
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import LEDGER
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class WaitingMonths:
     """A county's ledgers that are handed in; ``paths`` are always those of one upload or submission."""
 

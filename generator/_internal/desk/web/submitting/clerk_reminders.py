@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass
 
 from generator._internal.desk.submissions.submission_message import BY_RULE, REMINDED
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
@@ -16,7 +17,6 @@ from generator._internal.messages import WORDING, _, ngettext
 from generator._internal.messages.stored_notes import translatable_note
 from generator._internal.messages.translate import desk_term, translated_as
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.table import Table
 from generator._internal.records.party_file import HEADER as PARTY_HEADER
 from generator._internal.tables.cell_findings import CellFinding
@@ -33,7 +33,7 @@ _CELL = re.compile(r"\{([^{}]+)\}")
 _NOTE = re.compile(r"(\S+) \[([0-9、]*)\] (.*)")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Reminder:
     """A finding of the import about the row at ``index``, or about the table."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.succession import outside_text
@@ -25,7 +26,6 @@ from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.importer.staging.preview_checks import with_staged
 from generator._internal.importer.write.later_tables import BrokenTable, broken_by
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.site.parts.roles import role_text
@@ -42,7 +42,7 @@ _SAID_AGAIN = (
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OtherTableNotice:
     """What happens to another table; ``is_barred`` when the submission must not be approved for it."""
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
@@ -24,7 +24,6 @@ from generator._internal.formats.cells.grid import Grid, cell_name, parse_cell_n
 from generator._internal.importer.account.source_lines import LEFT_OUT, TAKEN
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.tables.cell_findings import HIDDEN
 
@@ -32,7 +31,7 @@ from generator._internal.tables.cell_findings import HIDDEN
 _Fields = Mapping[int, Mapping[int, str]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Source:
     """An upload as seen from one village, with the tests for a text that is personal or names another."""
 

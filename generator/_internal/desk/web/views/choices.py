@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.stores.table_location import document_items
 from generator._internal.messages import _, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import distinct_names
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Choice:
     """One line of a drop-down list."""
 
@@ -21,7 +21,7 @@ class Choice:
     title: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ChoiceGroup:
     """Lines of a drop-down list under a heading. A group that ``is_folded`` appears on request."""
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from flask import render_template, url_for
 from werkzeug.datastructures import MultiDict
@@ -27,7 +27,6 @@ from generator._internal.importer.receipts.propose_rows import Proposal, describ
 from generator._internal.messages import N_, _, translate_message
 from generator._internal.messages.findings.privacy_findings import KINDS, REASONS
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.privacy.redact.receipt_format import Bar, ReceiptRejectedError
 
 _POINTS = re.compile(r"[0-9]{1,4},[0-9]{1,4}(?: [0-9]{1,4},[0-9]{1,4}){3}")
@@ -37,7 +36,7 @@ BY_HAND = N_("added by hand")
 _UNCLEAR = N_("holds a number that could not be read")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class BarView:
     """One area to black out: its corners in thousandths of the picture, and the reason."""
 
@@ -45,7 +44,7 @@ class BarView:
     why: str
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PictureToCover:
     """A picture awaiting redaction: its name in the upload's folder, file name, caption and bars."""
 

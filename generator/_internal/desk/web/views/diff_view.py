@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 
 from generator._internal.changes.rows.household_pairs import compared_fields, pair_households
@@ -13,7 +13,6 @@ from generator._internal.desk.web.stores.table_location import TablePath
 from generator._internal.importer.staging.table_csv import Row, RowsDiff, parse_table_rows
 from generator._internal.messages import _, pgettext, translate_term
 from generator._internal.messages.translate import ngettext, npgettext
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.receipt import ROLE, receipts_in
 from generator._internal.records.document_yaml import fields_of, rows_of
@@ -24,7 +23,7 @@ SHOWN = 200
 _WHOLE = "whole"
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowChangeView:
     """One row that is new, gone or different: ``cells`` are (column, before, after)."""
 
@@ -41,7 +40,7 @@ class RowChangeView:
         return [("".join(old[start:end]), "".join(new[at:to])) for _kind, start, end, at, to in steps]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableChanges:
     """The changes of one table; ``left`` counts the rows that are not listed. A new table lists none."""
 

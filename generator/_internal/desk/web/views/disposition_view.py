@@ -7,6 +7,7 @@ left it out, or could not decide (OPEN). A table's ``draft`` is its parsed conte
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 
 from generator._internal.desk.web.views.sheet_view import SheetView
 from generator._internal.desk.web.views.upload_view import OPEN_CATEGORIES, Tab
@@ -14,12 +15,11 @@ from generator._internal.formats.cells.grid import Grid, cell_name, column_name
 from generator._internal.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.messages import _, translate_message
-from generator._internal.model.frozen import frozen
 
 _LISTED_SPANS = 12
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DispositionView:
     """The ``count`` cells that have one disposition; ``reasons`` are (field or reason, cells)."""
 
@@ -29,7 +29,7 @@ class DispositionView:
     reasons: tuple[tuple[str, str], ...]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class GridMarks:
     """The marks of the rows on a page: style classes by cell.
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 
 from generator._internal.checks.arithmetic.row_arithmetic import PartTotals
 from generator._internal.desk.web.views.sheet_view import allowed_words
@@ -16,7 +17,6 @@ from generator._internal.importer.documents.document_fields import is_long
 from generator._internal.messages import join_texts
 from generator._internal.messages.languages import ENGLISH
 from generator._internal.messages.translate import _, desk_term, translate_term, user_language
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.records.document_yaml import field_name, rows_of
 from generator._internal.tables.cell_findings import CellFinding
@@ -27,7 +27,7 @@ _MORE_ROWS = 5
 FindingsByField = defaultdict[str, list[CellFinding]]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FieldView:
     """One field of the form: ``kind`` is date, choice, long, number or text."""
 
@@ -49,7 +49,7 @@ class FieldView:
         return not (self.text or self.is_required or self.messages)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ListView:
     """One list of a document, as a grid; ``spare`` has the indexes of the columns that are folded away."""
 
@@ -64,7 +64,7 @@ class ListView:
     spare: tuple[int, ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class DocumentView:
     """The form of a document: its top-level fields, its lists, and the messages on the whole.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
 
 from generator._internal.desk.web.stores.import_cache import (
     HEADING_QUESTIONS,
@@ -15,7 +16,6 @@ from generator._internal.formats.cells.grid import Grid, parse_cell_name
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.import_results import ImportedTable
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.records.mapping_file import column_choices
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
@@ -25,7 +25,7 @@ from generator._internal.tables.layouts.english_words import chinese_heading
 _HEADING_ROWS = 20
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class MappingView:
     """The form in which a clerk maps headings, missing columns and spellings.
 

@@ -8,7 +8,7 @@ or cash account, or one for a list of payments.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.desk.web.stores.import_cache import FIGURE_DIFFERS, OUTSIDE, ImportedUpload
 from generator._internal.desk.web.stores.uploads import Upload
@@ -20,11 +20,10 @@ from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.verdict import TableSums, money
 from generator._internal.messages import N_, _, join_texts, translate_term
 from generator._internal.messages.translate import ngettext
-from generator._internal.model.frozen import frozen
 from generator._internal.tables.row_data.row_records import Record
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SumsView:
     """The sums of one account or list; ``key`` names it in a form, and ``title`` on the page.
 
@@ -53,7 +52,7 @@ class SumsView:
         return self.sums.differs and not self.sums.outstanding()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ProofView:
     """Whether a table is proved, and its accounts; none while an error in the sheet makes them unsure."""
 

@@ -7,6 +7,7 @@ A receipt is a photograph or PDF of an invoice, attached to a row and kept in a 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.web.app_context import AppContext
@@ -17,7 +18,6 @@ from generator._internal.importer.receipts.receipt_changes import key_of, row_wo
 from generator._internal.importer.staging.table_csv import parse_table_rows
 from generator._internal.messages import _, join_texts, pgettext, translate_term
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE, Receipt, Stored, digests_in, receipts_in
 from generator._internal.privacy.scan.private_folders import require_receipt_store
@@ -27,7 +27,7 @@ from generator._internal.records.stored_files import stored_files
 PAGE_ROWS = 60
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReceiptView:
     """One receipt of a row, with its state in the store."""
 
@@ -41,7 +41,7 @@ class ReceiptView:
         return _("{kind}, {size} kB").format(kind=kind, size=max(1, round(self.stored.size / 1000)))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ReceiptRow:
     """One row of a table: its key (displayed as ``label``), its identifying cells and its receipts."""
 
@@ -63,7 +63,7 @@ def _label(schema: TableSchema, key: Sequence[str]) -> str:
     )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowsPage:
     """One page out of ``total`` matching rows, starting at index ``first``."""
 
@@ -148,7 +148,7 @@ def _rows(
         yield key_of(schema, cells), row_words(schema, cells), receipts_in(cells[schema.name_of(ROLE) or ""])
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PublishedTable:
     """A public table whose rows may have receipts."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.desk.web.stores.uploads import Upload
@@ -10,7 +11,6 @@ from generator._internal.formats.cells.grid import cell_name, column_name, parse
 from generator._internal.formats.cells.row_words import ANSWERS, Role
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import N_, _, translate_message
-from generator._internal.model.frozen import frozen
 
 _TITLES = {
     Role.ENTRY: N_("It is an entry"),
@@ -22,7 +22,7 @@ _TITLES = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowChoice:
     """An answer that the clerk has given about a cell (C5) or a whole row (5)."""
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, cell_name, column_name, parse_cell_name
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import N_, _, translate_message
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.model.receipt import receipts_in
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
@@ -22,7 +22,7 @@ _PLACEHOLDERS = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CellView:
     """One cell: ``state`` is error, warning or ""; ``typed`` is the initial value of its input.
 
@@ -43,7 +43,7 @@ class CellView:
     followed: str | None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class RowView:
     """One row; ``left_out`` says why it is no record, ``before`` how many rows above it are not listed.
 
@@ -59,7 +59,7 @@ class RowView:
     is_lone: bool
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class SheetView:
     """One of the ``pages`` of a sheet, from row ``first`` on (0: the rows around the findings).
 
@@ -78,7 +78,7 @@ class SheetView:
     words: tuple[tuple[str, tuple[str, ...]], ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Viewport:
     """The requested part of a sheet: first row (0: around the findings) and column, open cell or row.
 
@@ -155,7 +155,7 @@ def view_sheet(
     )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _SheetCells:
     """The cells of a sheet. ``grid`` is the ``uploaded`` grid with its formulas recalculated."""
 

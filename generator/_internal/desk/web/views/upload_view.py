@@ -7,7 +7,7 @@ An upload is a clerk's files with all edits so far. A finding is an error or a w
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from generator._internal.config.county_config import mask_digits
 from generator._internal.desk.web.form_input import scheme_titles, spoken_period
@@ -26,7 +26,6 @@ from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.guessed_categories import UNCONFIRMED_INCOME, side_of
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.messages import N_, _, join_texts, pgettext, translate_message, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.schemes import spelt_name
 from generator._internal.tables.cell_findings import TO_CORRECT, CellFinding
@@ -58,7 +57,7 @@ ALLOWED_ANSWERS = {
 }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Tab:
     """One sheet of one file; a file that cannot be opened has one tab without a grid."""
 
@@ -110,7 +109,7 @@ def filled_by_rule(tab: Tab) -> list[str]:
     return list(dict.fromkeys(found.desk_message for found in findings if found.code not in OPEN_CATEGORIES))
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class TableView:
     """One recognised table: its title, its source and its state."""
 
@@ -161,7 +160,7 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
     return TableView(title, table.file, draft.sheet, rows, state, kind, detail, draft.item.is_private, proof)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FindingView:
     """One finding with its cell; ``hint`` is "" when the previous finding has the same hint.
 
@@ -181,7 +180,7 @@ class FindingView:
     answers: tuple[str, ...] = ()
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class FindingsView:
     """A page of findings, errors first; ``before`` and ``after`` are where the neighbouring pages begin."""
 
@@ -253,7 +252,7 @@ def _order(finding: CellFinding) -> tuple[bool, str, int, str]:
     return (not finding.finding.is_error, finding.finding.code, row, finding.cell)
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class IdentityView:
     """The village, item and period given for a sheet; ``is_asked`` when the clerk must supply them.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from generator._internal.desk.web.app_context import AppContext
@@ -17,7 +17,6 @@ from generator._internal.desk.web.packet.village_month import VillageMonth, vill
 from generator._internal.desk.web.stores.month_checks import BankState
 from generator._internal.desk.web.year_end.annual_tables import ANNUAL_TITLES, AnnualTables
 from generator._internal.messages.translate import _, ngettext, translate_message
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import month_name
 
 
@@ -29,7 +28,7 @@ class Step(NamedTuple):
     button: Button | None = None
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class YearEndRow:
     """One village, with a mark for each column."""
 
@@ -38,7 +37,7 @@ class YearEndRow:
     step: Step
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class YearEndList:
     """The year-end tab of the board."""
 

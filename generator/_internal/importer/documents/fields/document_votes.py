@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.formats.cells.numerals import read_sum
@@ -13,7 +14,6 @@ from generator._internal.importer.documents.fields.document_candidates import ro
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
 from generator._internal.importer.documents.fields.other_events import words_before
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_yaml import field_name, rows_of
 from generator._internal.records.prose.days import DAY, day_in, is_of_other_event
@@ -248,7 +248,7 @@ def take_seats(reading: DocumentReading) -> None:
         }
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CountMention:
     """A ``count`` in the ``words`` that begin at offset ``start`` of the block with index ``place``."""
 

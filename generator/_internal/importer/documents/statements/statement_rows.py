@@ -18,7 +18,6 @@ from generator._internal.formats.office.text_blocks import row_text
 from generator._internal.importer.account.source_lines import OPEN, UNDERSTOOD
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.records.prose.days import is_signers
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -50,7 +49,7 @@ _FEN = Decimal("0.01")
 ZERO = Decimal("0.00")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class StatementRow:
     """One side of a row: block index, label without the ``prefix`` 加, 减 or 其中, and amounts."""
 

@@ -10,14 +10,13 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from dataclasses import field
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import ANSWERS
 
@@ -26,7 +25,7 @@ Topics = dict[str, dict[str, str]]
 _MAX_WORDING_LENGTH = 200
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ItemAnswers:
     """One village's answers about one item.
 

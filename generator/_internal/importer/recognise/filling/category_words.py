@@ -7,10 +7,10 @@ bookkeeping account (科目) on the other side of the entry. Cadres (干部) are
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 
 from generator._internal.config.catalogue.chart import CHART, Effect, meaning_of
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 
 Keywords = Mapping[str, Sequence[str]]
@@ -53,7 +53,7 @@ _AND = lazy_regex("[及和与、]")
 _SEPARATORS = lazy_regex(r"[\W\d_]+")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CategorySpan:
     """The categories that a counter account leaves, and the one that it means by itself ("" for none)."""
 

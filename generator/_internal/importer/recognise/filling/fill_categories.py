@@ -7,7 +7,7 @@ transaction's summary. A counter account is the bookkeeping account (科目) tha
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
@@ -28,7 +28,6 @@ from generator._internal.importer.recognise.filling.category_words import (
 )
 from generator._internal.importer.recognise.published_rows import agreed, rows_like
 from generator._internal.messages.translate import translate_term, translated_as
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.resource import WordLine
 from generator._internal.records.standard_words import mapped_account, standard_words
@@ -47,7 +46,7 @@ _UNSURE = "sheet-category-unsure"
 _SIDES = ("income", "expense")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class CategorySources:
     """What determines an entry's category besides its summary: its sheet, and the clerk's answers."""
 

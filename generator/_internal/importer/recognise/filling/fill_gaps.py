@@ -7,7 +7,7 @@ and an account (cash or bank). The role ``lead`` is a transaction's summary.
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
@@ -27,7 +27,6 @@ from generator._internal.importer.recognise.meanings.debt_sides import (
 from generator._internal.messages import _
 from generator._internal.messages.translate import translate_term, translated_as
 from generator._internal.model.book_kinds import OwnerKind, owner_kind
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.answers import Series
@@ -48,7 +47,7 @@ _CASH = "现金"
 _PAID_IN_CASH = lazy_regex(r"\(现金\)|现金(?:支付|付|购|发放)")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Surroundings:
     """The sources from which a table's empty cells can be filled.
 
@@ -108,7 +107,7 @@ def fill_gaps(
     ]
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Gaps:
     """The ``missing`` columns of one table, and what they can be filled from."""
 

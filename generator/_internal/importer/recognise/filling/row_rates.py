@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.formats.cells.units import split_rate
 from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.importer.recognise.row_batches import column_texts
-from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.tables.cell_findings import CellFinding
@@ -19,7 +19,7 @@ _CENT = Decimal("0.01")
 _SEPARATORS = str.maketrans("每·.*•", "/////")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class _Columns:
     """The columns of a payment."""
 

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 
 from generator._internal.formats.cells.grid import Workbook
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class OwnWords:
     """A sheet's titles and name, and whether its rows state their villages and their years."""
 

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable
+from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.formats.cells.filing_words import GROUP, NUMERALS
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import DateMentions, find_dates
 from generator._internal.importer.recognise.table_identity import CountyIndex, villages_in
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 
@@ -38,7 +38,7 @@ _FILING = re.compile(
 )
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class PathPart:
     """A folder's or a file's name, and what it states; ``rest`` is the name without that.
 

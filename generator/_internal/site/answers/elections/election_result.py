@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 from itertools import zip_longest
 
@@ -12,7 +13,6 @@ from generator._internal.checks.elections.election_form import form_of
 from generator._internal.checks.elections.quorum import share_words
 from generator._internal.config.catalogue.statutes import Statutes
 from generator._internal.messages import _, ngettext, pgettext, translate_message, translate_term
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.elections.voters import (
     VOTERS,
@@ -31,7 +31,7 @@ from generator._internal.subjects.elections.majority import (
 RECALL_COUNTS = ("yes", "no", "abstained", "invalid")
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class ElectionRound:
     """One round of an election, or one recall: its results (``says``), explanations and charts."""
 

@@ -10,7 +10,6 @@ from functools import partial
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.book_names import book_name
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.passing_money import passing_lines, passing_sums
 from generator._internal.site.ledger_summary import LedgerSummary
@@ -30,7 +29,7 @@ from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.month_bill import MonthBill, month_bill
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class Equation:
     """Opening + income − expense = closing, of one entity; ``rows`` are (label, figure)."""
 

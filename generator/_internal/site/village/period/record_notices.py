@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 
 from generator._internal.checks.arithmetic.continuity import left_behind
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.messages import _, translate_term
 from generator._internal.model.finding import Finding
-from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import day
@@ -17,7 +17,7 @@ from generator._internal.site.village.withdrawn_records import predecessors, wit
 from generator._internal.site.village_data import VillageData
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class HeldBackNotice:
     """Why a table is held back: which version, since when, and each finding as (place, message, hint)."""
 

@@ -6,12 +6,11 @@ A voucher (凭证) has a line for each bookkeeping account (科目). A *money li
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
-from generator._internal.model.frozen import frozen
 
-
-@frozen
+@dataclass(frozen=True, slots=True)
 class VoucherLine:
     """One line of a voucher.
 
@@ -33,7 +32,7 @@ class VoucherLine:
         return self.debit - self.credit
 
 
-@frozen
+@dataclass(frozen=True, slots=True)
 class VoucherEntry:
     """An entry of the ledger: a ``money`` line, or a part of it, and the lines that explain it.
 
