@@ -250,7 +250,8 @@ def garbage_collect(target: Path) -> None:
     if trees.is_dir():
         remove_unfinished(trees)
         for folder in trees.iterdir():
-            if _NAME.fullmatch(folder.name) and folder.name not in in_use:
+            is_ours = _NAME.fullmatch(folder.name) or folder.name.startswith(f"{LAST_DAYS}-")
+            if is_ours and folder.name not in in_use:
                 shutil.rmtree(folder)
 
 
