@@ -11,15 +11,20 @@ from types import ModuleType
 import pytest
 from mkdocs.commands.build import build
 from mkdocs.config import load_config
+from mkdocs.plugins import BasePlugin
 
 from generator._internal.config.settings import Settings
 from generator._internal.model.site import Page, Site
-from generator._internal.site.mkdocs import mkdocs_hook
 from generator._internal.site.mkdocs.mkdocs_export import write_docs_tree
+from generator._internal.site.mkdocs.mkdocs_hook import OneVillage
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from tests.support.pages.reading import links_in, words_in
 
 pytestmark = pytest.mark.slow
+
+
+class OneVillagePlugin(OneVillage, BasePlugin):
+    """Passes the events of MkDocs to the handlers for one village."""
 
 
 @pytest.fixture
@@ -53,9 +58,12 @@ def test_the_hook_for_one_village_gives_the_pages_of_the_page_frame(
     source = ModuleType("generator._internal.site.mkdocs.load_site")
     source.load_site = lambda root, village_slug: village
     monkeypatch.setitem(sys.modules, "generator._internal.site.mkdocs.load_site", source)
-    monkeypatch.setattr("generator._internal.config.settings.load_settings", lambda root: settings)
+    monkeypatch.setattr("generator._internal.site.mkdocs.mkdocs_hook.load_settings", lambda root: settings)
 
-    build(load_config(str(root / "mkdocs.yml"), site_dir=str(tmp_path), hooks=[mkdocs_hook.__file__]))
+    config = load_config(str(root / "mkdocs.yml"), site_dir=str(tmp_path), plugins=[])
+    config.plugins["village"] = OneVillagePlugin()
+
+    build(config)
 
     page_renderer = PageRenderer(root, settings)
     for page in village.pages:

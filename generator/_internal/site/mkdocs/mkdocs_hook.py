@@ -103,10 +103,3 @@ class OneVillage:
     def on_page_content(self, html: str, page: MkDocsPage, **_others: object) -> str:
         """Return the finished content, whatever Markdown made of the empty document."""
         return self.contents.get(page.file.src_uri, html)
-
-
-_village = OneVillage()
-on_config = _village.on_config
-on_env = _village.on_env
-on_files = _village.on_files
-on_page_content = _village.on_page_content
