@@ -28,6 +28,8 @@ NOT_CHECKS = {
     "continuity.continuity",
     "repeated_balances.possible_openings",
     "repeated_files.repeated_files",
+    # It is a step of unconfirmed_schemes, which an upgrade also runs on lists alone.
+    "list_checks.unconfirmed_lists",
     # They select among the findings that a table already has.
     "continuity.left_behind",
     "meetings.shortfalls",

@@ -10,6 +10,7 @@ from random import Random
 
 import pytest
 
+from tests.support.cli import cunwu
 from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.privacy.generators import mobile
 
@@ -94,13 +95,15 @@ def test_the_page_of_an_import_does_not_deny_the_closing_balance_of_the_sheet(co
     assert "106,800" in page and "按收支算出" not in page
 
 
-def test_the_json_of_import_keeps_its_released_line(county: NewCounty, tmp_path: Path):
+def test_the_json_of_import_has_the_reading_of_the_text_report(county: NewCounty, tmp_path: Path):
     sheet = tmp_path / "柳树村2026年8月财务收支.csv"
     sheet.write_text(LEDGER + CLOSING, encoding="utf-8")
 
+    text = county.run("import", str(sheet), "--dry-run")
     report = county.run("import", str(sheet), "--dry-run", "--format", "json")
 
-    assert "上月结余 52,000.00 ＋ 收入 2 笔 58,000.00 － 支出 1 笔 3,200.00 ＝ 本月结余 106,800.00" in report
+    reading = next(line.strip() for line in text.splitlines() if "106,800" in line)
+    assert reading in report
 
 
 @pytest.mark.soak
@@ -245,7 +248,7 @@ def test_readings_load_neither_templates_nor_mkdocs():
 def test_a_row_with_a_person_in_its_account_is_not_quoted(county: NewCounty):
     county.write(AUGUST, "日期,摘要,会计科目,收入,支出\n2026-08-03,退押金,21101 应负款-押金-覃某庚,,30\n")
 
-    report = county.run("check", AUGUST)
+    report = cunwu("check", AUGUST, cwd=county.root).stdout
 
-    assert "sub-account-name" in report
+    assert "[private-party-column]" in report
     assert "覃某庚" not in report

@@ -114,4 +114,4 @@ def test_check_reports_a_named_file_that_the_hook_would_refuse(root):
 
     findings = check_county(root, as_of=DAY, workers=1, below=[path]).findings
 
-    assert [finding.code for finding in findings if finding.is_error] == ["private-person-list"]
+    assert [finding.code for finding in findings if finding.is_error] == ["private-unread-file"]

@@ -53,6 +53,9 @@ def verdict_of(leaks: Iterable[Leak]) -> str:
 def repo(tmp_path: Path) -> Repo:
     """Return a county whose main branch is on a server, at ``hub.git`` beside it."""
     repo = Repo(lean(county_at(tmp_path / "county")))
+    # No page links to the tables that carry the texts.
+    allowance = "{file: docs/**, kind: unread-file, reason: Samples, role: Administrator}"
+    repo.write("site_config/privacy_allow.yaml", f"allow:\n  - {allowance}\n")
     repo.commit("Start")
     repo.git("clone", "--quiet", "--bare", ".", tmp_path / "hub.git")
     repo.git("remote", "add", "origin", tmp_path / "hub.git")

@@ -21,6 +21,7 @@ from generator._internal.desk.submissions.requests import revert_request
 from generator._internal.desk.submissions.submission import EVERY_KIND
 from generator._internal.desk.web.stores.county_cache import CountyCache
 from generator._internal.desk.web.views.submission_view import submission_slug
+from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.model.table import ERASED
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT
@@ -153,8 +154,8 @@ def test_a_new_village_and_its_first_ledger_outlive_a_refused_approval_before_th
 
 
 def test_a_server_that_cannot_judge_is_tried_again_and_nothing_is_taken_back(county: Publishing):
-    words = "个人信息检查没有做完，所以没有放行。请看上面的提示，改好后重试。"
-    hook, landed = county.hook("pre-receive", f"echo {words} >&2; exit 1"), approved(county)
+    hook = county.hook("pre-receive", f"echo {Outcome.NOT_JUDGED.line} >&2; exit 1")
+    landed = approved(county)
 
     problem = county.settle()
 

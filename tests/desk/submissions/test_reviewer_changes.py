@@ -40,6 +40,7 @@ class Lists:
             self.line = f'first namespaces="git" {make_locked_key(folder / "key", "first", "x")}\n'
         for path, text in ((COUNTY, SETTINGS), (PEOPLE, STAFF + FIRST), (SIGNERS, self.line)):
             self.repo.write(path, text)
+        self.repo.write("schemas/finance.yaml", "fields: []\n")
         self.start, self.key = self.repo.commit("起点"), unlock(folder / "key", "x")
 
     def commit(self, files: dict[str, str], *parents: str, is_signed: bool = False) -> str:
