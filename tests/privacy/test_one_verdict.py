@@ -177,3 +177,12 @@ def test_each_guard_acts_on_the_verdict(repo: Repo, guard: Callable[[Repo], bool
     repo.commit("Records")
 
     assert guard(repo) == (verdict == PASSED), (carrier, one.text)
+
+
+def test_the_desk_refuses_a_ledger_that_is_a_list_of_people(repo: Repo):
+    rows = "".join(f"2026-10-08,{name},450\n" for name in ("Edith Crowther", "Harold Pym", "Ann Lee"))
+    files = {"content/dong/xi/finance/2026-10.csv": f"date,description,expense\n{rows}".encode()}
+
+    leaks = submitted_leaks(RecordRoots(repo.root), files, "Records", AS_OF)
+
+    assert [(leak.kind, leak.is_error) for leak in leaks] == [("person-list", True)]

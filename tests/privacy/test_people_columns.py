@@ -99,6 +99,13 @@ def test_totals_may_name_their_officers(heading: str, expected: list[str]):
     assert kinds(f"{VILLAGE}/subsidy/2026Q3.csv", totals) == expected
 
 
+def test_an_entry_or_a_signature_without_a_supplier_is_not_taken_for_one():
+    entries = "- {supplier: China Telecom, expense: 30}\n- {description: Rent, expense: 8}\n"
+
+    assert kinds(LEDGER.replace(".csv", ".yaml"), entries) == []
+    assert kinds(LEDGER, ledger("收款单位", "中国电信") + ",,制表,张大山\n") == []
+
+
 def test_a_list_below_a_ledger_is_refused_and_its_signatures_are_not():
     signed = ledger("note", "") + "制表,张大山,审核,李秀英\n"
 

@@ -27,6 +27,7 @@ from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import COMMIT_MESSAGE, NAMED_KINDS, Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.listed_names import names_listed
+from generator._internal.privacy.scan.refused_files import WorkTree
 from generator._internal.privacy.scan.scan_message import message_pieces, names_listed_person
 from generator._internal.privacy.scan.stored_names import always_new, new_against_file
 from generator._internal.records.find_files import office_phones
@@ -168,7 +169,7 @@ def submitted_leaks(
     declared = [contacts_in(content) or () for name, content in files.items() if is_contacts_path(name)]
     phones = [office.phone for offices in declared for office in offices if is_office_number(office.phone)]
     scanner = LeakScanner(office_lines([*office_phones(config, county), *phones]))
-    candidates: list[Leak] = []
+    candidates = list(WorkTree(config).refused_records(files))
     for name, content in files.items():
         is_new = new_against_file(config.root / name)
         candidates += scanner.scan_name(name, is_new=is_new)
@@ -196,5 +197,7 @@ def _leak_error(leaks: list[Leak]) -> GitRefusedError:
         + _(". ")
     )
     more = _(" ({count} more)").format(count=len(leaks) - 1) if len(leaks) > 1 else ""
+    if leak.advice:
+        return GitRefusedError(found + translate_message(leak.advice) + more)
     detail = found + translate_message(wording.hint) + more if wording.at_desk else ""
     return GitRefusedError(found + translate_message(wording.at_desk or wording.hint) + more, detail=detail)

@@ -27,9 +27,7 @@ MOVE_NAMED_LIST = N_(
 REMOVE_NAMES = N_(
     "Delete the names, or keep the file outside the repository. If these are officers, give each one's post. If the names must be public, add the file to site_config/privacy_allow.yaml"
 )
-NAMED_ENTRIES = N_(
-    "Write what each row is for instead of the person's name, or enter one total. To keep the payees, put them in a column of their own and use cunwu import, which stores them privately"
-)
+NAMED_ENTRIES = N_("Write what each row is for instead of the person's name, or enter one total for them all")
 NAME_AMONG_TOTALS = N_(
     "Delete the name from this line, because totals must name nobody. To publish a list of recipients, keep it outside the repository and use cunwu import"
 )

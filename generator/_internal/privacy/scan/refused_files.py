@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import cache
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import cache, partial
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, printable
@@ -16,7 +16,7 @@ from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.privacy.county_context import SETTINGS
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.admission.admit_file import Admission, Objection
-from generator._internal.privacy.scan.admission.county_layout import CountyLayout, is_setup
+from generator._internal.privacy.scan.admission.county_layout import CountyLayout, Use, is_setup
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.shipped_schemas import is_shipped_schema
 from generator._internal.records.source_file import read_bytes
@@ -86,6 +86,12 @@ class WorkTree:
         for path in paths:
             yield from refusals(self.admission, path, self._read(path), self._committed_version(path))
 
+    def refused_records(self, files: Mapping[str, bytes]) -> Iterator[Leak]:
+        """Yield what the hook would say if the records among ``files`` replaced those in the folder."""
+        for path, content in files.items():
+            if self.admission.use_of(path) is Use.RECORD:
+                yield from refusals(self.admission, path, content, partial(self._present_version, path))
+
     def tracked_files(self, *pathspecs: str) -> list[str]:
         """Return the files that git tracks; none in the program's checkout, whose tests hold lists."""
         if is_checkout_sample(self._root):
@@ -96,7 +102,7 @@ class WorkTree:
     def loose_tables(self) -> list[str]:
         """Return the tables and Word files that git tracks outside the content folder."""
         outside = self.tracked_files(".", f":(exclude,literal){self._content}")
-        return list(filter(self.admission.is_loose_table, outside))
+        return [path for path in outside if self.admission.use_of(path) is Use.LOOSE_TABLE]
 
     def _read(self, path: str) -> bytes:
         content = read_bytes(str(self._root / path), path)
@@ -106,6 +112,9 @@ class WorkTree:
         for top in SET_UP_PATHS:
             files = filter(Path.is_file, (self._root / top, *(self._root / top).rglob("*")))
             yield from (file.relative_to(self._root).as_posix() for file in files)
+
+    def _present_version(self, path: str) -> list[tuple[str, bytes]]:
+        return [(path, self._read(path))]
 
     def _committed_version(self, path: str) -> Earlier:
         def earlier() -> list[tuple[str, bytes]]:

@@ -64,9 +64,9 @@ class Admission:
         self._paths = paths
         self._published = cache(self._published_in)
 
-    def is_loose_table(self, path: str) -> bool:
-        """Return whether ``path`` is that of a table or Word file outside the content folder."""
-        return self._layout.placement(path).use is Use.LOOSE_TABLE
+    def use_of(self, path: str) -> Use:
+        """Return what the county does with the file at ``path``."""
+        return self._layout.placement(path).use
 
     def objections(self, path: str, content: bytes) -> list[Objection]:
         """Return why a file with this path and content is refused; nothing if it is accepted."""

@@ -134,10 +134,15 @@ def _is_party_heading(text: str) -> bool:
 
 
 def _may_have_person(lines: Sequence[Line], heading: str, position: int) -> bool:
-    for line in lines:
+    """Return whether an entry has a person below a heading, which is at ``position`` in its own row."""
+    is_of_table = any(heading in line.headings for line in lines)
+    # A row without a figure is not an entry. It may be the line where officials sign.
+    for line in (line for line in lines if any(map(str.isdigit, "".join(line.cells)))):
         # The entries of a YAML table and the rows of a workbook leave out their empty cells.
-        index = line.headings.index(heading) if heading in line.headings else position
-        cell = "".join(line.cells[index : index + 1]).strip()
+        if is_of_table:
+            cell = dict(line.headed_cells()).get(heading, "").strip()
+        else:
+            cell = "".join(line.cells[position : position + 1]).strip()
         if cell and not is_nothing(cell) and may_be_person(cell):
             return True
     return False
