@@ -55,7 +55,7 @@ def asked(report: ImportReport) -> list[tuple[str, str]]:
 def test_a_printed_ledger_is_imported_as_it_was_photographed(root: Path, tmp_path: Path):
     rows = ledger_rows(Random(3), 9)
     photo = tmp_path / "照片.jpg"
-    photo.write_bytes(photographed(ledger_page(rows), Random(3)))
+    photo.write_bytes(photographed(ledger_page(rows), Random(4)))
 
     done = cunwu("import", photo, "--root", root, "--as-of", DAY.isoformat())
 
