@@ -234,6 +234,9 @@ class TableEditor:
         """Return an error that the edit would cause, or leave in a file that it should correct."""
         known = Counter(error.code for error in self._layout.errors if not self._version.must_be_valid)
         added = Counter(error.code for error in result.errors) - known
+        # Undoing a village's first submission leaves its register without rows, which was asked for.
+        if not self._version.rows:
+            del added["rows-missing"]
         return next((error for error in result.errors if error.code in added), None)
 
     def _closing_error(self, stated: Decimal, computed: Decimal) -> EditError:
