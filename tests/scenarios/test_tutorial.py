@@ -116,6 +116,6 @@ def test_a_clerk_follows_her_guide_in_a_new_county(tmp_path: Path):
 
     assert "没有发现问题" in said and "已发布" in said
     assert "66,800" in (tmp_path / "www/current/qingshi/finance/2026-10/index.html").read_text("utf-8")
-    assert "修水渠收据" in (village / "finance/2026-10.csv").read_text("utf-8")
+    assert "修水渠收据" in (village / "finance/2026-10.csv").read_text("gb18030")
     register = (village / "publications.csv").read_text("utf-8")
     assert all(words in register for words in ("金额抄错了", "村委会公开栏", "本期无", "补贴发放"))
