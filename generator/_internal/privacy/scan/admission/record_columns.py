@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import cache
+from itertools import filterfalse
 
 from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.header_names import SERIAL
 from generator._internal.formats.cells.party_headings import ANY_NAME, names_private_party
 from generator._internal.privacy.detectors.name_cells import may_be_names, may_be_person, names_in_cell
+from generator._internal.privacy.detectors.officers import is_officers_label
 from generator._internal.privacy.detectors.person_names import names_person
 from generator._internal.privacy.scan.admission.county_layout import CountyLayout
 from generator._internal.privacy.scan.admission.file_lines import Line
@@ -133,11 +135,18 @@ def _is_party_heading(text: str) -> bool:
     return len(text) < _LONGEST_HEADING and not text.endswith((":", "：")) and names_private_party(text)
 
 
+def _is_signature_line(line: Line) -> bool:
+    """Return whether a row has no figure, and begins with a label such as 制表 (prepared by)."""
+    if any(map(str.isdigit, "".join(line.cells))):
+        return False
+    first = next(filter(str.strip, line.cells), "")
+    return is_officers_label(first.replace("：", ":").partition(":")[0])
+
+
 def _may_have_person(lines: Sequence[Line], heading: str, position: int) -> bool:
     """Return whether an entry has a person below a heading, which is at ``position`` in its own row."""
     is_of_table = any(heading in line.headings for line in lines)
-    # A row without a figure is not an entry. It may be the line where officials sign.
-    for line in (line for line in lines if any(map(str.isdigit, "".join(line.cells)))):
+    for line in filterfalse(_is_signature_line, lines):
         # The entries of a YAML table and the rows of a workbook leave out their empty cells.
         if is_of_table:
             cell = dict(line.headed_cells()).get(heading, "").strip()
