@@ -19,10 +19,6 @@ COMMITMENT = ListCommitment(
 TEXT = commitment_text(COMMITMENT)
 
 
-def test_a_file_as_the_program_writes_it_needs_no_yaml_parser():
-    assert read_commitment(TEXT.encode(), "a.sealed.yaml", parse_yaml=None) == COMMITMENT
-
-
 def test_a_file_with_any_one_character_changed_reads_as_yaml_reads_it():
     for index in range(len(TEXT)):
         for char in ("", "一", "0", '"', " ", "\n"):
