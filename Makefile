@@ -38,12 +38,12 @@ quick: test
 # so three workers keep two cores busy.
 test-system: ## the second tier; installs Chromium, nginx, Caddy, sshd and more with apt, as root or by sudo
 	@sh scripts/setup.sh system
-	$(call types_and_tests,.venv/bin/mypy --config-file tests/windows/mypy.ini && .venv/bin/mypy,-n 3 --tier system --durations 15)
+	$(call types_and_tests,.venv/bin/mypy --config-file tests/whole/windows/mypy.ini && .venv/bin/mypy,-n 3 --tier system --durations 15)
 
 soak: ## the pipelines on real tools, walks in WebKit and under Wine, the long tests, fuzzing, and every property with all its examples
 	@sh scripts/setup.sh soak
-	sh scripts/loopback_only.sh $(python) -m pytest -m soak tests/pipelines tests/end_to_end/test_webkit.py
-	$(python) -m pytest -n 2 --dist worksteal --tier both -m "soak or hypothesis" --hypothesis-profile soak --ignore tests/pipelines --ignore tests/end_to_end/test_webkit.py
+	sh scripts/loopback_only.sh $(python) -m pytest -m soak tests/whole/pipelines tests/whole/browser/test_webkit.py
+	$(python) -m pytest -n 2 --dist worksteal --tier both -m "soak or hypothesis" --hypothesis-profile soak --ignore tests/whole/pipelines --ignore tests/whole/browser/test_webkit.py
 
 format: ## put the code in the form `make test` asks for
 	@sh scripts/setup.sh test
@@ -83,7 +83,7 @@ catalogue: ## regenerate the message catalogues, and the schemas' index, English
 
 docs: ## write the generated parts of docs/ anew
 	@sh scripts/setup.sh test
-	$(python) -m tests.manual.generated
+	$(python) -m tests.whole.manual.generated
 
 clean: ## remove all that was made here, .venv too
 	rm -rf site site-audit build .venv .mypy_cache .ruff_cache .pytest_cache .hypothesis *.egg-info

@@ -1,7 +1,7 @@
 """Builds the wheel: gives it its version, and copies into it what lies at the top of this repository.
 
 An installed engine finds the schemas, the sample county, the manual and the lock in
-``generator/_internal/scaffold/shipped``.
+``generator/admin/county/shipped``.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ class BuildWithShippedFiles(build_py):
         # setuptools would pack what an earlier build left here.
         shutil.rmtree(Path(self.build_lib) / "generator", ignore_errors=True)
         super().run()
-        target = Path(self.build_lib) / "generator/_internal/scaffold/shipped"
+        target = Path(self.build_lib) / "generator/admin/county/shipped"
         for path in files_of(SHIPPED):
             (target / path).parent.mkdir(parents=True, exist_ok=True)
             shutil.copyfile(path, target / path)

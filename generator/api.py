@@ -20,18 +20,9 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from generator._internal.checks.arithmetic.stray_totals import entry_rows
-from generator._internal.checks.registry import require_valid_checks
-from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
-from generator._internal.messages import _
-from generator._internal.model.english_names import english_columns
-from generator._internal.model.finding import Finding, SetupError
-from generator._internal.model.period import Period
-from generator._internal.model.resource import Resource
-from generator._internal.model.village import Village
-from generator._internal.records.english_row import aliased_parts, aliased_rows
-from generator._internal.records.find_files import County, walk_county
-from generator._internal.reports.county_check import (
+from generator.check.arithmetic.stray_totals import entry_rows
+from generator.check.registry import require_valid_checks
+from generator.check.reports.county_check import (
     CheckJob,
     CheckResult,
     CheckWorker,
@@ -39,12 +30,21 @@ from generator._internal.reports.county_check import (
     check_county,
     checked_records,
 )
-from generator._internal.reports.finding_store import FindingDicts
+from generator.check.reports.finding_store import FindingDicts
+from generator.core.config.county_config import CountyConfig, load_config, mask_digits
+from generator.core.language import _
+from generator.core.values.english_names import english_columns
+from generator.core.values.finding import Finding, SetupError
+from generator.core.values.period import Period
+from generator.core.values.resource import Resource
+from generator.core.values.village import Village
+from generator.read.folders.find_files import County, walk_county
+from generator.read.tables.english_row import aliased_parts, aliased_rows
 
 if TYPE_CHECKING:
-    from generator._internal.audit.flags.flag_report import FlagDict
-    from generator._internal.builder.build_report import BuildReportOfDicts
-    from generator._internal.history.rows.row_log import RowLog
+    from generator.audit.flags.flag_report import FlagDict
+    from generator.compare.row_history.row_log import RowLog
+    from generator.publish.builder.build_report import BuildReportOfDicts
 
 __all__ = [
     "CountyRecords",
@@ -148,10 +148,10 @@ class CountyRecords:
 
         Raises KeyError for an unknown village, and PeriodError. Gives a RecordsWarning for what was left out.
         """
-        from generator._internal.audit.flags.flag_report import FlagReport
-        from generator._internal.audit.flags.read_flags import read_flags
-        from generator._internal.builder.config_cache import copied_histories
-        from generator._internal.commands.common_options import effective_date
+        from generator.audit.flags.flag_report import FlagReport
+        from generator.audit.flags.read_flags import read_flags
+        from generator.commands.common_options import effective_date
+        from generator.publish.builder.config_cache import copied_histories
 
         self._reopen()
         config, county = self._config, self._county
@@ -174,17 +174,17 @@ class CountyRecords:
 
         Raises LookupError for a village or a row that never was.
         """
-        from generator._internal.builder.config_cache import copied_histories
-        from generator._internal.history.rows.row_log import asked_row_log
+        from generator.compare.row_history.row_log import asked_row_log
+        from generator.publish.builder.config_cache import copied_histories
 
         return asked_row_log(" ".join(names), self._config, self._county, copied_histories(self._config.root))
 
     def build(self, as_of: date, *, workers: int = 1) -> BuildReportOfDicts:
         """Write the sites into ``site/`` below the county's root, as ``cunwu build`` does."""
-        from generator._internal.audit.builder.county_audit import AUDIT_STEP
-        from generator._internal.builder.build_county import run_build
-        from generator._internal.builder.build_paths import BuildPaths
-        from generator._internal.builder.build_report import BuildReportOfDicts
+        from generator.audit.build_step.county_audit import AUDIT_STEP
+        from generator.publish.builder.build_county import run_build
+        from generator.publish.builder.build_paths import BuildPaths
+        from generator.publish.builder.build_report import BuildReportOfDicts
 
         self._reopen()
         root = self._config.root
@@ -205,7 +205,7 @@ class CountyRecords:
 
     @cached_property
     def _checker(self) -> tuple[CheckJob, CheckWorker]:
-        from generator._internal.commands.common_options import effective_date
+        from generator.commands.common_options import effective_date
 
         require_valid_checks(self._config.catalogue)
         as_of = effective_date(None, self._config.settings.check_as_of)

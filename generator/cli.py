@@ -13,14 +13,14 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from generator._internal.messages.languages import ENGLISH
-from generator._internal.system.crash import exit_crashed
-from generator._internal.system.verbose import VERBOSE, log_step
+from generator.core.language.languages import ENGLISH
+from generator.core.system.crash import exit_crashed
+from generator.core.system.verbose import VERBOSE, log_step
 
 # Set by a server's hooks. Handing a hook's command over comes before the imports that it saves.
 _STANDBY = os.environ.get("CUNWU_STANDBY") if __name__ == "__main__" else None
 if _STANDBY and sys.argv[1:] != ["--stand-by"]:
-    from generator._internal.programs.standby import hand_over
+    from generator.commands.standby import hand_over
 
     hand_over(_STANDBY)
 
@@ -30,12 +30,12 @@ gc.set_threshold(50_000)
 try:
     import click
 
-    from generator._internal.commands.click_messages import translate_click, translated_command
-    from generator._internal.commands.command_language import command_language
-    from generator._internal.commands.terminal import say, warn
-    from generator._internal.messages import N_, _, for_user, in_user_language, translate_message
-    from generator._internal.model.finding import SetupError
-    from generator._internal.system.disk_errors import disk_problem, problem_text
+    from generator.commands.click_messages import translate_click, translated_command
+    from generator.commands.command_language import command_language
+    from generator.commands.terminal import say, warn
+    from generator.core.language import N_, _, for_user, in_user_language, translate_message
+    from generator.core.system.disk_errors import disk_problem, problem_text
+    from generator.core.values.finding import SetupError
 except Exception:
     exit_crashed()
 
@@ -262,7 +262,7 @@ class LazyGroup(click.Group):
         if cmd_name not in VERBS:
             return None
         module, purpose = _VERBS[cmd_name]
-        loaded = import_module(f"generator._internal.commands.{module}")
+        loaded = import_module(f"generator.commands.{module}")
         command: click.Command = getattr(loaded, module.partition(".")[2])
         command.help = purpose
         for member in (command, *getattr(command, "commands", {}).values()):
@@ -312,7 +312,7 @@ def _similar_verbs(typed: str) -> list[str]:
     """Return the one verb whose English description begins with ``typed``, or else the nearest spelling."""
     from difflib import get_close_matches
 
-    from generator._internal.config.translations import MESSAGES, shipped_translations
+    from generator.core.config.translations import MESSAGES, shipped_translations
 
     _header, english = shipped_translations(ENGLISH, MESSAGES)
     described = [
@@ -340,7 +340,7 @@ _verbose_option = click.option(
 
 def _print_version(context: click.Context, _option: click.Parameter, is_set: bool) -> None:
     if is_set:
-        from generator._internal.config.engine_version import engine_version
+        from generator.core.config.engine_version import engine_version
 
         # Scripts read this line, so it is not translated.
         say(f"{context.info_name}, version {engine_version()}")
@@ -427,7 +427,7 @@ def _numbered(error: UnicodeError) -> tuple[str, int]:
 
 if __name__ == "__main__":
     if _STANDBY and sys.argv[1:] == ["--stand-by"]:
-        from generator._internal.commands.server.standby import stand_by_for_hooks
+        from generator.commands.server.standby import stand_by_for_hooks
 
         stand_by_for_hooks(_STANDBY)
     main()

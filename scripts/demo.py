@@ -17,28 +17,28 @@ import time
 from collections.abc import Mapping
 from pathlib import Path
 
-from generator._internal.audit.builder.county_audit import AUDIT_STEP
-from generator._internal.builder.build_county import BuildPaths, run_build
-from generator._internal.builder.write_output import write_files
-from generator._internal.commands.common_options import effective_date, show_progress
-from generator._internal.commands.county.build import print_report
-from generator._internal.commands.terminal import say, warn
-from generator._internal.config.settings import load_settings
-from generator._internal.config.user_language import choice_in_county
-from generator._internal.git.queries import commit_of, list_files_at
-from generator._internal.messages.languages import ENGLISH
-from generator._internal.messages.translate import _, for_user, user_language
-from generator._internal.model.finding import SetupError
-from generator._internal.model.site import File
-from generator._internal.scaffold.checkout_history import replay_checkout
-from generator._internal.scaffold.checkout_versions import CONTENT
-from generator._internal.scaffold.template_files import sample_files
-from generator._internal.system.console import Console
-from generator._internal.system.disk_errors import problem_text
-from generator._internal.system.loopback_server import serving_audit_site, serving_folder, with_address
-from generator._internal.system.program_files import files_below
-from generator._internal.system.relative_paths import is_below
+from generator.admin.county.checkout_history import replay_checkout
+from generator.admin.county.checkout_versions import CONTENT
+from generator.admin.county.template_files import sample_files
+from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.cli import VERBS
+from generator.commands.common_options import effective_date, show_progress
+from generator.commands.county.build import print_report
+from generator.commands.terminal import say, warn
+from generator.core.config.settings import load_settings
+from generator.core.config.user_language import choice_in_county
+from generator.core.git.queries import commit_of, list_files_at
+from generator.core.language.languages import ENGLISH
+from generator.core.language.translate import _, for_user, user_language
+from generator.core.system.console import Console
+from generator.core.system.disk_errors import problem_text
+from generator.core.system.loopback_server import serving_audit_site, serving_folder, with_address
+from generator.core.system.program_files import files_below
+from generator.core.system.relative_paths import is_below
+from generator.core.values.finding import SetupError
+from generator.core.values.site import File
+from generator.publish.builder.build_county import BuildPaths, run_build
+from generator.publish.builder.write_output import write_files
 
 SET_UP = ("schemas", "site_config", "mkdocs.yml", ".gitignore")
 _COMMAND = re.compile(rf"(?<![A-Za-z/])cunwu(?= (?:{'|'.join(VERBS)})(?![A-Za-z-]))")

@@ -17,7 +17,7 @@ from pathlib import Path
 
 from PIL import Image, ImageDraw, ImageFilter, ImageFont
 
-from generator._internal.model.receipt import stored_name
+from generator.core.values.receipt import stored_name
 
 FOLDER = Path(__file__).resolve().parents[1] / "site_config" / "demo_receipts"
 VILLAGE = FOLDER.parents[1] / "content" / "qingxi" / "qingshi"

@@ -3,7 +3,7 @@
     .venv/bin/python -m scripts.desk_pictures
 
 Copies the sample county into a folder that is thrown away, hands in a sheet as a clerk would, and
-writes generator/_internal/site/pictures/*.png. The clock stands still, so
+writes generator/render/pictures/*.png. The clock stands still, so
 that the same desk gives the same pictures, but for the reviewer's key name, which is drawn by lot.
 """
 
@@ -26,13 +26,13 @@ from PIL import Image, ImageDraw
 from playwright.sync_api import Browser, Page, sync_playwright
 from werkzeug.serving import make_server
 
-from generator._internal.desk.web.access_control import AccessControl, free_port
-from generator._internal.desk.web.app import create_app
-from generator._internal.desk.web.app_context import AppContext
+from generator.desk.app import create_app
+from generator.desk.web.access_control import AccessControl, free_port
+from generator.desk.web.app_context import AppContext
 from tests.support.chinese_sample import chinese_sample
 
 ROOT = Path(__file__).resolve().parents[1]
-PICTURES = ROOT / "generator/_internal/site/pictures"
+PICTURES = ROOT / "generator/render/pictures"
 _BROWSER = os.environ.get("CHROMIUM") or shutil.which("chromium") or "chromium-browser"
 CHROMIUM = shutil.which(_BROWSER) or _BROWSER
 FLAGS = ("--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-component-update")

@@ -18,7 +18,7 @@ from typing import NamedTuple
 from PIL import Image
 from playwright.sync_api import Browser, sync_playwright
 
-from generator._internal.system.loopback_server import serving_folder
+from generator.core.system.loopback_server import serving_folder
 
 ROOT = Path(__file__).resolve().parents[1]
 MONTH = "finance/2026-09"

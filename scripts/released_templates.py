@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from generator._internal.site.templating.built_in_templates import FOLDERS, RELEASED_DIGESTS, file_digest
-from generator._internal.site.templating.own_assets import PACKAGE_THEME
+from generator.render.templating.built_in_templates import FOLDERS, RELEASED_DIGESTS, file_digest
+from generator.render.templating.own_assets import PACKAGE_THEME
 
 
 def current_lines() -> set[str]:

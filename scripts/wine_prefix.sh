@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the Chinese Windows 10 in which tests/windows runs:  wine_prefix.sh ABSOLUTE-FOLDER
+# Makes the Chinese Windows 10 in which tests/whole/windows runs:  wine_prefix.sh ABSOLUTE-FOLDER
 set -eu
 mkdir -p "$1/locales"
 cd "$1"

@@ -71,8 +71,8 @@ def in_python(fileobj: BinaryIO, *_arguments, **_options) -> Iterator[tuple]:
 _METHODS = [
     ("**.py", in_python),
     ("**.j2", "jinja2.ext:babel_extract"),
-    ("_internal/site/mkdocs/theme/**.html", "jinja2.ext:babel_extract"),
-    ("_internal/site/mkdocs/theme/assets/**.js", "javascript"),
+    ("render/mkdocs/theme/**.html", "jinja2.ext:babel_extract"),
+    ("render/mkdocs/theme/assets/**.js", "javascript"),
 ]
 _OPTIONS = {"**.j2": {"trimmed": "true", "silent": "false"}}
 # Where the library takes 里, inside, for a neighbourhood.
@@ -153,8 +153,8 @@ def _messages() -> Catalog:
 
 @cache
 def _terms() -> Catalog:
-    from generator._internal.config.county_config import load_config
-    from generator._internal.exports.po_export import terms_of
+    from generator.admin.county.po_export import terms_of
+    from generator.core.config.county_config import load_config
 
     catalogue = _empty()
     for text, file in terms_of(load_config(ROOT)).items():

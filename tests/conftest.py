@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from generator._internal.config.engine_version import engine_version
+from generator.core.config.engine_version import engine_version
 from tests.support.hypothesis_examples import load_profiles
 from tests.support.once import made_once
 

@@ -9,10 +9,10 @@ from typing import Any
 import yaml
 from babel.messages.pofile import read_po
 
-from generator._internal import PACKAGE_FOLDER, SHIPPED_FOLDER
-from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.model.english_names import english_columns, english_word, offered_choice
-from generator._internal.model.item import DisclosureItem, Field
+from generator import PACKAGE_FOLDER, SHIPPED_FOLDER
+from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.values.english_names import english_columns, english_word, offered_choice
+from generator.core.values.item import DisclosureItem, Field
 
 SUBJECTS = ("finance", "subsidy", "election", "village_rules")
 ENGLISH_TABLES = ("finance", "subsidy", "subsidy_totals", "subsidy_standard")

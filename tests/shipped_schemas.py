@@ -7,16 +7,16 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from generator._internal.config.rule_files import RULE_FOLDERS
-from generator._internal.formats.text_piece import Limits
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.shipped_schemas import DIGESTS, digest_line, is_schema_path
-from generator._internal.scaffold.template_files import built_in_rules
-from generator._internal.system.program_files import files_below
+from generator.admin.county.template_files import built_in_rules
+from generator.core.config.rule_files import RULE_FOLDERS
+from generator.core.system.program_files import files_below
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.scan.leak_scanner import LeakScanner
+from generator.privacy.scan.shipped_schemas import DIGESTS, digest_line, is_schema_path
+from generator.read.formats.text_piece import Limits
 from tests.generated_schemas import write_generated_files
 
-_LAST_RELEASE = Path(__file__).parent / "released/counties/359aa3a77-english/county.bundle"
+_LAST_RELEASE = Path(__file__).parent / "whole/released/counties/359aa3a77-english/county.bundle"
 
 
 def shipped_schemas() -> dict[str, bytes]:

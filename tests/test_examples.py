@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.messages import WORDING
-from generator._internal.messages.findings.import_findings import SHEETS
-from generator._internal.messages.findings.permission_findings import PERMISSIONS
-from generator._internal.messages.findings.privacy_findings import PRIVACY
-from generator._internal.messages.findings.receipt_findings import ATTACHING
-from generator._internal.messages.findings.verification_findings import VERIFICATION
-from generator._internal.model.finding import Finding, Place
+from generator.core.language import WORDING
+from generator.core.language.findings.import_findings import SHEETS
+from generator.core.language.findings.permission_findings import PERMISSIONS
+from generator.core.language.findings.privacy_findings import PRIVACY
+from generator.core.language.findings.receipt_findings import ATTACHING
+from generator.core.language.findings.verification_findings import VERIFICATION
+from generator.core.values.finding import Finding, Place
 from tests.support.counties import EXAMPLES, county_at, examples, promise_of, verdict_on
 from tests.support.makers import MAKERS
 
@@ -32,31 +32,32 @@ def shown_in_the_manual(code: str) -> tuple[str, str]:
 
 def test_every_code_has_exactly_one_home():
     folders = examples("bad", ())
-    # Leaks are made when tests run and never stored: tests/privacy/test_kinds.py.
+    # Leaks are made when tests run and never stored: tests/privacy/scan/test_kinds.py.
     # What the importer says of a sheet is shown by tests/importer/test_words.py, what is said of a receipt
-    # that is being attached by tests/importer/test_attach_receipts.py, and of a published site and its log by
-    # tests/publish/test_verify_site.py, and of who may change what by tests/server/test_push_rules.py.
+    # that is being attached by tests/importer/receipts/test_attach_receipts.py, and of a published site and
+    # its log by tests/publish/verify/test_verify_site.py, and of who may change what by
+    # tests/publish/push/test_push_rules.py.
     others = [
         code for code in WORDING if code not in PRIVACY | SHEETS | ATTACHING | VERIFICATION | PERMISSIONS
     ]
 
     on_request = ["frictionless-schema", "frictionless-table"]  # tests/commands/test_check_frictionless.py
-    of_links = ["link-unknown", "link-ambiguous", "link-no-meeting"]  # tests/checks/test_links.py
-    # tests/released/test_misread_tables.py, tests/publish/test_kept_versions.py
+    of_links = ["link-unknown", "link-ambiguous", "link-no-meeting"]  # tests/check/books/test_links.py
+    # tests/whole/released/test_misread_tables.py, tests/publish/test_kept_versions.py
     of_shown = ["shown-doubt", "shown-error", "shown-withdrawn"]
-    of_shown += ["list-waiting"]  # tests/checks/test_merged_lists.py
-    # tests/checks/test_big_mistakes.py, tests/publish/test_shown_mistakes.py
+    of_shown += ["list-waiting"]  # tests/check/test_merged_lists.py
+    # tests/check/test_big_mistakes.py, tests/publish/test_shown_mistakes.py
     of_mistakes = ["period-dates", "period-early", "period-split", "unit-doubt", "row-no-money"]
-    of_mistakes += ["account-no-money", "sub-account-cut", "sub-account-name"]  # tests/checks/test_chart.py
-    of_mistakes += ["book-doubt"]  # tests/checks/test_shortened_groups.py
+    of_mistakes += ["account-no-money", "sub-account-cut", "sub-account-name"]  # tests/check/test_chart.py
+    of_mistakes += ["book-doubt"]  # tests/check/arithmetic/test_shortened_groups.py
     of_mistakes += ["row-swallowed", "amount-split"]
-    of_mistakes += ["candidate-or-margin"]  # tests/records/test_tallies.py
-    # tests/checks/test_named_books.py
+    of_mistakes += ["candidate-or-margin"]  # tests/read/test_tallies.py
+    # tests/check/reports/test_named_books.py
     of_mistakes += ["book-repeated", "book-statement", "balance-negative", "amount-missing"]
     of_mistakes += ["transfer-half", "account-unknown"]
     of_mistakes += ["amount-direction", "notation-unconfirmed"]  # tests/importer/test_accepted_mappings.py
     of_mistakes += ["days-missing"]  # tests/importer/test_accepted_mappings.py
-    of_mistakes += ["closing-includes"]  # tests/checks/test_one_set_of_books.py
+    of_mistakes += ["closing-includes"]  # tests/check/test_one_set_of_books.py
 
     assert sorted([*folders, *MAKERS, *on_request, *of_links, *of_shown, *of_mistakes]) == sorted(others)
 

@@ -35,7 +35,7 @@ FILES = (
     "scripts/audit.py",
     "action.yml",
     "Containerfile",
-    "generator/_internal/scaffold/files/install.sh",
+    "generator/admin/county/files/install.sh",
 )
 # They change what pip says and where it puts things, not what it takes.
 ASIDE = {"--quiet", "--disable-pip-version-check", "--no-cache-dir", "--target", "--dest"}
@@ -293,7 +293,7 @@ def wheel_from(source: str | Path, out: Path, umask: int = 0o022) -> tuple[str, 
 
 
 # The few are modules, scripts that may be run, and files that setup.py copies.
-FEW = ("generator/_internal/scaffold", "site_config", "setup.py", "pyproject.toml", "README.md", "LICENSE")
+FEW = ("generator/admin/county", "site_config", "setup.py", "pyproject.toml", "README.md", "LICENSE")
 SOURCES = {"few": FEW, "all": BUILT_FROM}
 
 
@@ -370,7 +370,7 @@ def test_a_failure_on_another_python_says_which_to_use(
 ):
     shutil.copy(ROOT / "scripts/install.sh", county)
     with zipfile.ZipFile(county / "cunwu.whl", "w") as wheel:
-        wheel.writestr("generator/_internal/scaffold/shipped/requirements/run.lock", "")
+        wheel.writestr("generator/admin/county/shipped/requirements/run.lock", "")
     pip = county / "venv/bin/pip"
     pip.write_text(
         f'#!/bin/sh\n[ "$1" = --version ] && echo "pip 25.0 from /pip (python {version})"\n', "utf-8"

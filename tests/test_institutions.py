@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.config.county_config import load_config
-from generator._internal.messages import WORDING
+from generator.core.config.county_config import load_config
+from generator.core.language import WORDING
 from tests.support.chinese_sample import chinese_sample
 
 PROMISES = load_config(chinese_sample())

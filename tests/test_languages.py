@@ -8,13 +8,13 @@ import re
 import pytest
 from babel.messages.catalog import Catalog
 
-from generator._internal.config.translations import (
+from generator.core.config.translations import (
     load_language,
     placeholder_problem,
     shipped_translations,
     translated,
 )
-from generator._internal.messages.shipped_catalogue import read_shipped
+from generator.core.language.shipped_catalogue import read_shipped
 from tests.catalogue import (
     LOCALE,
     MARKS,

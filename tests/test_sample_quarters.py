@@ -9,8 +9,8 @@ from itertools import pairwise
 
 import pytest
 
-from generator._internal.model.period import Period
-from generator._internal.model.resource import Package, Resource
+from generator.core.values.period import Period
+from generator.core.values.resource import Package, Resource
 from tests.support.counties import sample_packages
 
 _PACKAGES = {package.village.slug: package for package in sample_packages()[1]}

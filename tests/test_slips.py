@@ -8,15 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.checks.check_village import check_village
-from generator._internal.checks.registry import require_valid_checks
-from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.config.yaml_document import read_yaml
-from generator._internal.model.finding import Finding
-from generator._internal.model.resource import Resource
-from generator._internal.model.village import Village
-from generator._internal.records.find_files import County, SourceFile, walk_county
-from generator._internal.records.package_reader import PackageReader
+from generator.check.check_village import check_village
+from generator.check.registry import require_valid_checks
+from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.strict_yaml.yaml_document import read_yaml
+from generator.core.values.finding import Finding
+from generator.core.values.resource import Resource
+from generator.core.values.village import Village
+from generator.read.folders.find_files import County, SourceFile, walk_county
+from generator.read.package_reader import PackageReader
 from tests.support.chinese_sample import chinese_sample
 from tests.support.sample import AS_OF, copy_sample
 

@@ -86,7 +86,7 @@ def test_python_of_the_bundle_looks_nowhere_but_in_the_bundle(bundle: Path):
     text = (bundle / "python" / "python312._pth").read_text()
 
     assert text.split() == ["python312.zip", ".", "..\\lib"]
-    assert (bundle / "lib" / "generator/_internal/site/village/home.html.j2").is_file()
+    assert (bundle / "lib" / "generator/render/village/home.html.j2").is_file()
 
 
 @pytest.mark.soak

@@ -60,7 +60,7 @@ jobs:
       - run: python -m venv .venv
       - run: .venv/Scripts/python -m pip install --require-hashes --no-deps -r requirements/test.lock -r requirements/installer.lock
       - run: .venv/Scripts/python -m pip install --no-deps --no-build-isolation --editable .
-      - run: .venv/Scripts/python -m pytest --noconftest -m soak tests/windows
+      - run: .venv/Scripts/python -m pytest --noconftest -m soak tests/whole/windows
   weekly:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     strategy:

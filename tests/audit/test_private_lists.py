@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.builder.config_cache import load_county
-from generator._internal.builder.flag_cache import FlagCache
-from generator._internal.system.cache_database import open_database
+from generator.core.system.cache_database import open_database
+from generator.publish.builder.config_cache import load_county
+from generator.publish.builder.flag_cache import FlagCache
 from tests.support.cli import chinese_in, cunwu
 from tests.support.once import as_first_made
 from tests.support.subsidy_year.county import SubsidyCounty, make_county

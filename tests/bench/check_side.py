@@ -10,12 +10,12 @@ import time
 from datetime import date
 from pathlib import Path
 
-from generator._internal.checks.check_village import check_village
-from generator._internal.checks.receipt_checks import read_with_receipts
-from generator._internal.config.county_config import load_config
-from generator._internal.privacy.scan.privacy_gate import PrivacyGate
-from generator._internal.records.find_files import walk_county
-from generator._internal.records.package_reader import PackageReader
+from generator.check.check_village import check_village
+from generator.check.receipt_checks import read_with_receipts
+from generator.core.config.county_config import load_config
+from generator.privacy.scan.privacy_gate import PrivacyGate
+from generator.read.folders.find_files import walk_county
+from generator.read.package_reader import PackageReader
 
 DAY = date(2026, 10, 20)
 OFFICES = ("county", "township")

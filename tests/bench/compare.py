@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from generator._internal.system.file_stats import RACY_NS
+from generator.core.system.file_stats import RACY_NS
 from tests.bench.county import UNIFORM, VARIED, add_county_option, refresh_index, write_county, write_set_up
 from tests.bench.installing import prepare_install
 from tests.bench.measure import RunFailed

@@ -7,8 +7,8 @@ import runpy
 import sys
 from pathlib import Path
 
-from generator._internal.builder.jobs import Result, VillageJob
-from generator._internal.builder.village_builder import VillageBuilder
+from generator.publish.builder.jobs import Result, VillageJob
+from generator.publish.builder.village_builder import VillageBuilder
 from tests.support.calls import calls_of
 
 

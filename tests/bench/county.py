@@ -22,11 +22,11 @@ from random import Random
 
 import yaml
 
-from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.model.village import Village
-from generator._internal.privacy.redact.expire_lists import commit_to_lists
-from generator._internal.records.find_files import County, walk_county
-from generator._internal.system.parallel_map import parallel_map
+from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.system.parallel_map import parallel_map
+from generator.core.values.village import Village
+from generator.publish.expire_lists import commit_to_lists
+from generator.read.folders.find_files import County, walk_county
 from tests.bench import documents, ledgers, lists, postings
 from tests.bench.documents import quoted
 from tests.bench.further_items import chosen_items

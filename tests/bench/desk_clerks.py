@@ -16,7 +16,7 @@ from random import Random
 
 from openpyxl import Workbook
 
-from generator._internal.model.village import Village
+from generator.core.values.village import Village
 from tests.bench import ledgers
 from tests.bench.desk_server import PASSWORD, DeskServer
 from tests.support.desk.running import Visitor, multipart

@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
 from statistics import median
 
-from generator._internal.model.village import Village
+from generator.core.values.village import Village
 from tests.bench.desk_clerks import MONTH, StepFailed, field_in, ledger_of, ledger_text
 from tests.bench.desk_server import ACCOUNTANT, PASSWORD, DeskServer
 from tests.support.bank import export, export_rows

@@ -15,17 +15,17 @@ from datetime import datetime
 from pathlib import Path
 from typing import cast
 
-from generator._internal.config.county_config import load_config
-from generator._internal.config.people import FILE as PEOPLE
-from generator._internal.config.people import Person, with_person
-from generator._internal.desk.accounts.account import AccountRole
-from generator._internal.desk.submissions.reviewer_lists import with_signer
-from generator._internal.desk.web.county_desk import CountyDesk
-from generator._internal.model.village import Village
-from generator._internal.programs.locked_keys import make_locked_key
-from generator._internal.records.find_files import walk_county
-from generator._internal.server.desk_service import DeskPaths
-from generator._internal.server.push.review_signatures import SIGNERS
+from generator.admin.server.desk_service import DeskPaths
+from generator.core.config.county_config import load_config
+from generator.core.config.people import FILE as PEOPLE
+from generator.core.config.people import Person, with_person
+from generator.core.git.locked_keys import make_locked_key
+from generator.core.values.village import Village
+from generator.desk.accounts.account import AccountRole
+from generator.desk.submissions.reviewer_lists import with_signer
+from generator.desk.web.county_desk import CountyDesk
+from generator.publish.push.review_signatures import SIGNERS
+from generator.read.folders.find_files import walk_county
 from tests.bench.compare import export_commit, python_for
 from tests.bench.county import write_county, write_set_up
 from tests.bench.roads import run

@@ -15,11 +15,11 @@ NUMBERS = ("数量", "标准", "金额")
 
 
 def _ours() -> Callable[[Path, Path], int]:
-    from generator._internal.changes.rows.manual_changes import find_manual_changes
-    from generator._internal.changes.rows.table_diff import TableDiff, compare_tables
-    from generator._internal.changes.rows.text_table import TextTable, parse_text_table
-    from generator._internal.formats.decode_text import decode_or_none
-    from generator._internal.model.item import Field, TableSchema
+    from generator.compare.changes.rows.manual_changes import find_manual_changes
+    from generator.compare.changes.rows.table_diff import TableDiff, compare_tables
+    from generator.compare.changes.rows.text_table import TextTable, parse_text_table
+    from generator.core.values.item import Field, TableSchema
+    from generator.read.formats.decode_text import decode_or_none
 
     fields = tuple(
         Field(

@@ -6,7 +6,7 @@ import time
 from pathlib import Path
 from random import Random
 
-from generator._internal.system.file_stats import RACY_NS
+from generator.core.system.file_stats import RACY_NS
 from tests.bench.ledgers import MONTHS, readme_ledgers
 from tests.bench.measure import run_measured, tell
 from tests.bench.names import ROOT

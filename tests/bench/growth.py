@@ -7,7 +7,7 @@ import shutil
 import time
 from pathlib import Path
 
-from generator._internal.system.file_stats import RACY_NS
+from generator.core.system.file_stats import RACY_NS
 from tests.bench import ours
 from tests.bench.county import add_earlier_years, write_county
 from tests.bench.measure import Run, RunFailed, run_measured

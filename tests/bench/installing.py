@@ -15,10 +15,10 @@ _WHEELS = ROOT / "build/wheels"
 _COUNTY = ("--code", "999900", "--name", "Demo", "--township", "Qingxi=999901000000", "--host", "github")
 # pip compiles modules as it installs them, and uv leaves that to their first import, so both steps count.
 _IMPORTS = """
-import generator._internal.builder.village_builder
-import generator._internal.builder.portal.portal_renderer
-import generator._internal.commands.server.deploy
-import generator._internal.privacy.scan.scan_folder
+import generator.publish.builder.village_builder
+import generator.publish.builder.portal.portal_renderer
+import generator.commands.server.deploy
+import generator.privacy.scan.scan_folder
 import mkdocs.commands.build
 """
 

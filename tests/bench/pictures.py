@@ -17,17 +17,17 @@ from datetime import date
 from pathlib import Path
 from random import Random
 
-from generator._internal.config.county_config import load_config
-from generator._internal.formats.ocr.reader import VARIABLE
-from generator._internal.importer.import_options import ImportOptions
-from generator._internal.importer.import_tables import import_tables
-from generator._internal.importer.receipts.cover_numbers import proposed_bars
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.extractors.pdf_text import scanned_pages
-from generator._internal.privacy.extractors.picture_text import read_shown_text
-from generator._internal.privacy.leaks import UNREADABLE, has_errors
-from generator._internal.privacy.redact.clean_image import clean_image
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator.core.config.county_config import load_config
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_tables import import_tables
+from generator.importer.receipts.cover_numbers import proposed_bars
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.extractors.pdf_text import scanned_pages
+from generator.privacy.extractors.picture_text import read_shown_text
+from generator.privacy.leaks import UNREADABLE, has_errors
+from generator.privacy.redact.clean_image import clean_image
+from generator.privacy.scan.leak_scanner import LeakScanner
+from generator.read.formats.ocr.reader import VARIABLE
 from tests.support.ocr.layouts import LAYOUTS, receipt_in, shows_through
 from tests.support.ocr.models import MODELS
 from tests.support.ocr.photographs import HEADING, ledger_page, ledger_rows, photographed, receipt

@@ -15,7 +15,7 @@ import time
 from abc import ABC, abstractmethod
 from pathlib import Path
 
-from generator._internal.system.file_stats import RACY_NS
+from generator.core.system.file_stats import RACY_NS
 from tests.bench.county import commit_history, refresh_index
 from tests.bench.ledgers import MONTHS, with_marked_row
 from tests.bench.measure import RunFailed

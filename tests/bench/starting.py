@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from pathlib import Path
 
-from generator._internal.system.file_stats import RACY_NS
+from generator.core.system.file_stats import RACY_NS
 from tests.bench import ours
 from tests.bench.county import write_county
 from tests.bench.measure import run_measured

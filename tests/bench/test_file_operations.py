@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.builder.village_output import manifest_at
+from generator.publish.builder.village_output import manifest_at
 from tests.bench.county import write_county
 from tests.bench.roads import CACHED, Pipeline, run
 from tests.bench.tables import village_files

@@ -11,11 +11,11 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 
-from generator._internal.config.county_config import load_config
-from generator._internal.model.item import TableSchema
-from generator._internal.records.csv_file import read_csv
-from generator._internal.records.frictionless_adapter import table_schema_descriptor
-from generator._internal.records.table_reader import TableReader
+from generator.core.config.county_config import load_config
+from generator.core.values.item import TableSchema
+from generator.read.tables.csv_file import read_csv
+from generator.read.tables.frictionless_adapter import table_schema_descriptor
+from generator.read.tables.table_reader import TableReader
 
 Wrong = list[tuple[str, int]]
 Reading = Callable[[Path], tuple[int, Wrong]]

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.reports.brought_findings import affected_paths
+from generator.check.reports.brought_findings import affected_paths
 from tests.support.cli import cunwu
 from tests.support.counties import AS_OF, EXAMPLES, changed, county_at, lean
 from tests.support.git.repositories import Repo, copy_of

@@ -6,10 +6,10 @@ import subprocess
 
 import pytest
 
-from generator._internal.commands.command_language import ENGLISH_HINT, command_language
-from generator._internal.config.staff_language import staff_language
-from generator._internal.git.hooks.hook_templates import scripts
-from generator._internal.scaffold.template_files import template_text
+from generator.admin.county.template_files import template_text
+from generator.commands.command_language import ENGLISH_HINT, command_language
+from generator.core.config.staff_language import staff_language
+from generator.core.git.hooks.hook_templates import scripts
 from tests.support.cli import chinese_in, cunwu, use_locale
 from tests.support.command_languages import county_with, is_english, server_of
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.commands.common_options import china_date, effective_date
+from generator.commands.common_options import china_date, effective_date
 from tests.support.cli import cunwu
 
 

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal import PACKAGE_FOLDER
-from generator._internal.git.hooks.install_hooks import install_hooks
-from generator._internal.git.remote.push_outcome import Outcome
+from generator import PACKAGE_FOLDER
+from generator.core.git.hooks.install_hooks import install_hooks
+from generator.core.git.remote.push_outcome import Outcome
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.sample import ROOT
@@ -45,7 +45,7 @@ def test_a_verb_that_does_not_finish_never_ends_with_one(monkeypatch, error, cod
     def fail(*arguments: object, **keywords: object) -> None:
         raise error
 
-    monkeypatch.setattr("generator._internal.builder.build_county.run_build", fail)
+    monkeypatch.setattr("generator.publish.builder.build_county.run_build", fail)
 
     assert cunwu("build").returncode == code
 
@@ -65,9 +65,7 @@ def test_a_script_stops_at_a_crash_and_ends_with_its_code(tmp_path, script, prog
     Repo(tmp_path).git("init", "--quiet")
 
     variables = left_alone() | {"CUNWU": f"sh {tmp_path / 'program'}"}
-    done = run(
-        tmp_path, variables, "sh", PACKAGE_FOLDER / "_internal/scaffold/files" / script[0], *script[1:]
-    )
+    done = run(tmp_path, variables, "sh", PACKAGE_FOLDER / "admin/county/files" / script[0], *script[1:])
 
     assert done.returncode == 70
     assert "程序自己出了错" in done.stderr
@@ -98,9 +96,7 @@ def test_a_server_whose_guard_crashes_says_by_its_status_that_it_has_not_judged(
 
 def test_a_crash_in_one_village_is_noted_for_the_script_until_a_build_succeeds(small, monkeypatch):
     with monkeypatch.context() as patch:
-        patch.setattr(
-            "generator._internal.builder.village_builder.VillageBuilder.build", lambda *given: 1 / 0
-        )
+        patch.setattr("generator.publish.builder.village_builder.VillageBuilder.build", lambda *given: 1 / 0)
         assert cunwu("build", "--workers", "1", cwd=small).returncode == 1
     assert (small / "build/state/crashed").exists()
 

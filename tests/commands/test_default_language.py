@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.commands.command_language import command_language
-from generator._internal.git.run_git import try_git
-from generator._internal.messages.system_language import is_chinese_language_id
-from generator._internal.scaffold.create_repository import create_private_repository
+from generator.admin.county.create_repository import create_private_repository
+from generator.commands.command_language import command_language
+from generator.core.git.run_git import try_git
+from generator.core.language.system_language import is_chinese_language_id
 from tests.support.cli import chinese_in, cunwu, use_locale
 from tests.support.command_languages import county_with, is_english, server_of
 

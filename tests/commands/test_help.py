@@ -10,8 +10,8 @@ import click
 import pytest
 from rich.cells import cell_len
 
-from generator._internal.commands.click_messages import MESSAGES
 from generator.cli import VERBS
+from generator.commands.click_messages import MESSAGES
 from tests.support.cli import cunwu, started, use_locale
 
 _ENGLISH = re.compile(

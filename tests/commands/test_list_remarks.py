@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.privacy.detectors.masking import masked_cells
-from generator._internal.privacy.detectors.placeholders import NO_FACT
+from generator.privacy.detectors.masking import masked_cells
+from generator.privacy.detectors.placeholders import NO_FACT
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed, county_at, lean
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.commands.common_options import effective_date
+from generator.commands.common_options import effective_date
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed, county_at, lean
 

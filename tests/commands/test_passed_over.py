@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.commands.clerk.import_sources import files_in, unread_in
+from generator.commands.clerk.import_sources import files_in, unread_in
 
 
 def test_links_and_hidden_files_are_listed_with_their_reasons(tmp_path):

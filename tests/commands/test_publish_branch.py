@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.publish.storage.release_folders import files_below
+from generator.publish.storage.release_folders import files_below
 from tests.support.cli import cunwu
 from tests.support.counties import county_at, lean, written
 from tests.support.git.repositories import Repo
 
 pytestmark = pytest.mark.slow
 
-FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
+FILES = Path(__file__).parents[2] / "generator/admin/county/files"
 
 
 @pytest.fixture

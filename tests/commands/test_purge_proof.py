@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns
+from generator.privacy.purge.value_patterns import REMOVED, ValuePatterns
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed, county_at, lean, written
 from tests.support.git.repositories import Repo

@@ -57,7 +57,7 @@ def test_a_commit_prints_the_staged_figures_and_not_those_on_disk(county: NewCou
 
 def test_a_crash_in_the_check_is_reported_and_does_not_stop_the_commit(county: NewCounty, monkeypatch):
     county.git("add", county.write(AUGUST, LEDGER))
-    monkeypatch.setattr("generator._internal.reports.staged_check.check_staged", lambda *given: 1 / 0)
+    monkeypatch.setattr("generator.check.reports.staged_check.check_staged", lambda *given: 1 / 0)
 
     assert "ZeroDivisionError" in county.run("privacy", "scan", "--staged", "--then-check", code=0)
 
@@ -238,7 +238,7 @@ def test_an_english_reading_keeps_the_words_that_the_file_must_have(county: NewC
 @pytest.mark.soak
 def test_readings_load_neither_templates_nor_mkdocs():
     code = (
-        "import sys; from generator._internal.site.readings import main_figures, record_readings; "
+        "import sys; from generator.render.readings import main_figures, record_readings; "
         "sys.exit('jinja2' in sys.modules or 'mkdocs' in sys.modules)"
     )
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.messages.report_lines import report_text, with_continuations
+from generator.core.language.report_lines import report_text, with_continuations
 from tests.support.git.first_records import LEDGER, VILLAGE, NewCounty
 
 FILE = f"{VILLAGE}/finance/2026-08.csv"

@@ -11,14 +11,14 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from generator._internal.config.county_config import load_config
-from generator._internal.git.repository_health import require_git
-from generator._internal.model.finding import SetupError
-from generator._internal.model.manifest import Manifest, manifest_of
-from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.site import File
-from generator._internal.publish.releases.record_hashes import record_hashes
 from generator.cli import verbs
+from generator.core.config.county_config import load_config
+from generator.core.git.repository_health import require_git
+from generator.core.values.finding import SetupError
+from generator.core.values.manifest import Manifest, manifest_of
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.site import File
+from generator.publish.releases.record_hashes import record_hashes
 from tests.support.counties import county_at, lean
 from tests.support.git.recording import Records
 from tests.support.publish.log_entries import next_entry

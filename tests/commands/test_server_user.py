@@ -14,8 +14,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.model.finding import SetupError
-from generator._internal.server.nightly_job import NightlyJob
+from generator.admin.server.nightly_job import NightlyJob
+from generator.core.values.finding import SetupError
 from tests.support.counties import county_at, lean, with_holidays_to_come, written
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.server_places import readable_place
@@ -81,9 +81,7 @@ def server(place: Place) -> Place:
     clone = Repo(place.folder / "home/clone")
     with_holidays_to_come(lean(county_at(clone.root)))
     written(clone.root, ".gitignore", "/site/\n/site-audit/\n/build/\n")
-    (clone.root / "mkdocs.yml").write_bytes(
-        (ROOT / "generator/_internal/scaffold/files/mkdocs.yml").read_bytes()
-    )
+    (clone.root / "mkdocs.yml").write_bytes((ROOT / "generator/admin/county/files/mkdocs.yml").read_bytes())
     clone.commit("起点")
     subprocess.run(["chown", "-R", NAME, clone.root], check=True)
     pushed = place.run("git", "-C", clone.root, "push", store, "main", user=NAME)
@@ -138,7 +136,7 @@ def test_a_night_that_fails_sounds_the_alarm_and_says_why(server: Place):
 def test_root_is_refused_by_the_scripts_of_a_server_before_it_leaves_a_file(server: Place):
     store, work = server.folder / "git/county.git", server.folder / "git/county-work/county"
     trust = {"GIT_CONFIG_COUNT": "1", "GIT_CONFIG_KEY_0": "safe.directory", "GIT_CONFIG_VALUE_0": "*"}
-    publish = ROOT / "generator/_internal/scaffold/files/publish.sh"
+    publish = ROOT / "generator/admin/county/files/publish.sh"
 
     refused = [
         server.run("sh", store / "hooks/cunwu-night"),
@@ -166,7 +164,7 @@ def test_a_user_who_cannot_be_made_is_reported_and_nothing_is_installed(place: P
 
 def test_a_program_that_is_missing_is_called_missing(tmp_path: Path):
     county_at(tmp_path / "county")
-    publish = ROOT / "generator/_internal/scaffold/files/publish.sh"
+    publish = ROOT / "generator/admin/county/files/publish.sh"
     environment = {"PATH": "/usr/bin:/bin", "CUNWU": "cunwu-that-is-nowhere"}
 
     done = subprocess.run(

@@ -20,7 +20,7 @@ pytestmark = pytest.mark.soak
     ],
 )
 def test_a_verb_that_prints_no_page_does_not_load_mkdocs(verb: str):
-    code = f"import sys, generator._internal.{verb}; print('mkdocs' in sys.modules)"
+    code = f"import sys, generator.{verb}; print('mkdocs' in sys.modules)"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
 
     assert done.stdout.strip() == "False"
@@ -28,8 +28,8 @@ def test_a_verb_that_prints_no_page_does_not_load_mkdocs(verb: str):
 
 @pytest.mark.parametrize("verb", ["auditor.verify", "clerk.sync_county", "county.check"])
 def test_a_verb_that_every_push_waits_for_starts_without_templates_checks_or_importer(verb: str):
-    code = f"import sys, generator._internal.commands.{verb}; print(*sys.modules)"
+    code = f"import sys, generator.commands.{verb}; print(*sys.modules)"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
 
-    heavy = {"jinja2", "generator._internal.checks.registry", "generator._internal.importer"}
+    heavy = {"jinja2", "generator.check.registry", "generator.importer"}
     assert heavy & set(done.stdout.split()) == set()

@@ -11,7 +11,7 @@ from pathlib import Path
 import click
 import pytest
 
-from generator._internal.commands.terminal import say
+from generator.commands.terminal import say
 from tests.support.cli import cunwu
 from tests.support.manual.blocks import Reader
 

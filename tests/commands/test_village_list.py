@@ -9,10 +9,10 @@ import pytest
 from openpyxl import Workbook
 from openpyxl.styles import Font
 
-from generator._internal.config.county_config import load_config
-from generator._internal.records.find_files import walk_county
-from generator._internal.scaffold.plan_villages import listed_county, plan_villages
-from generator._internal.scaffold.village_list import ListError, read_village_list
+from generator.admin.county.plan_villages import listed_county, plan_villages
+from generator.admin.county.village_list import ListError, read_village_list
+from generator.core.config.county_config import load_config
+from generator.read.folders.find_files import walk_county
 from tests.support.cli import cunwu
 
 COUNTY = "999921000000"

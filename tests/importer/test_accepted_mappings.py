@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from generator._internal.commands.clerk.import_sheets import import_sheets
+from generator.commands.clerk.import_sheets import import_sheets
 from tests.support.cli import cunwu
 from tests.support.counties import county_at, lean, verdict_on
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.formats.csv_text import format_csv
-from generator._internal.importer.import_results import ImportReport
+from generator.importer.import_results import ImportReport
+from generator.read.formats.csv_text import format_csv
 from tests.support.importer.making import text, xlsx
 from tests.support.importer.outcomes import errors, put, said, told
 

@@ -9,11 +9,11 @@ from random import Random
 
 import pytest
 
-from generator._internal.config.county_config import load_config
-from generator._internal.importer.import_options import ImportOptions
-from generator._internal.importer.import_tables import import_tables
-from generator._internal.site.portal.township_page import newest_books, total_of
-from generator._internal.site.village_data import VillageData
+from generator.core.config.county_config import load_config
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_tables import import_tables
+from generator.render.data.village_data import VillageData
+from generator.render.portal.township_page import newest_books, total_of
 from tests.support.generated_books import FATES, Book, Month, generate
 from tests.support.pages.answers import text_of
 from tests.support.pages.drawing import SmallCounty, draw

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.config.county_config import load_config
-from generator._internal.importer.import_options import ImportOptions
-from generator._internal.importer.import_tables import import_tables
-from generator._internal.model.finding import Finding
+from generator.core.config.county_config import load_config
+from generator.core.values.finding import Finding
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_tables import import_tables
 from tests.support.pages.drawing import SmallCounty
 
 TODAY = date(2026, 10, 20)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.importer.import_results import ImportReport
-from generator._internal.model.column_mapping import ColumnMapping
+from generator.core.values.column_mapping import ColumnMapping
+from generator.importer.import_results import ImportReport
 from tests.support.importer.cash_books import BOOK, PLAIN, lines
 from tests.support.importer.debts import DEBTS
 from tests.support.importer.making import xlsx

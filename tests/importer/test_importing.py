@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.config.county_config import load_config
-from generator._internal.importer.import_options import ImportOptions
-from generator._internal.importer.import_results import ImportReport
-from generator._internal.importer.import_tables import import_tables
-from generator._internal.importer.recognise.table_identity import GivenIdentity
-from generator._internal.importer.staging.shorten_records import shorten_county
-from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.finding import SetupError
+from generator.core.config.county_config import load_config
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.finding import SetupError
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_results import ImportReport
+from generator.importer.import_tables import import_tables
+from generator.importer.recognise.table_identity import GivenIdentity
+from generator.importer.staging.shorten_records import shorten_county
 from tests.support.counties import county_at
 from tests.support.importer.making import HEADING, changed, identity, mobile, text, with_column, xlsx
 
@@ -261,7 +261,7 @@ def test_a_county_without_a_private_root_takes_no_list_of_persons(root):
 
 
 def _all_text(report: ImportReport) -> str:
-    from generator._internal.importer.reports.import_report import report_facts, report_lines
+    from generator.importer.reports.import_report import report_facts, report_lines
 
     return json.dumps(report_facts(report), ensure_ascii=False) + "\n".join(
         report_lines(report, is_dry=False)
@@ -435,7 +435,7 @@ def test_a_village_may_be_distinguished_from_its_office(root):
 
 
 def _asked(root: Path, *, village: str) -> GivenIdentity:
-    from generator._internal.records.find_files import walk_county
+    from generator.read.folders.find_files import walk_county
 
     return GivenIdentity(village=walk_county(load_config(root)).village_named(village))
 

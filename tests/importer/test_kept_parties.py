@@ -9,9 +9,9 @@ from random import Random
 
 import pytest
 
-from generator._internal.config.county_config import load_config
-from generator._internal.importer.import_options import ImportOptions
-from generator._internal.importer.import_tables import import_tables
+from generator.core.config.county_config import load_config
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_tables import import_tables
 from tests.support.cli import cunwu
 from tests.support.counties import verdict_on
 from tests.support.git.repositories import Repo

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.importer.import_results import ImportReport
+from generator.importer.import_results import ImportReport
 from tests.support.importer.columns import column, imported, stops
 
 # The sample's account closes September with 130396.47.

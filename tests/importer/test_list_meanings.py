@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.importer.import_results import ImportReport
-from generator._internal.tables.columns.payment_units import units_of_payment_rate
-from generator._internal.tables.heading.header_rows import HeadingLabel
+from generator.importer.import_results import ImportReport
+from generator.read.grids.columns.payment_units import units_of_payment_rate
+from generator.read.grids.heading.header_rows import HeadingLabel
 from tests.support.importer.columns import LAND, LIST, column, imported, rows_of, stops
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import put, told

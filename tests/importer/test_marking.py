@@ -12,11 +12,11 @@ import pytest
 from openpyxl.comments import Comment
 from openpyxl.styles import Font
 
-from generator._internal.importer.excel_output.annotated_workbook import marked_copy
-from generator._internal.importer.import_options import ImportOptions
-from generator._internal.importer.import_tables import import_tables
-from generator._internal.tables.cell_findings import CellFinding
-from generator._internal.workbooks.open_file import open_workbook
+from generator.importer.excel_output.annotated_workbook import marked_copy
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_tables import import_tables
+from generator.importer.workbooks.open_file import open_workbook
+from generator.read.grids.cell_findings import CellFinding
 from tests.support.importer.making import (
     ENTRIES,
     HEADING,
@@ -156,10 +156,10 @@ def test_a_personal_value_is_not_repeated():
 
 def remarks_hiding(content: bytes) -> list[CellFinding]:
     """Return the remarks that the importer makes, which knows what is personal."""
-    from generator._internal.importer.recognise.import_context import ImportContext
-    from generator._internal.importer.recognise.recognise_tables import recognise_tables
-    from generator._internal.importer.recognise.table_identity import CountyIndex, GivenIdentity
-    from generator._internal.privacy.detectors.detect_personal_data import detect
+    from generator.importer.recognise.import_context import ImportContext
+    from generator.importer.recognise.recognise_tables import recognise_tables
+    from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
+    from generator.privacy.detectors.detect_personal_data import detect
 
     config, walked = county()
     knowledge = ImportContext(

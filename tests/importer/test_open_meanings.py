@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.import_results import ImportReport
+from generator.importer.import_results import ImportReport
+from generator.read.formats.cells.row_words import Role
 from tests.support.importer.cash_books import BOOK, PLAIN, lines
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import errors, put

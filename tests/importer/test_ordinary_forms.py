@@ -8,15 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.config.county_config import load_config
-from generator._internal.importer.import_options import ImportOptions
-from generator._internal.importer.import_results import ImportReport
-from generator._internal.importer.import_tables import import_tables
-from generator._internal.importer.recognise.table_identity import GivenIdentity
-from generator._internal.importer.reports.import_report import findings_to_print
-from generator._internal.model.publication_log import NAME, START, LogEntry, LogKind
-from generator._internal.model.resource import Resource
-from generator._internal.records.find_files import walk_county
+from generator.core.config.county_config import load_config
+from generator.core.values.publication_log import NAME, START, LogEntry, LogKind
+from generator.core.values.resource import Resource
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_results import ImportReport
+from generator.importer.import_tables import import_tables
+from generator.importer.recognise.table_identity import GivenIdentity
+from generator.importer.reports.import_report import findings_to_print
+from generator.read.folders.find_files import walk_county
 from tests.support.importer import sheets
 from tests.support.pages.drawing import SmallCounty
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.model.schemes import slug_of
+from generator.core.values.schemes import slug_of
 from tests.support.git.first_records import NewCounty
 
 pytestmark = pytest.mark.slow

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.formats.cells.amounts import read_amount
-from generator._internal.formats.cells.grid import BLANK, Grid, formatted_cell, text_cell
-from generator._internal.formats.cells.text_file import TextProblem, new_text
-from generator._internal.importer.account.hidden_cells import hidden_parts
-from generator._internal.importer.recognise.value_aliases import spellings_for
-from generator._internal.importer.staging.table_csv import csv_content
-from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.item import Field, TableSchema
-from generator._internal.tables.cell_findings import HIDDEN, FindingFactory
-from generator._internal.workbooks.open_file import kind_of_text, kind_of_zip
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.item import Field, TableSchema
+from generator.importer.account.hidden_cells import hidden_parts
+from generator.importer.recognise.value_aliases import spellings_for
+from generator.importer.staging.table_csv import csv_content
+from generator.importer.workbooks.open_file import kind_of_text, kind_of_zip
+from generator.read.formats.cells.amounts import read_amount
+from generator.read.formats.cells.grid import BLANK, Grid, formatted_cell, text_cell
+from generator.read.formats.cells.text_file import TextProblem, new_text
+from generator.read.grids.cell_findings import HIDDEN, FindingFactory
 
 
 def speaker(*personal: str, hides_all: bool = False) -> FindingFactory:

@@ -6,15 +6,15 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.formats.cells.grid import Grid, text_cell
-from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.account.cell_dispositions import (
+from generator.importer.account.cell_dispositions import (
     Disposition,
     classify_cells,
     without_disposition,
 )
-from generator._internal.importer.staging.verdict import GivenFigure, Witness
-from generator._internal.tables.cell_findings import FindingFactory
+from generator.importer.staging.verdict import GivenFigure, Witness
+from generator.read.formats.cells.grid import Grid, text_cell
+from generator.read.formats.cells.row_words import Role
+from generator.read.grids.cell_findings import FindingFactory
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import errors, put
 from tests.support.importer.sheets import LEDGER, LIST, PLAIN, cell, column, hint, reading_in, sheet

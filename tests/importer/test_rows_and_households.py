@@ -7,7 +7,7 @@ from io import BytesIO
 import pytest
 from openpyxl import Workbook
 
-from generator._internal.formats.cells.row_words import Role
+from generator.read.formats.cells.row_words import Role
 from tests.support.importer.columns import LAND, LIST, column, imported, rows_of, stops
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import put, told

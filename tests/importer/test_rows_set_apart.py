@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.model.column_mapping import ColumnMapping
+from generator.core.values.column_mapping import ColumnMapping
 from tests.support.importer.codes import codes
 from tests.support.importer.debts import DEBTS
 from tests.support.importer.outcomes import errors

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import xlwt
 
-from generator._internal.formats.cells.number_format import shown_number, shown_text
+from generator.read.formats.cells.number_format import shown_number, shown_text
 from tests.support.importer.making import ENTRIES, HEADING, TITLE, changed, xls, xlsx
 from tests.support.importer.reading import read
 

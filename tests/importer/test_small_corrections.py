@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.checks.check_village import check_village
-from generator._internal.config.county_config import load_config
-from generator._internal.importer.import_options import ImportOptions
-from generator._internal.importer.import_results import ImportReport
-from generator._internal.importer.import_tables import import_tables
-from generator._internal.records.find_files import walk_county
-from generator._internal.records.package_reader import PackageReader
+from generator.check.check_village import check_village
+from generator.core.config.county_config import load_config
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_results import ImportReport
+from generator.importer.import_tables import import_tables
+from generator.read.folders.find_files import walk_county
+from generator.read.package_reader import PackageReader
 from tests.support.cli import cunwu
 from tests.support.counties import county_at
 from tests.support.importer.making import HEADING, text

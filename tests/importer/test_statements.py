@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.records.document_yaml import rows_of
+from generator.read.documents.document_yaml import rows_of
 from tests.support.git.first_records import VILLAGE as NEW_VILLAGE
 from tests.support.git.first_records import NewCounty
 from tests.support.importer.statements import BALANCE, INCOME, read

@@ -12,11 +12,11 @@ from typing import Any
 import openpyxl
 import pytest
 
-from generator._internal.importer.excel_output.workbook_template import FIRST_ROW, template_bytes
-from generator._internal.importer.staging.table_csv import difference
-from generator._internal.model.item import DisclosureItem
-from generator._internal.model.period import Period
-from generator._internal.workbooks.example_rows import example_rows
+from generator.core.values.item import DisclosureItem
+from generator.core.values.period import Period
+from generator.importer.excel_output.workbook_template import FIRST_ROW, template_bytes
+from generator.importer.staging.table_csv import difference
+from generator.render.portal.example_rows import example_rows
 from tests.support.importer.reading import county, read
 
 TABLES = [

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.import_results import ImportReport
-from generator._internal.model.column_mapping import ColumnMapping
+from generator.core.values.column_mapping import ColumnMapping
+from generator.importer.import_results import ImportReport
+from generator.read.formats.cells.row_words import Role
 from tests.support.importer.columns import ASSETS, LAND, LIST, column, imported, rows_of, stops
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import put

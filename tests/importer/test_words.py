@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator._internal.messages.findings.import_findings import SHEETS
+from generator.core.language.findings.import_findings import SHEETS
 from tests.support.importer.cases import CASES
 from tests.support.importer.odd_files import FILES
 
 TESTS = Path(__file__).parent
-PICTURES = TESTS.parent / "formats/ocr/test_photographed_tables.py"
-CELLS = TESTS.parent / "formats/test_cell_parser.py"
-FOLDERS = TESTS.parent / "commands/test_import_folder.py"
+PICTURES = TESTS.parent / "read/formats/ocr/test_photographed_tables.py"
+CELLS = TESTS.parent / "read/formats/cells/test_cell_parser.py"
+FOLDERS = TESTS.parent / "commands/clerk/test_import_folder.py"
 WORD = TESTS.parent / "commands/test_import_documents.py"
-SPANS = TESTS.parent / "desk/web/test_shorter_spans.py"
-DESK = TESTS.parent / "desk/web/test_rights.py"
+SPANS = TESTS.parent / "desk/pages/test_shorter_spans.py"
+DESK = TESTS.parent / "desk/pages/test_rights.py"
 
 
 def test_every_code_is_shown_by_a_test():
@@ -22,7 +22,7 @@ def test_every_code_is_shown_by_a_test():
     shown |= {remark.rpartition(":")[2] for _file, _make, remark in FILES.values()}
     tested = "".join(
         path.read_text(encoding="utf-8")
-        for path in [*TESTS.glob("test_*.py"), CELLS, PICTURES, WORD, FOLDERS, DESK, SPANS]
+        for path in [*TESTS.rglob("test_*.py"), CELLS, PICTURES, WORD, FOLDERS, DESK, SPANS]
     )
     shown |= {code for code in SHEETS if f'"{code}"' in tested or f":{code}" in tested}
 

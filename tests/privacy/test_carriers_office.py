@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from generator._internal.formats.text_piece import Limits
+from generator.read.formats.text_piece import Limits
 from tests.support.privacy import files
 from tests.support.privacy.generators import citizen, mobile
 from tests.support.privacy.leaks import leaks

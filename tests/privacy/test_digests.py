@@ -9,12 +9,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator._internal.formats.text_piece import lines_of
-from generator._internal.model.receipt import Receipt, receipts_text, stored_name
-from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.extractors.yaml_text import read_yaml_text
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator.core.values.receipt import Receipt, receipts_text, stored_name
+from generator.privacy.detectors.detect_personal_data import detect, detect_row
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.extractors.yaml_text import read_yaml_text
+from generator.privacy.scan.leak_scanner import LeakScanner
+from generator.read.formats.text_piece import lines_of
 from tests.support.hypothesis_examples import scaled
 from tests.support.privacy.generators import citizen, mobile
 from tests.support.soak import with_soak

@@ -6,8 +6,8 @@ import hashlib
 
 import pytest
 
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.scan.leak_scanner import LeakScanner
 from tests.support.privacy.planted import number
 
 HASH = f"    --hash=sha256:{hashlib.sha256(b'').hexdigest()}"

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.scan.leak_scanner import LeakScanner
 from tests.support.privacy import files
 
 WIDTHS = "256 0 0 327 0 557 471 558 557 555 558 558 0 558 0 0"

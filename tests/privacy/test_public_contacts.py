@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.config.county_config import load_config
-from generator._internal.privacy.county_context import offices_at
-from generator._internal.privacy.detectors.masking import masked_text
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.redact.mask_pages import PageMasker
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.scan_message import scan_message
+from generator.core.config.county_config import load_config
+from generator.privacy.county_context import offices_at
+from generator.privacy.detectors.masking import masked_text
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.redact.mask_pages import PageMasker
+from generator.privacy.scan.leak_scanner import LeakScanner
+from generator.privacy.scan.scan_message import scan_message
 from tests.support.counties import county_at, lean, written
 
 ADDRESS = "peter.vance@example.com"

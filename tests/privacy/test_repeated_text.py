@@ -6,8 +6,8 @@ import json
 from itertools import product
 from pathlib import Path
 
-from generator._internal.privacy.detectors.prefilter import may_block
-from generator._internal.privacy.scan.scan_folder import scan_output, scan_path
+from generator.privacy.detectors.prefilter import may_block
+from generator.privacy.scan.scan_folder import scan_output, scan_path
 
 MOBILE = "13912345670"
 

@@ -8,11 +8,11 @@ import random
 
 import pytest
 
-from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns, is_text
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.redact.mask_files import masked_file
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.listed_names import names_listed
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.purge.value_patterns import REMOVED, ValuePatterns, is_text
+from generator.privacy.redact.mask_files import masked_file
+from generator.privacy.scan.leak_scanner import LeakScanner
+from generator.privacy.scan.listed_names import names_listed
 from tests.support.counties import sample_config
 from tests.support.privacy.generators import mobile
 

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.model.finding import SetupError, Severity
-from generator._internal.privacy.allowlist import load_allowances
-from generator._internal.privacy.leaks import Leak
+from generator.core.values.finding import SetupError, Severity
+from generator.privacy.allowlist import load_allowances
+from generator.privacy.leaks import Leak
 
 DAY = date(2026, 10, 20)
 ENTRY = {"file": "content/*/notice/**", "kind": "mobile", "reason": "抢险值班电话", "role": "村主任"}

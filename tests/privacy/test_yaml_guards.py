@@ -6,14 +6,14 @@ from datetime import date
 
 import pytest
 
-from generator._internal.model.finding import Severity
-from generator._internal.privacy.allowlist import Allowlist, AllowlistEntry
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.leaks import Leak
-from generator._internal.privacy.redact.mask_files import masked_file
-from generator._internal.privacy.scan.admission.admit_file import Objection
-from generator._internal.privacy.scan.admission.yaml_rows import guarded_csv
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator.core.values.finding import Severity
+from generator.privacy.allowlist import Allowlist, AllowlistEntry
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.leaks import Leak
+from generator.privacy.redact.mask_files import masked_file
+from generator.privacy.scan.admission.admit_file import Objection
+from generator.privacy.scan.admission.yaml_rows import guarded_csv
+from generator.privacy.scan.leak_scanner import LeakScanner
 from tests.support.admission import VILLAGE, objections
 from tests.support.yaml_tables import converted
 

@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.scaffold.template_files import template_text
+from generator.admin.county.template_files import template_text
+from generator.core.values.publication_log import NAME as LOG
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo
 from tests.support.publish.buckets import Store, release_files

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.history.corrections.county_corrections import read_county_corrections
+from generator.compare.corrections.county_corrections import read_county_corrections
 from tests.support.calls import calls_of
 from tests.support.pages.corrections import ROWS
 from tests.support.pages.public_corrections import Public

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.git.queries import read_head_state
-from generator._internal.git.repository_health import head_commit
-from generator._internal.model.finding import SetupError
-from generator._internal.model.publication_log import NAME as LOG
+from generator.core.git.queries import read_head_state
+from generator.core.git.repository_health import head_commit
+from generator.core.values.finding import SetupError
+from generator.core.values.publication_log import NAME as LOG
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.publish.places import LEDGER, Place

@@ -6,13 +6,13 @@ from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
-from generator._internal.config.county_config import load_config
-from generator._internal.model.list_commitment import ListCommitment
-from generator._internal.records.find_files import walk_county
-from generator._internal.records.package_reader import PackageReader
-from generator._internal.site.answers.plain_answers import totals_sentence
-from generator._internal.site.parts.commitment_text import commitment_values
-from generator._internal.site.public_table import Totals
+from generator.core.config.county_config import load_config
+from generator.core.values.list_commitment import ListCommitment
+from generator.read.folders.find_files import walk_county
+from generator.read.package_reader import PackageReader
+from generator.render.answers.plain_answers import totals_sentence
+from generator.render.data.public_table import Totals
+from generator.render.parts.commitment_text import commitment_values
 from tests.support.chinese_sample import chinese_sample
 from tests.support.counties import county_at
 

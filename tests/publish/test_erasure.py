@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import read_log
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.publication_log import read_log
 from tests.support.cli import cunwu
 from tests.support.counties import changed, written
 from tests.support.git.repositories import Repo

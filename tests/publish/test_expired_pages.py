@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.builder.write_output import write_files
-from generator._internal.config.county_config import load_config
-from generator._internal.model.manifest import Manifest, manifest_of
-from generator._internal.model.site import File
-from generator._internal.publish.display_periods import PublicationRegisters
-from generator._internal.publish.releases.remove_expired_lists import remove_expired_lists
-from generator._internal.publish.storage.village_trees import (
+from generator.core.config.county_config import load_config
+from generator.core.values.manifest import Manifest, manifest_of
+from generator.core.values.site import File
+from generator.publish.builder.write_output import write_files
+from generator.publish.display_periods import PublicationRegisters
+from generator.publish.releases.remove_expired_lists import remove_expired_lists
+from generator.publish.storage.village_trees import (
     DisplayedList,
     begin_tree,
     link_tree,

@@ -8,10 +8,10 @@ from random import Random
 
 import pytest
 
-from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.publish.storage.release_folders import LOCK
-from generator._internal.publish.verify.verify_site import manifest_of_site
-from generator._internal.system.file_lock import file_lock
+from generator.core.system.file_lock import file_lock
+from generator.core.values.publication_log import NAME as LOG
+from generator.publish.storage.release_folders import LOCK
+from generator.publish.verify.verify_site import manifest_of_site
 from tests.support.cli import cunwu
 from tests.support.counties import written
 from tests.support.git.repositories import Repo

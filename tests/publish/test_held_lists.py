@@ -14,8 +14,8 @@ from unittest.mock import patch
 
 import pytest
 
-from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.resource import ONLINE
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.resource import ONLINE
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
@@ -55,8 +55,8 @@ class Host(HookedServer):
         pipeline = {"CI": "1", "CUNWU_STAGED": "1", "CUNWU_PRIVATE": str(self.folder / "private")}
         pipeline["GIT_COMMITTER_DATE"] = f"{on(day)}T13:00:00+08:00"
         with (
-            patch("generator._internal.commands.common_options.datetime", wraps=datetime) as clock,
-            patch("generator._internal.commands.server.publish.datetime", clock),
+            patch("generator.commands.common_options.datetime", wraps=datetime) as clock,
+            patch("generator.commands.server.publish.datetime", clock),
         ):
             clock.now.return_value = datetime.combine(on(day), time(5), UTC)
             with patch.dict(os.environ, pipeline | variables):

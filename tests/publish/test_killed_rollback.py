@@ -12,8 +12,8 @@ from typing import Any
 
 import pytest
 
-from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import read_log
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.publication_log import read_log
 from tests.support.cli import cunwu
 
 pytestmark = pytest.mark.slow

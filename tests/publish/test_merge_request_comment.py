@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.commands.county.comment import CommentError, MergeRequest, put_comment
+from generator.commands.county.comment import CommentError, MergeRequest, put_comment
 from tests.support.cli import cunwu
 from tests.support.web import SHUTDOWN_POLL
 from tests.support.web_answers import answering

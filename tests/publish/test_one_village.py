@@ -10,18 +10,18 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.config.county_config import load_config
-from generator._internal.model.manifest import Manifest
-from generator._internal.publish.log_file import LogFile
-from generator._internal.publish.releases.last_days import link_last_days
-from generator._internal.publish.releases.record_hashes import (
+from generator.core.config.county_config import load_config
+from generator.core.values.manifest import Manifest
+from generator.publish.log.log_file import LogFile
+from generator.publish.releases.last_days import link_last_days
+from generator.publish.releases.record_hashes import (
     committed_tree,
     hashes_from_log,
     record_hashes,
     save_logged_tree,
 )
-from generator._internal.publish.storage.release_folders import LAST_DAYS, RELEASES, name_of
-from generator._internal.publish.storage.village_trees import (
+from generator.publish.storage.release_folders import LAST_DAYS, RELEASES, name_of
+from generator.publish.storage.village_trees import (
     TREES,
     DisplayedList,
     TreeMetadata,
@@ -85,7 +85,7 @@ def test_a_publication_goes_online_without_opening_an_unchanged_table_or_another
     villages = {link.name for link in (target / "current").iterdir() if link.is_symlink()}
     manifests = {Path(path).parent.name for path in opened if path.endswith("/manifest.json")}
     assert manifests & villages == {"xi"} != villages
-    assert not [path for path in until_online if "/generator/_internal/site/" in path]
+    assert not [path for path in until_online if "/generator/render/" in path]
 
 
 def test_hashes_from_the_log_are_those_of_reading_every_file(repo: Repo, tmp_path: Path):

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.model.finding import SetupError
-from generator._internal.publish.mirrors.bucket_client import Bucket
-from generator._internal.publish.mirrors.bucket_index import INDEX, index_key_of
-from generator._internal.publish.mirrors.bucket_objects import BOOKKEEPING
-from generator._internal.publish.mirrors.sync_bucket import mirror
-from generator._internal.publish.storage.precompress import without_copies
-from generator._internal.publish.storage.release_folders import files_below
-from generator._internal.publish.storage.village_trees import TREES, garbage_collect
+from generator.core.values.finding import SetupError
+from generator.publish.mirrors.bucket_client import Bucket
+from generator.publish.mirrors.bucket_index import INDEX, index_key_of
+from generator.publish.mirrors.bucket_objects import BOOKKEEPING
+from generator.publish.mirrors.sync_bucket import mirror
+from generator.publish.storage.precompress import without_copies
+from generator.publish.storage.release_folders import files_below
+from generator.publish.storage.village_trees import TREES, garbage_collect
 from tests.support.publish.buckets import Store
 from tests.support.publish.released import County
 

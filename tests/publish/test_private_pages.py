@@ -12,10 +12,10 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from generator._internal.audit.builder.county_audit import AUDIT_STEP
-from generator._internal.builder.build_county import BuildPaths, run_build
-from generator._internal.publish.private_pages import differs_by_lists, is_list_file
+from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.cli import verbs
+from generator.publish.builder.build_county import BuildPaths, run_build
+from generator.publish.private_pages import differs_by_lists, is_list_file
 from tests.support.counties import ROOT, county_at, lean
 from tests.support.git.recording import Records
 

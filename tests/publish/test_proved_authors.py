@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.git.proved_authors import authors_by_path, known_pushes
+from generator.core.git.proved_authors import authors_by_path, known_pushes
 from tests.support.git.authors import commit, key_at
 from tests.support.git.repositories import Repo, left_alone, without_hooks
 from tests.support.publish.shown_county import AUGUST, REGISTER, ShownCounty

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.publish.storage.release_folders import files_below
-from generator._internal.server.mirrors.copy_release import put_on_branch
+from generator.publish.mirrors.copy_release import put_on_branch
+from generator.publish.storage.release_folders import files_below
 from tests.support.git.repositories import Repo
 from tests.support.publish.released import County
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from generator._internal.model.shown_records import NAME, read_shown
+from generator.core.values.shown_records import NAME, read_shown
 from tests.support.cli import cunwu
 from tests.support.sample import lean_sample
 

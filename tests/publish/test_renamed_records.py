@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.records.shown_files import ShownFiles
+from generator.core.values.publication_log import NAME as LOG
+from generator.read.folders.shown_files import ShownFiles
 from tests.support.cli import cunwu
 from tests.support.copies import copy_whole
 from tests.support.git.repositories import Repo

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.checks import ledger_mistakes
-from generator._internal.records import csv_file
+from generator.check import ledger_mistakes
+from generator.read.tables import csv_file
 from tests.support.cli import cunwu
 from tests.support.publish.shown_county import VILLAGE, ShownCounty
 

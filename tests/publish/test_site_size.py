@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.config.settings import load_settings
-from generator._internal.publish.site_size import (
+from generator.core.config.settings import load_settings
+from generator.publish.site_size import (
     HOST_LIMITS,
     MB,
     HostUsage,

@@ -10,12 +10,12 @@ from typing import ClassVar
 
 import pytest
 
-from generator._internal.builder.reproduce_site import MismatchKind, compare_sites
-from generator._internal.commands.county.comment import MergeRequest, put_comment
-from generator._internal.publish.http_client import HttpResponse, ResponseTooLargeError, http_request
-from generator._internal.publish.private_pages import is_list_file
-from generator._internal.publish.storage.precompress import is_worth_compressing, original_of, without_copies
-from generator._internal.publish.verify.verify_folder import reader_of
+from generator.commands.county.comment import MergeRequest, put_comment
+from generator.publish.builder.reproduce_site import MismatchKind, compare_sites
+from generator.publish.http_client import HttpResponse, ResponseTooLargeError, http_request
+from generator.publish.private_pages import is_list_file
+from generator.publish.storage.precompress import is_worth_compressing, original_of, without_copies
+from generator.publish.verify.verify_folder import reader_of
 from tests.support.web import SHUTDOWN_POLL
 
 

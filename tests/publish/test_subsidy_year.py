@@ -12,8 +12,8 @@ from unittest.mock import patch
 
 import pytest
 
-from generator._internal.commands import common_options
-from generator._internal.commands.server import publish
+from generator.commands import common_options
+from generator.commands.server import publish
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.publish.machines import ssh_server

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.git.proved_authors import Push, authors_by_path
+from generator.core.git.proved_authors import Push, authors_by_path
 from tests.support.copies import copy_whole
 from tests.support.git.authors import commit, key_at
 from tests.support.git.repositories import Repo

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.commands.server import publish, rollback
+from generator.commands.server import publish, rollback
 from tests.support.cli import chinese_in, cunwu, use_locale
 from tests.support.publish.hooked_server import AUGUST, published_server
 from tests.support.publish.hooked_server import LEDGER as AUGUST_LEDGER

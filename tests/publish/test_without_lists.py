@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.config.settings import load_settings
-from generator._internal.git.remote.remotes import repository_root
-from generator._internal.model.finding import SetupError
+from generator.core.config.settings import load_settings
+from generator.core.git.remote.remotes import repository_root
+from generator.core.values.finding import SetupError
 from tests.support.cli import cunwu
 from tests.support.counties import written
 from tests.support.git.repositories import Repo

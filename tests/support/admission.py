@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import cache
 
-from generator._internal.privacy.scan.admission.admit_file import Admission, Objection
-from generator._internal.privacy.scan.admission.county_layout import CountyLayout
+from generator.privacy.scan.admission.admit_file import Admission, Objection
+from generator.privacy.scan.admission.county_layout import CountyLayout
 from tests.support.sample import ROOT
 
 VILLAGE = "content/qingxi/qingshi"

@@ -5,4 +5,4 @@ from __future__ import annotations
 from pathlib import Path
 
 # The base configuration that `cunwu init` brings into a county.
-SHIPPED = Path(__file__).parents[2] / "generator/_internal/scaffold/files/mkdocs.yml"
+SHIPPED = Path(__file__).parents[2] / "generator/admin/county/files/mkdocs.yml"

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator._internal.commands.command_language import command_language
-from generator._internal.config.staff_language import SETTINGS
-from generator._internal.git.run_git import try_git
-from generator._internal.messages import _, for_user
+from generator.commands.command_language import command_language
+from generator.core.config.staff_language import SETTINGS
+from generator.core.git.run_git import try_git
+from generator.core.language import _, for_user
 
 
 def county_with(folder: Path, settings: str) -> Path:

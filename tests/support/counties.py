@@ -8,17 +8,17 @@ from datetime import date
 from functools import cache
 from pathlib import Path
 
-from generator._internal.checks.books.parties import party_findings
-from generator._internal.checks.check_village import CheckedVillage, check_village
-from generator._internal.checks.receipt_checks import read_with_receipts
-from generator._internal.checks.registry import require_valid_checks
-from generator._internal.checks.succession import succession_findings, successions
-from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.config.yaml_document import read_yaml
-from generator._internal.model.finding import Finding
-from generator._internal.model.resource import Package
-from generator._internal.records.find_files import walk_county
-from generator._internal.records.package_reader import PackageReader
+from generator.check.books.parties import party_findings
+from generator.check.check_village import CheckedVillage, check_village
+from generator.check.receipt_checks import read_with_receipts
+from generator.check.registry import require_valid_checks
+from generator.check.succession import succession_findings, successions
+from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.strict_yaml.yaml_document import read_yaml
+from generator.core.values.finding import Finding
+from generator.core.values.resource import Package
+from generator.read.folders.find_files import walk_county
+from generator.read.package_reader import PackageReader
 from tests.support.chinese_sample import chinese_sample
 from tests.support.copies import lay
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from generator._internal.records.document_file import read_document
-from generator._internal.records.table_reader import TableReader
+from generator.read.documents.document_file import read_document
+from generator.read.tables.table_reader import TableReader
 from tests.support.counties import sample_config
 
 

@@ -8,8 +8,8 @@ from xml.sax.saxutils import escape
 
 import segno
 
-from generator._internal.formats.invoices.invoice_text import PlacedText
-from generator._internal.importer.receipts.invoice_xml import text_pdf
+from generator.importer.receipts.invoice_xml import text_pdf
+from generator.read.formats.invoices.invoice_text import PlacedText
 
 NUMBER, OTHER = "26332000000012345678", "26332000000087654321"
 BUYER, SELLER = "东山镇溪口村股份经济合作社", "东山镇亮堂五金商行"

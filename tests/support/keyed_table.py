@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.model.item import Field, TableSchema
+from generator.core.values.item import Field, TableSchema
 
 KEYED = TableSchema(
     (

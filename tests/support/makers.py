@@ -10,8 +10,8 @@ import os
 from collections.abc import Callable
 from pathlib import Path
 
-from generator._internal.model.receipt import Receipt
-from generator._internal.privacy.redact.clean_image import clean_image
+from generator.core.values.receipt import Receipt
+from generator.privacy.redact.clean_image import clean_image
 from tests.support.counties import changed, written
 from tests.support.flags.money_tables import contracts
 from tests.support.receipts import kept, named_in_ledger, photograph

@@ -11,10 +11,10 @@ from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
-from generator._internal.config.engine_version import LOCK, engine_version
-from generator._internal.git.hooks.install_diff_driver import driver_commands, install_driver
-from generator._internal.scaffold.engine_lock import read_lock
-from generator._internal.scaffold.upgrade_files import apply_upgrade, plan_upgrade
+from generator.admin.county.engine_lock import read_lock
+from generator.admin.county.upgrade_files import apply_upgrade, plan_upgrade
+from generator.core.config.engine_version import LOCK, engine_version
+from generator.core.git.hooks.install_diff_driver import driver_commands, install_driver
 from tests.support.cli import cunwu
 from tests.support.copies import copy_whole
 from tests.support.git.repositories import Repo, left_alone

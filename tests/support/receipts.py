@@ -9,10 +9,10 @@ from PIL import ExifTags, Image, ImageCms, ImageDraw
 from pypdf import PdfWriter
 from pypdf.generic import DecodedStreamObject, DictionaryObject, NameObject, TextStringObject
 
-from generator._internal.config.county_config import load_config
-from generator._internal.importer.receipts.attach_receipts import ReceiptTarget
-from generator._internal.model.receipt import Receipt, receipts_text, stored_name
-from generator._internal.records.find_files import walk_county
+from generator.core.config.county_config import load_config
+from generator.core.values.receipt import Receipt, receipts_text, stored_name
+from generator.importer.receipts.attach_receipts import ReceiptTarget
+from generator.read.folders.find_files import walk_county
 from tests.support.counties import changed, county_at
 
 LEDGER = "content/dong/xi/finance/2026-02.csv"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.checks.bank_marks.lines import BankError, ColumnsError
+from generator.check.bank_marks.lines import BankError, ColumnsError
 from tests.support.bank import NUMBER
 from tests.support.bank_layouts import LAYOUTS, MOVES, laid_out
 from tests.support.flags.bank_village import OPENING, Village

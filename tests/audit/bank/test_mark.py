@@ -6,8 +6,8 @@ import subprocess
 
 import pytest
 
-from generator._internal.git.hooks.hook_templates import list_scripts
-from generator._internal.server.push.push_rules import check_push
+from generator.core.git.hooks.hook_templates import list_scripts
+from generator.publish.push.push_rules import check_push
 from tests.support.bank import NUMBER, PERSON, qingshi_export
 from tests.support.cli import cunwu
 from tests.support.counties import changed

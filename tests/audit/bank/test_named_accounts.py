@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.bank.reconcile import missing_months, reconciliations
-from generator._internal.checks.bank_marks.lines import Override, WhichBookError
-from generator._internal.checks.bank_marks.standing_marks import reconciled_pages
-from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
+from generator.audit.bank.reconcile import missing_months, reconciliations
+from generator.check.bank_marks.lines import Override, WhichBookError
+from generator.check.bank_marks.standing_marks import reconciled_pages
+from generator.importer.bank.take_statement import BroughtFile, take_statement
 from tests.support.bank import export, export_rows
 from tests.support.flags.bank_village import Village
 from tests.support.flags.books import AS_OF

@@ -7,15 +7,15 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.audit.bank.bank_change import join_lines, part_lines
-from generator._internal.audit.bank.reconcile import reconciliations
-from generator._internal.audit.bank.sheets import sheets_of
-from generator._internal.audit.flags.evidence.bank_statements import (
+from generator.audit.bank.bank_change import join_lines, part_lines
+from generator.audit.bank.reconcile import reconciliations
+from generator.audit.bank.sheets import sheets_of
+from generator.audit.flags.evidence.bank_statements import (
     BankBalanceDiffers,
     OnlyAtBank,
     OnlyInLedger,
 )
-from generator._internal.checks.bank_marks.lines import BankError, Override
+from generator.check.bank_marks.lines import BankError, Override
 from tests.support.bank import PERSON, export, export_rows
 from tests.support.flags.bank_village import OPENING, Village
 from tests.support.flags.books import raised

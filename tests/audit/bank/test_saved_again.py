@@ -7,9 +7,9 @@ import io
 
 import pytest
 
-from generator._internal.records.invoice_file import parse_invoices
-from generator._internal.records.marks_file import read_marks
-from generator._internal.records.party_file import read_party_lines
+from generator.read.registers.invoice_file import parse_invoices
+from generator.read.registers.marks_file import read_marks
+from generator.read.registers.party_file import read_party_lines
 
 INVOICES = (
     "sha256,发票号码,开票日期,价税合计,不含税金额,购买方,销售方,doubts\n"

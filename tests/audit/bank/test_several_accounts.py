@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.bank.reconcile import reconciliations
-from generator._internal.audit.flags.evidence.bank_statements import (
+from generator.audit.bank.reconcile import reconciliations
+from generator.audit.flags.evidence.bank_statements import (
     BankBalanceDiffers,
     OnlyAtBank,
     OnlyInLedger,
 )
-from generator._internal.checks.bank_marks.lines import Override
-from generator._internal.model.flag import Flag
+from generator.check.bank_marks.lines import Override
+from generator.core.values.flag import Flag
 from tests.support.bank import export, export_rows
 from tests.support.flags.bank_village import OPENING, Village
 from tests.support.flags.books import raised

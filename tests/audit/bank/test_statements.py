@@ -11,16 +11,16 @@ import openpyxl
 import pytest
 import xlwt
 
-from generator._internal.audit.bank.reconcile import reconciliations
-from generator._internal.audit.bank.sheets import sheets_of
-from generator._internal.audit.flags.evidence.bank_statements import (
+from generator.audit.bank.reconcile import reconciliations
+from generator.audit.bank.sheets import sheets_of
+from generator.audit.flags.evidence.bank_statements import (
     BankBalanceDiffers,
     OnlyAtBank,
     OnlyInLedger,
 )
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.checks.bank_marks.lines import BankError, Override
-from generator._internal.model.flag import Flag
+from generator.audit.flags.find_flags import village_flags
+from generator.check.bank_marks.lines import BankError, Override
+from generator.core.values.flag import Flag
 from tests.support.bank import NUMBER, PERSON, export, export_rows, made_up
 from tests.support.flags.bank_village import OPENING, Village
 from tests.support.flags.books import books_of, ledger, raised

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.formats.invoices.invoice import Invoice
-from generator._internal.records.invoice_file import invoice_content
+from generator.audit.flags.find_flags import village_flags
+from generator.read.formats.invoices.invoice import Invoice
+from generator.read.registers.invoice_file import invoice_content
 from tests.support.counties import written
 from tests.support.flags.bank_village import Village
 from tests.support.flags.officers import roster

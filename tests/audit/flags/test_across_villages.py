@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import county_flags, village_flags
-from generator._internal.audit.flags.flag_log import FlagLog, Step, StepKind
+from generator.audit.flags.find_flags import county_flags, village_flags
+from generator.audit.flags.flag_log import FlagLog, Step, StepKind
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties
 

@@ -8,9 +8,9 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.audit.flags.change_days import ChangeDays
-from generator._internal.audit.flags.flag_log import FlagState, parse_flag_log
-from generator._internal.model.flag import Flag, FlaggedRow
+from generator.audit.flags.change_days import ChangeDays
+from generator.audit.flags.flag_log import FlagState, parse_flag_log
+from generator.core.values.flag import Flag, FlaggedRow
 from tests.support.git.repositories import Repo
 
 FILE = "finance/2026-03.csv"

@@ -10,11 +10,11 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.audit.flags import find_flags
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.audit.flags.red_flag import RedFlag
-from generator._internal.checks.books.village_books import Books
-from generator._internal.model.flag import Flag
+from generator.audit.flags import find_flags
+from generator.audit.flags.find_flags import village_flags
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.village_books import Books
+from generator.core.values.flag import Flag
 from tests.support.counties import sample_config
 from tests.support.flags.books import books_of, ledger
 

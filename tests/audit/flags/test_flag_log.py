@@ -8,8 +8,8 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.audit.flags.flag_log import FlagLogError, Step, StepKind, parse_flag_log, with_step
-from generator._internal.model.flag import Flag, FlaggedRow
+from generator.audit.flags.flag_log import FlagLogError, Step, StepKind, parse_flag_log, with_step
+from generator.core.values.flag import Flag, FlaggedRow
 
 ROW = FlaggedRow("xi", "finance", "2026-03", "finance/2026-03.csv", 3, "002", "财务收支", "row")
 FLAG = Flag("rule", "xi", "水管", date(2026, 3, 10), Decimal(1200), "买水管 1,200.00 元", (ROW,))

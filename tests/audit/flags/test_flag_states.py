@@ -9,14 +9,14 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.audit.flags.flag_log import FlagLog, Step, StepKind, parse_flag_log, with_step
-from generator._internal.audit.site.question_views import QuestionViews
-from generator._internal.audit.site.worklist import examine, gather_worklist
-from generator._internal.audit.site.worklist_addresses import Addresses
-from generator._internal.checks.books.village_books import Books
-from generator._internal.model.flag import Flag
-from generator._internal.records.find_files import County
+from generator.audit.flags.find_flags import village_flags
+from generator.audit.flags.flag_log import FlagLog, Step, StepKind, parse_flag_log, with_step
+from generator.audit.pages.question_views import QuestionViews
+from generator.audit.pages.worklist import examine, gather_worklist
+from generator.audit.pages.worklist_addresses import Addresses
+from generator.check.books.village_books import Books
+from generator.core.values.flag import Flag
+from generator.read.folders.find_files import County
 from tests.support.flags.books import AS_OF, books_of, ledger
 from tests.support.flags.money_tables import contracts
 from tests.support.flags.officers import DIRECTOR, MEMBER, parties, roster

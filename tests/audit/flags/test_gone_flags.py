@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.audit.flags.flag_log import Step, StepKind, parse_flag_log, with_step
+from generator.audit.flags.find_flags import village_flags
+from generator.audit.flags.flag_log import Step, StepKind, parse_flag_log, with_step
 from tests.support.flags.books import AS_OF, books_of
 from tests.support.flags.registers import table
 

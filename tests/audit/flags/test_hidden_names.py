@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import county_flags, village_flags
+from generator.audit.flags.find_flags import county_flags, village_flags
 from tests.support.flags.books import books_of
 from tests.support.flags.officers import roster
 from tests.support.flags.registers import table

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import county_flags, village_flags
+from generator.audit.flags.find_flags import county_flags, village_flags
 from tests.support.flags.honest import honest_books
 
 # These villages give the reason for such exceptions only in remarks and minutes, which excuse nothing.

@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.model.finding import Finding, Place, Severity
+from generator.audit.flags.find_flags import village_flags
+from generator.check.books.village_books import LEDGER, Books
+from generator.core.values.finding import Finding, Place, Severity
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.honest import honest_books
 from tests.support.flags.money_tables import meeting

@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.audit.flags.flag_log import read_flag_log
-from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
-from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.audit.site.visits import next_visits
-from generator._internal.audit.site.worklist import examine, gather_worklist
-from generator._internal.model.flag import NotCompared
-from generator._internal.records.find_files import County
+from generator.audit.flags.find_flags import village_flags
+from generator.audit.flags.flag_log import read_flag_log
+from generator.audit.flags.land.missing_contracts import LetWithoutContract
+from generator.audit.flags.land.unpaid_rent import UnpaidRent
+from generator.audit.pages.visits import next_visits
+from generator.audit.pages.worklist import examine, gather_worklist
+from generator.core.values.flag import NotCompared
+from generator.read.folders.find_files import County
 from tests.support.flags import money_tables
 from tests.support.flags.books import AS_OF, books_of, ledger, raised
 from tests.support.flags.officers import roster

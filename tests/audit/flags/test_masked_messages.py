@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pickle
 
-from generator._internal.audit.flags.flagged_rows import without_leaks
-from generator._internal.config.translations import in_english
-from generator._internal.messages.masked_messages import masked_message
-from generator._internal.messages.translate import _, join_texts, lazy_messages
+from generator.audit.flags.flagged_rows import without_leaks
+from generator.core.config.translations import in_english
+from generator.core.language.masked_messages import masked_message
+from generator.core.language.translate import _, join_texts, lazy_messages
 
 
 def test_a_masked_sentence_is_translated_and_cached_without_the_personal_value():

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.audit.flags.registry import RED_FLAGS
+from generator.audit.flags.find_flags import village_flags
+from generator.audit.flags.registry import RED_FLAGS
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties, roster
 

@@ -8,8 +8,8 @@ from random import Random
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator.audit.flags.find_flags import village_flags
+from generator.audit.flags.income.unbooked import IncomeNotBooked
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import project
 from tests.support.flags.officers import roster

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.checks.books.fitted_parties import fitted_parties
-from generator._internal.checks.books.officers import officers_named
-from generator._internal.checks.books.parties import parties_of
-from generator._internal.records.party_file import read_party_lines
+from generator.check.books.fitted_parties import fitted_parties
+from generator.check.books.officers import officers_named
+from generator.check.books.parties import parties_of
+from generator.read.registers.party_file import read_party_lines
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import DIRECTOR, roster
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import county_flags, village_flags
-from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.check_village import check_village
+from generator.audit.flags.find_flags import county_flags, village_flags
+from generator.check.books.village_books import Books
+from generator.check.check_village import check_village
 from tests.support.counties import ROOT, sample_packages
 from tests.support.flags.books import AS_OF, books_of
 from tests.support.flags.entries import cash, paid, receipt

@@ -11,13 +11,13 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import county_flags, village_flags
-from generator._internal.audit.flags.registry import RED_FLAGS
-from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.check_village import check_village
-from generator._internal.commands.county.docs import red_flag_pages
-from generator._internal.model.item import Field
-from generator._internal.model.table import Table
+from generator.audit.flags.find_flags import county_flags, village_flags
+from generator.audit.flags.registry import RED_FLAGS
+from generator.check.books.village_books import Books
+from generator.check.check_village import check_village
+from generator.commands.county.docs import red_flag_pages
+from generator.core.values.item import Field
+from generator.core.values.table import Table
 from tests.support.counties import sample_packages
 from tests.support.sample import AS_OF
 

@@ -6,7 +6,7 @@ import random
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import village_flags
+from generator.audit.flags.find_flags import village_flags
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import contracts, loan, meeting, project
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import ast
 from pathlib import Path
 
-from generator._internal.audit.flags import registry
+from generator.audit.flags import registry
 
 RULES = sorted(Path(registry.__file__).parent.glob("*/*.py"))
 

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from generator._internal.audit.flags.corrections.changed_records import LateCorrection
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.audit.flags.flag_report import FlagReport
-from generator._internal.audit.flags.read_flags import read_flags
-from generator._internal.audit.flags.spot_check import spot_check
-from generator._internal.config.county_config import load_config
-from generator._internal.records.find_files import walk_county
+from generator.audit.flags.corrections.changed_records import LateCorrection
+from generator.audit.flags.find_flags import village_flags
+from generator.audit.flags.flag_report import FlagReport
+from generator.audit.flags.read_flags import read_flags
+from generator.audit.flags.spot_check import spot_check
+from generator.core.config.county_config import load_config
+from generator.read.folders.find_files import walk_county
 from tests.support.flags.entries import booked
 from tests.support.flags.money_tables import pay, project
 from tests.support.flags.officers import roster

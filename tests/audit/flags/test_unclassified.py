@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator.audit.flags.payments.repeats import PaidAgain
 from tests.support.flags.books import books_of, raised
 
 

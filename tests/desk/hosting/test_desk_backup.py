@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.accounts.account import AccountError, AccountRole
-from generator._internal.desk.hosting.accounts_copy import copy_of, exchange_accounts
-from generator._internal.desk.web.county_desk import CountyDesk
-from generator._internal.server.desk_service import DeskPaths
+from generator.admin.server.desk_service import DeskPaths
+from generator.desk.accounts.account import AccountError, AccountRole
+from generator.desk.hosting.accounts_copy import copy_of, exchange_accounts
+from generator.desk.web.county_desk import CountyDesk
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI
 from tests.support.desk.cheap_keys import cheap_keys

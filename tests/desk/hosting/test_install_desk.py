@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.server.desk_service import DeskPaths, DeskService
-from generator._internal.server.server_health import Health, ServerPaths, examine
+from generator.admin.health.server_health import Health, ServerPaths, examine
+from generator.admin.server.desk_service import DeskPaths, DeskService
 from tests.support.browser.web_servers import free_port
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD

@@ -10,8 +10,8 @@ from multiprocessing import Pipe
 
 import pytest
 
-from generator._internal.desk.pool.channel import Channel, ProcessLostError, Remote
-from generator._internal.desk.web.stores.uploads import EditConflictError, Upload
+from generator.desk.pool.channel import Channel, ProcessLostError, Remote
+from generator.desk.stores.uploads import EditConflictError, Upload
 from tests.support.desk.clerks import NOW
 
 UPLOAD = Upload("0123456789abcdef", NOW, {"账.csv": "0.bin"}, version=7)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.desk.pool import job_queue
-from generator._internal.desk.pool.job_queue import Job, JobQueue, QueueFullError
+from generator.desk.pool import job_queue
+from generator.desk.pool.job_queue import Job, JobQueue, QueueFullError
 
 
 def taken(queue: JobQueue, process: int) -> list[str]:

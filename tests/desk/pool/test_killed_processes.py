@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.submission_service import SubmissionService
+from generator.desk.submission_service import SubmissionService
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import NOW, PASSPHRASE, git, one_village
 from tests.support.desk.processes import is_running, own_processes, pool_of

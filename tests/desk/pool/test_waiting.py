@@ -13,9 +13,9 @@ from io import BytesIO
 
 import pytest
 
-from generator._internal.desk.web import pool_desk
-from generator._internal.desk.web.forwarding import forward
-from generator._internal.desk.web.pool_desk import running_pool
+from generator.desk import pool_desk
+from generator.desk.forwarding import forward
+from generator.desk.pool_desk import running_pool
 from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.clerks import Page, git, hand_in, ledger, one_village, work_of
 from tests.support.desk.processes import is_running, pool_of

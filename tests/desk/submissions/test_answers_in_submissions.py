@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.submission_service import GitRefusedError, NewSubmission, Submission
+from generator.desk.submission_service import GitRefusedError, NewSubmission, Submission
 from tests.support.desk.county import CLERK, MORNING, new_county
 from tests.support.git.repositories import Repo
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.submission_service import SubmissionService, SubmissionStatus
+from generator.desk.submission_service import SubmissionService, SubmissionStatus
 from tests.support.desk.county import CLERK, FINANCE, MICRO, PASSPHRASE, after, new_county
 from tests.support.desk.lists import apart, brought, listing
 from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.submission_service import GitRefusedError, NewSubmission
+from generator.desk.submission_service import GitRefusedError, NewSubmission
 from tests.support.desk.lists import apart, brought, listing
 
 pytestmark = pytest.mark.slow

@@ -10,19 +10,19 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.submission_service import (
+from generator.core.git.remote.push_outcome import Outcome
+from generator.core.values.table import ERASED
+from generator.desk.pages.views.submission_view import submission_slug
+from generator.desk.stores.county_cache import CountyCache
+from generator.desk.submission_service import (
     GitRefusedError,
     Submission,
     SubmissionService,
     SubmissionStatus,
     SubmittedTable,
 )
-from generator._internal.desk.submissions.requests import revert_request
-from generator._internal.desk.submissions.submission import EVERY_KIND
-from generator._internal.desk.web.stores.county_cache import CountyCache
-from generator._internal.desk.web.views.submission_view import submission_slug
-from generator._internal.git.remote.push_outcome import Outcome
-from generator._internal.model.table import ERASED
+from generator.desk.submissions.requests import revert_request
+from generator.desk.submissions.submission import EVERY_KIND
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT
 from tests.support.desk.accounts import PASSWORD, Desk

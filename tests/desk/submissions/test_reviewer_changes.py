@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.git.repository import CommitAuthor, Repository
-from generator._internal.programs.locked_keys import make_locked_key, unlock
-from generator._internal.server.push.push_rules import check_push
+from generator.core.git.locked_keys import make_locked_key, unlock
+from generator.core.git.repository import CommitAuthor, Repository
+from generator.publish.push.push_rules import check_push
 from tests.support.cli import cunwu
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import Repo

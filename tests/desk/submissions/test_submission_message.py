@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.desk.submissions.publication_lines import without_lines
-from generator._internal.desk.submissions.submission_message import (
+from generator.desk.submissions.publication_lines import without_lines
+from generator.desk.submissions.submission_message import (
     PREPARED,
     REASON,
     REVIEWED,
@@ -16,7 +16,7 @@ from generator._internal.desk.submissions.submission_message import (
     message_subject,
     parse_message,
 )
-from generator._internal.desk.sync.merge_remote import both_appended
+from generator.desk.sync.merge_remote import both_appended
 
 SHEETS = (
     SubmittedTableEntry(

@@ -8,7 +8,7 @@ import tempfile
 from functools import cache
 from pathlib import Path
 
-from generator._internal.site.templating.template_cache_guard import discard_foreign_cache
+from generator.render.templating.template_cache_guard import discard_foreign_cache
 from tests.support.build.furnished import build, furnished
 from tests.support.copies import lay
 

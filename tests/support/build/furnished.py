@@ -7,9 +7,9 @@ import subprocess
 import sys
 from pathlib import Path
 
-from generator._internal.audit.builder.county_audit import AUDIT_STEP
-from generator._internal.builder.build_county import BuildPaths, run_build
-from generator._internal.builder.build_report import BuildReport
+from generator.audit.build_step.county_audit import AUDIT_STEP
+from generator.publish.builder.build_county import BuildPaths, run_build
+from generator.publish.builder.build_report import BuildReport
 from tests.support.counties import AS_OF, ROOT, county_at, lean
 from tests.support.sample import tree
 

@@ -6,9 +6,9 @@ import shutil
 from datetime import date
 from pathlib import Path
 
-from generator._internal.audit.builder.county_audit import AUDIT_STEP
-from generator._internal.builder.build_county import BuildPaths, run_build
-from generator._internal.builder.build_report import BuildReport
+from generator.audit.build_step.county_audit import AUDIT_STEP
+from generator.publish.builder.build_county import BuildPaths, run_build
+from generator.publish.builder.build_report import BuildReport
 from tests.support.sample import AS_OF, lean_sample, since_august
 
 # Two villages and three offices of the sample, which is more than one process builds alone.

@@ -7,12 +7,12 @@ import shutil
 import subprocess
 from pathlib import Path
 
-from generator._internal.audit.builder.county_audit import AUDIT_STEP
-from generator._internal.builder.build_county import BuildPaths, run_build
-from generator._internal.builder.build_report import BuildReport
+from generator.audit.build_step.county_audit import AUDIT_STEP
+from generator.publish.builder.build_county import BuildPaths, run_build
+from generator.publish.builder.build_report import BuildReport
 from tests.support.sample import AS_OF, copy_sample
 
-DATA = Path(__file__).parents[2] / "end_to_end" / "data"
+DATA = Path(__file__).parents[2] / "whole/browser/data"
 
 
 def build(root: Path) -> BuildReport:

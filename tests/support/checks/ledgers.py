@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from generator._internal.model.item import DisclosureItem
-from generator._internal.model.period import Period
-from generator._internal.model.resource import Resource
-from generator._internal.records.csv_file import read_csv
-from generator._internal.records.table_reader import TableReader
+from generator.core.values.item import DisclosureItem
+from generator.core.values.period import Period
+from generator.core.values.resource import Resource
+from generator.read.tables.csv_file import read_csv
+from generator.read.tables.table_reader import TableReader
 from tests.support.checks.small import VILLAGE
 from tests.support.counties import sample_packages
 

@@ -8,19 +8,19 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.checks.check import run_checks
-from generator._internal.checks.check_context import CheckContext
-from generator._internal.checks.registry import CHECK_BY_NAME
-from generator._internal.config.catalogue.due_dates import load_workdays
-from generator._internal.config.catalogue.statutes import Article, Statutes
-from generator._internal.model.finding import Finding
-from generator._internal.model.item import DisclosureItem, Field, TableSchema
-from generator._internal.model.period import Period
-from generator._internal.model.resource import Resource
-from generator._internal.model.table import Table
-from generator._internal.model.village import Village
-from generator._internal.records.csv_file import read_csv
-from generator._internal.records.table_reader import TableReader
+from generator.check.check import run_checks
+from generator.check.check_context import CheckContext
+from generator.check.registry import CHECK_BY_NAME
+from generator.core.config.catalogue.due_dates import load_workdays
+from generator.core.config.catalogue.statutes import Article, Statutes
+from generator.core.values.finding import Finding
+from generator.core.values.item import DisclosureItem, Field, TableSchema
+from generator.core.values.period import Period
+from generator.core.values.resource import Resource
+from generator.core.values.table import Table
+from generator.core.values.village import Village
+from generator.read.tables.csv_file import read_csv
+from generator.read.tables.table_reader import TableReader
 from tests.support.counties import AS_OF, ROOT
 
 VILLAGE = Village("xi", "溪口村", "999901201000", "village", "dong", "dong/xi")

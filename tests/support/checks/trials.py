@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from generator._internal.config.catalogue.statutes import Article
+from generator.core.config.catalogue.statutes import Article
 from tests.support.checks.small import LAW, article
 
 

@@ -8,12 +8,12 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
-from generator._internal.desk.accounts.account import AccountRole
-from generator._internal.desk.web.access_control import AccessControl
-from generator._internal.desk.web.app import create_app
-from generator._internal.desk.web.app_context import AppContext
-from generator._internal.desk.web.county_desk import CountyDesk
-from generator._internal.site.templating.template_compiler import HashedBytecodeCache
+from generator.desk.accounts.account import AccountRole
+from generator.desk.app import create_app
+from generator.desk.web.access_control import AccessControl
+from generator.desk.web.app_context import AppContext
+from generator.desk.web.county_desk import CountyDesk
+from generator.render.templating.template_compiler import HashedBytecodeCache
 from tests.support.desk.authenticator import code_at
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import NOW, PORT, Clerk, Page

@@ -8,8 +8,8 @@ from unittest.mock import patch
 
 from argon2 import PasswordHasher
 
-from generator._internal.desk.accounts import passwords
-from generator._internal.programs import locked_keys
+from generator.core.git import locked_keys
+from generator.desk.accounts import passwords
 
 
 @contextmanager

@@ -14,10 +14,10 @@ from typing import Any
 
 import pytest
 
-from generator._internal.desk.web.access_control import AccessControl
-from generator._internal.desk.web.app import create_app
-from generator._internal.desk.web.app_context import AppContext
-from generator._internal.site.templating.template_compiler import HashedBytecodeCache
+from generator.desk.app import create_app
+from generator.desk.web.access_control import AccessControl
+from generator.desk.web.app_context import AppContext
+from generator.render.templating.template_compiler import HashedBytecodeCache
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import copy_of
 from tests.support.sample import lean_sample, sample_with, since_august

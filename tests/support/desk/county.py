@@ -7,8 +7,9 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
-from generator._internal.config.county_config import load_config
-from generator._internal.desk.submission_service import (
+from generator.core.config.county_config import load_config
+from generator.core.values.village import Village
+from generator.desk.submission_service import (
     Conflict,
     NewSubmission,
     Reviewer,
@@ -16,8 +17,7 @@ from generator._internal.desk.submission_service import (
     SubmissionService,
     SubmittedTable,
 )
-from generator._internal.model.village import Village
-from generator._internal.records.find_files import walk_county
+from generator.read.folders.find_files import walk_county
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import Repo, copy_of
 from tests.support.sample import lean_sample, since_august

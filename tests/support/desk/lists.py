@@ -6,7 +6,7 @@ import hashlib
 import shutil
 from pathlib import Path
 
-from generator._internal.desk.submission_service import (
+from generator.desk.submission_service import (
     SubmissionService,
     SubmittedTable,
 )

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.submission_service import (
+from generator.desk.submission_service import (
     Submission,
     SubmissionService,
     SubmittedTable,

@@ -7,9 +7,9 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from generator._internal.desk.hosting import demonstration
-from generator._internal.scaffold.create_repository import county_files
+from generator.admin.county.create_repository import county_files
 from generator.cli import main
+from generator.desk.hosting import demonstration
 from tests.support.sample import lean_sample, since_august, tree
 
 

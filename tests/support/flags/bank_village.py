@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from datetime import date
 
-from generator._internal.audit.bank.bank_change import explain_line
-from generator._internal.audit.bank.bank_files import Explanation
-from generator._internal.checks.bank_marks.lines import Override
-from generator._internal.checks.bank_marks.standing_marks import reconciled_pages
-from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
+from generator.audit.bank.bank_change import explain_line
+from generator.audit.bank.bank_files import Explanation
+from generator.check.bank_marks.lines import Override
+from generator.check.bank_marks.standing_marks import reconciled_pages
+from generator.importer.bank.take_statement import BroughtFile, take_statement
 from tests.support.bank import export, export_rows
 from tests.support.flags.books import AS_OF, books_of, ledger
 

@@ -8,12 +8,12 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
-from generator._internal.audit.flags.red_flag import RedFlag
-from generator._internal.checks.books.village_books import Books, months_between
-from generator._internal.checks.check_village import check_village
-from generator._internal.model.flag import Flag
-from generator._internal.model.village import Village
-from generator._internal.records.package_reader import PackageReader
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.village_books import Books, months_between
+from generator.check.check_village import check_village
+from generator.core.values.flag import Flag
+from generator.core.values.village import Village
+from generator.read.package_reader import PackageReader
 from tests.support.counties import sample_config
 
 AS_OF = date(2026, 12, 31)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.model.flag import Flag
+from generator.core.values.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties
 from tests.support.flags.registers import meeting

@@ -15,7 +15,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
 
-from generator._internal.checks.books.village_books import Books, months_between
+from generator.check.books.village_books import Books, months_between
 from tests.support.flags.books import books_of
 
 _HEADS = {

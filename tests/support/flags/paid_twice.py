@@ -5,10 +5,10 @@ from __future__ import annotations
 from decimal import Decimal
 from pathlib import Path
 
-from generator._internal.audit.flags.read_flags import read_flags
-from generator._internal.config.county_config import load_config
-from generator._internal.model.flag import Flag
-from generator._internal.records.find_files import walk_county
+from generator.audit.flags.read_flags import read_flags
+from generator.core.config.county_config import load_config
+from generator.core.values.flag import Flag
+from generator.read.folders.find_files import walk_county
 from tests.support.counties import written
 from tests.support.sample import AS_OF, lean_sample
 

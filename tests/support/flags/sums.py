@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator._internal.audit.flags.red_flag import RedFlag
-from generator._internal.checks.books.village_books import Books
-from generator._internal.model.flag import Flag
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.village_books import Books
+from generator.core.values.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.registers import document
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator._internal.git.git_log import stream_commits
-from generator._internal.git.queries import NO_VERSIONS, LastCommits, list_uncommitted, read_head_state
-from generator._internal.history.history_index import HistoryIndex
+from generator.compare.versions.history_index import HistoryIndex
+from generator.core.git.git_log import stream_commits
+from generator.core.git.queries import NO_VERSIONS, LastCommits, list_uncommitted, read_head_state
 
 
 def read_versions(folder: Path, shown: str) -> LastCommits:

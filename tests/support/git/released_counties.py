@@ -8,7 +8,7 @@ from pathlib import Path
 from tests.support.copies import lay
 from tests.support.git.repositories import Repo
 
-RELEASED = Path(__file__).parents[2] / "released"
+RELEASED = Path(__file__).parents[2] / "whole/released"
 COUNTIES = {
     "e191634": RELEASED,
     "172c05c": RELEASED / "counties/172c05c",

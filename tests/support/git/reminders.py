@@ -6,12 +6,12 @@ import hashlib
 from datetime import UTC, date, datetime
 from pathlib import Path
 
-from generator._internal.config.county_config import load_config
-from generator._internal.model.publication_log import NAME, START, LogEntry, LogKind
-from generator._internal.records.find_files import walk_county
-from generator._internal.records.standing_files import logged_path
-from generator._internal.records.stored_files import record_stem
-from generator._internal.review.staged_corrections import unexplained_corrections
+from generator.core.config.county_config import load_config
+from generator.core.values.publication_log import NAME, START, LogEntry, LogKind
+from generator.publish.review.staged_corrections import unexplained_corrections
+from generator.read.folders.find_files import walk_county
+from generator.read.folders.standing_files import logged_path
+from generator.read.folders.stored_files import record_stem
 
 _DAY = date(2026, 4, 1)
 

@@ -11,7 +11,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from generator._internal.scaffold.template_files import template_text
+from generator.admin.county.template_files import template_text
 from tests.support.gitea import PROGRAMS
 from tests.support.github.computer import fresh_environment
 from tests.support.github.host import JOB_TOKEN, GitHub

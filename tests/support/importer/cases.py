@@ -10,8 +10,8 @@ from typing import Any
 import xlwt
 from openpyxl.comments import Comment
 
-from generator._internal.importer.recognise.table_identity import GivenIdentity
-from generator._internal.model.column_mapping import ColumnMapping
+from generator.core.values.column_mapping import ColumnMapping
+from generator.importer.recognise.table_identity import GivenIdentity
 from tests.support.importer.making import (
     ENTRIES,
     EXPENSE,

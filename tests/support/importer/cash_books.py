@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.importer.import_results import ImportReport
+from generator.importer.import_results import ImportReport
 
 BOOK = "石桥村村集体2026年10月银行存款日记账"
 PLAIN = "日期|摘要|收入|支出"

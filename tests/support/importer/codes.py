@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.importer.import_results import ImportReport
+from generator.importer.import_results import ImportReport
 
 
 def codes(report: ImportReport) -> list[str]:

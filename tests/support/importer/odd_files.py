@@ -10,7 +10,7 @@ from functools import cache
 import xlwt
 from xlwt import CompoundDoc
 
-from generator._internal.workbooks.open_file import SHEET_LIMIT
+from generator.importer.workbooks.open_file import SHEET_LIMIT
 from tests.support.importer.cases import PLAIN
 from tests.support.importer.making import repacked, text, xls, xlsx, zipped
 

@@ -9,14 +9,14 @@ from datetime import date
 from functools import cache
 from pathlib import Path
 
-from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.importer.import_options import ImportOptions
-from generator._internal.importer.import_results import ImportReport
-from generator._internal.importer.import_tables import import_tables
-from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.item import DisclosureItem
-from generator._internal.model.village import Village
-from generator._internal.records.find_files import County, walk_county
+from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.item import DisclosureItem
+from generator.core.values.village import Village
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_results import ImportReport
+from generator.importer.import_tables import import_tables
+from generator.read.folders.find_files import County, walk_county
 from tests.support.sample import sample_with, since_august
 
 

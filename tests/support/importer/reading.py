@@ -6,15 +6,15 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-from generator._internal.config.county_config import CountyConfig
-from generator._internal.importer.recognise.import_context import ImportContext
-from generator._internal.importer.recognise.recognise_tables import RecognisedWorkbook, recognise_tables
-from generator._internal.importer.recognise.table_identity import CountyIndex, GivenIdentity
-from generator._internal.importer.staging.table_csv import csv_content
-from generator._internal.model.column_mapping import ColumnMapping
-from generator._internal.model.period import Period
-from generator._internal.records.find_files import County, walk_county
-from generator._internal.workbooks.open_file import open_workbook
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.period import Period
+from generator.importer.recognise.import_context import ImportContext
+from generator.importer.recognise.recognise_tables import RecognisedWorkbook, recognise_tables
+from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
+from generator.importer.staging.table_csv import csv_content
+from generator.importer.workbooks.open_file import open_workbook
+from generator.read.folders.find_files import County, walk_county
 from tests.support.counties import sample_config
 
 ROOT = Path(__file__).parents[3]

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from generator._internal.importer.import_results import ImportReport
-from generator._internal.importer.reports.import_readings import add_readings
-from generator._internal.model.reading import Reading
+from generator.core.values.reading import Reading
+from generator.importer.import_results import ImportReport
+from generator.importer.reports.import_readings import add_readings
 from tests.support.counties import sample_config
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import errors, put

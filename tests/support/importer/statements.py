@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from generator._internal.importer.documents.identify_document import identify_document
-from generator._internal.importer.documents.reading.text_source import read_source
-from generator._internal.importer.documents.recognise_document import (
+from generator.importer.documents.identify_document import identify_document
+from generator.importer.documents.reading.text_source import read_source
+from generator.importer.documents.recognise_document import (
     RecognisedDocument,
     recognise_document,
 )

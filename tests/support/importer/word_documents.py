@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from functools import cache
 
-from generator._internal.importer.documents.reading.text_source import read_source
-from generator._internal.importer.documents.recognise_document import (
+from generator.importer.documents.reading.text_source import read_source
+from generator.importer.documents.recognise_document import (
     RecognisedDocument,
     recognise_document,
 )
-from generator._internal.importer.recognise.table_identity import CountyIndex
+from generator.importer.recognise.table_identity import CountyIndex
 from tests.support.counties import sample_config
 from tests.support.importer.word_files import word_file
 

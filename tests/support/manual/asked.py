@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from unittest.mock import patch
 
-from generator._internal.config.config_reader import Section
+from generator.core.config.config_reader import Section
 
 # Below these stand names of people's own choosing.
 _OWN_NAMES = (

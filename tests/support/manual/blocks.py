@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from generator._internal.site.mkdocs.manual import CHAPTERS, source_of
+from generator.render.mkdocs.manual import CHAPTERS, source_of
 from tests.support.browser.web_servers import free_port
 from tests.support.git.repositories import left_alone
 from tests.support.previews import wait_for

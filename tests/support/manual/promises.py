@@ -5,7 +5,7 @@ from __future__ import annotations
 from configparser import ConfigParser
 from pathlib import Path
 
-_LIST = Path(__file__).parents[2] / "manual/documented_names.txt"
+_LIST = Path(__file__).parents[2] / "whole/manual/documented_names.txt"
 
 
 def promised_names(section: str) -> dict[str, list[str]]:

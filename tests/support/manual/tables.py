@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from generator._internal.site.mkdocs.manual import source_of
+from generator.render.mkdocs.manual import source_of
 
 _CODE = re.compile(r"`([^`]+)`")
 

@@ -14,7 +14,7 @@ from PIL import Image, ImageChops, ImageDraw, ImageFont, ImageOps
 from pypdf import PdfReader, PdfWriter
 from pypdf.generic import DecodedStreamObject
 
-from generator._internal.privacy.redact.receipt_format import Bar
+from generator.privacy.redact.receipt_format import Bar
 from tests.support.ocr.photographs import font, tilt_of
 from tests.support.privacy import generators
 from tests.support.privacy.files import pdf

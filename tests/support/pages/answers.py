@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.site.answers.village_answers import item_answers
+from generator.render.answers.village_answers import item_answers
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT

@@ -6,9 +6,9 @@ import re
 from datetime import date
 from pathlib import Path
 
-from generator._internal.history.corrections.published_corrections import read_corrections, with_log
-from generator._internal.history.history_index import read_timeline
-from generator._internal.site.village_data import VillageData, village_data
+from generator.compare.corrections.published_corrections import read_corrections, with_log
+from generator.compare.versions.history_index import read_timeline
+from generator.render.data.village_data import VillageData, village_data
 from tests.support.git.recording import Records
 from tests.support.pages.drawing import SmallCounty, draw, ledger, page_at
 from tests.support.sample import AS_OF

@@ -7,8 +7,8 @@ from datetime import datetime
 from urllib.parse import urljoin, urlsplit
 from xml.etree import ElementTree
 
-from generator._internal.config.settings import load_settings
-from generator._internal.model.site import File
+from generator.core.config.settings import load_settings
+from generator.core.values.site import File
 from tests.support.chinese_sample import chinese_sample
 
 ATOM = "{http://www.w3.org/2005/Atom}"

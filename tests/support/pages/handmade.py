@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.model.site import File, NavEntry, Page, Site
+from generator.core.values.site import File, NavEntry, Page, Site
 
 NASTY = "<b>&\"' {{ 7*7 }} {% raw %} *星* _线_ `码` </title><script>alert(1)</script>"
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from generator._internal.model.village import Township
-from generator._internal.reports.village_summaries import VillageSummary
-from generator._internal.site.portal.downloads_page import NO_DOWNLOADS
-from generator._internal.site.portal.portal_site import portal_plan
-from generator._internal.site.renderer import Renderer
+from generator.core.values.village import Township
+from generator.render.portal.downloads_page import NO_DOWNLOADS
+from generator.render.portal.portal_site import portal_plan
+from generator.render.renderer import Renderer
+from generator.render.village_summaries import VillageSummary
 from tests.support.pages.summaries import packed
 from tests.support.sample import ROOT
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import UTC, date, datetime
 from pathlib import Path
 
-from generator._internal.history.corrections.record_corrections import Correction
-from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import START, LogKind, read_log, state_after
-from generator._internal.publish.releases.record_hashes import record_hashes
+from generator.compare.corrections.record_corrections import Correction
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.publication_log import START, LogKind, read_log, state_after
+from generator.publish.releases.record_hashes import record_hashes
 from tests.support.pages.corrections import Corrections, words
 from tests.support.publish.log_entries import next_entry
 

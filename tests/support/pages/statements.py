@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from generator._internal.site.village.home_subjects import home_subjects
-from generator._internal.site.village_data import VillageData
+from generator.render.data.village_data import VillageData
+from generator.render.village.home_subjects import home_subjects
 
 
 def election_fact(village: VillageData) -> tuple[str, str, str] | None:

@@ -6,11 +6,11 @@ import json
 from datetime import date, timedelta
 from typing import Any
 
-from generator._internal.builder.summarise_village import obligation_details
-from generator._internal.checks.calendar.obligations import ObligationStatus
-from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, pack_summary
-from generator._internal.site.village_data import VillageData
-from generator._internal.system.packed_text import pack_text
+from generator.check.calendar.obligations import ObligationStatus
+from generator.core.system.packed_text import pack_text
+from generator.publish.builder.summarise_village import obligation_details
+from generator.render.data.village_data import VillageData
+from generator.render.village_summaries import SummaryCache, VillageSummary, pack_summary
 
 
 def packed(**fields: Any) -> VillageSummary:

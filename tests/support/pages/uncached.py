@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from generator._internal.model.site import Page, Site
-from generator._internal.site.mkdocs.mkdocs_config import short_name, with_names
-from generator._internal.site.mkdocs.page_renderer import PageRenderer, feed_addresses, main_language_url
-from generator._internal.site.mkdocs.site_menu import Menu, feeds_of, frame_key
-from generator._internal.site.mkdocs.theme_template import base_of, context_of, home_of
+from generator.core.values.site import Page, Site
+from generator.render.mkdocs.mkdocs_config import short_name, with_names
+from generator.render.mkdocs.page_renderer import PageRenderer, feed_addresses, main_language_url
+from generator.render.mkdocs.site_menu import Menu, feeds_of, frame_key
+from generator.render.mkdocs.theme_template import base_of, context_of, home_of
 
 
 def render_uncached(renderer: PageRenderer, site: Site, page: Page) -> str:

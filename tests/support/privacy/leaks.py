@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from generator._internal.formats.text_piece import Limits
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.scan.leak_scanner import LeakScanner
+from generator.read.formats.text_piece import Limits
 
 KEYS = ("line", "column", "cell", "sheet", "where", "kind")
 

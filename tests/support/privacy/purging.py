@@ -7,7 +7,7 @@ from random import Random
 
 from click.testing import CliRunner, Result
 
-from generator._internal.commands.privacy.privacy_purge import purge
+from generator.commands.privacy.privacy_purge import purge
 from tests.support.git.repositories import Repo
 from tests.support.privacy.generators import citizen, mobile
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from itertools import cycle
 from pathlib import Path
 
-from generator._internal.privacy.detectors.masking import masked_cells
+from generator.privacy.detectors.masking import masked_cells
 
 HARMLESS = "harmless"
 _TIMES = 4

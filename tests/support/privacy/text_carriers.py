@@ -10,7 +10,7 @@ from functools import cache
 from io import BytesIO
 from xml.sax.saxutils import escape
 
-from generator._internal.formats.csv_text import format_csv
+from generator.read.formats.csv_text import format_csv
 from tests.support.privacy.files import rezipped, workbook
 
 # The path below a folder of its own, and the content.

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.model.publication_log import NAME as LOG
+from generator.core.values.publication_log import NAME as LOG
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.counties import with_holidays_to_come

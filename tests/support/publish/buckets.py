@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from generator._internal.publish.storage.release_folders import files_below
+from generator.publish.storage.release_folders import files_below
 
 
 @dataclass

@@ -10,7 +10,7 @@ from unittest.mock import patch
 
 import pytest
 
-from generator._internal.git.queries import stored_setting
+from generator.core.git.queries import stored_setting
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.counties import lean

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from generator._internal.publish.mirrors.bucket_client import Bucket
+from generator.publish.mirrors.bucket_client import Bucket
 
 
 class Line:

@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date, datetime
 
-from generator._internal.model.manifest import Manifest
-from generator._internal.model.publication_log import LogEntry, LogKind, read_log
-from generator._internal.publish.log_file import LogFile
+from generator.core.values.manifest import Manifest
+from generator.core.values.publication_log import LogEntry, LogKind, read_log
+from generator.publish.log.log_file import LogFile
 
 
 def next_entry(

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from generator._internal.publish.verify.verify_site import manifest_of_site, paths_of_site, verify_site
+from generator.publish.verify.verify_site import manifest_of_site, paths_of_site, verify_site
 from tests.support.browser.web_servers import Server, free_port, nginx
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed, county_at, lean

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from generator._internal.publish.storage.release_folders import files_below
+from generator.publish.storage.release_folders import files_below
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed, county_at, lean
 from tests.support.git.repositories import Repo

@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Callable
 from pathlib import Path
 
-from generator._internal.model.manifest import NAME as MANIFEST
-from generator._internal.model.manifest import Manifest, manifest_of
-from generator._internal.model.site import File
-from generator._internal.publish.releases.check_release import precompress_portal
-from generator._internal.publish.releases.stage_release import (
+from generator.core.values.manifest import NAME as MANIFEST
+from generator.core.values.manifest import Manifest, manifest_of
+from generator.core.values.site import File
+from generator.publish.releases.check_release import precompress_portal
+from generator.publish.releases.stage_release import (
     StagedRelease,
     fill_tree,
     names_in,
     place_staged,
     stage,
 )
-from generator._internal.publish.storage.precompress import compress
-from generator._internal.publish.storage.release_folders import (
+from generator.publish.storage.precompress import compress
+from generator.publish.storage.release_folders import (
     activate,
     files_below,
     name_of,

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator._internal.model.manifest import NAME as MANIFEST
-from generator._internal.model.manifest import Manifest, manifest_of
-from generator._internal.model.site import File
-from generator._internal.publish.releases.stage_release import place_staged
-from generator._internal.publish.storage.release_folders import name_of, open_target
+from generator.core.values.manifest import NAME as MANIFEST
+from generator.core.values.manifest import Manifest, manifest_of
+from generator.core.values.site import File
+from generator.publish.releases.stage_release import place_staged
+from generator.publish.storage.release_folders import name_of, open_target
 from tests.support.publish.putting import stage_filled
 
 PAGE = "<!doctype html><title>公开</title>" + "<p>收入 120.00 元</p>" * 200

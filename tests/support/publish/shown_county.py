@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 from typing import Any
 
-from generator._internal.model.publication_log import NAME as LOG
+from generator.core.values.publication_log import NAME as LOG
 from tests.support.cli import cunwu
 from tests.support.counties import changed, lean, written
 from tests.support.git.repositories import Repo

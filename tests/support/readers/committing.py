@@ -13,11 +13,11 @@ from decimal import Decimal
 from functools import cache
 from pathlib import Path
 
-from generator._internal.checks.check_village import check_tables
-from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.model.resource import Resource
-from generator._internal.records.find_files import walk_county
-from generator._internal.records.package_reader import PackageReader
+from generator.check.check_village import check_tables
+from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.values.resource import Resource
+from generator.read.folders.find_files import walk_county
+from generator.read.package_reader import PackageReader
 from tests.support.counties import county_at, lean, written
 from tests.support.importer.habits import SEPTEMBER
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from hypothesis import strategies as st
 
-from generator._internal.model.item import Field, TableSchema
+from generator.core.values.item import Field, TableSchema
 
 WORDS = [
     "",

@@ -7,7 +7,7 @@ from typing import Any
 from frictionless import Field as Stock
 from hypothesis import strategies as st
 
-from generator._internal.model.item import Field
+from generator.core.values.item import Field
 from tests.support.readers.fields import DATES, NUMBERS, ODD, WORDS
 
 # For each type: what its descriptor may say besides, and what people write in such a column.

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from decimal import Decimal
 from random import Random
 
-from generator._internal.model.resource import Resource
+from generator.core.values.resource import Resource
 from tests.support.importer.habits import LEDGER_HABITS, LIST_HABITS, Sheet, ledger, subsidy_list
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import put

@@ -10,7 +10,7 @@ from datetime import date
 from decimal import Decimal
 from random import Random
 
-from generator._internal.model.item import Field, TableSchema
+from generator.core.values.item import Field, TableSchema
 
 WAYS = (
     *("encoding", "separator", "blank rows", "blank columns", "spaces", "title", "signatures", "order"),

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.resource import Package, Resource
-from generator._internal.records.find_files import walk_county
-from generator._internal.records.package_reader import PackageReader
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.resource import Package, Resource
+from generator.read.folders.find_files import walk_county
+from generator.read.package_reader import PackageReader
 
 VILLAGE = "content/qingxi/qingshi"
 

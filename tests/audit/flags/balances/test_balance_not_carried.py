@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.balances.carried_balances import BalanceNotCarried
+from generator.audit.flags.balances.carried_balances import BalanceNotCarried
 from tests.support.flags.books import ledger
 from tests.support.flags.small_cases import (
     debt,

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from generator import api
-from generator._internal.model.list_commitment import ListCommitment
-from generator._internal.records.commitment_file import commitment_text
+from generator.core.values.list_commitment import ListCommitment
+from generator.read.registers.commitment_file import commitment_text
 from tests.support.cli import cunwu
 from tests.support.copies import copy_whole
 from tests.support.counties import written

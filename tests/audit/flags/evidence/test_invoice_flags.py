@@ -9,13 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.audit.flags.evidence import invoices as rules
-from generator._internal.audit.flags.evidence.overused_invoices import InvoiceOverused
-from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.audit.flags.payments.receipts import ReceiptTwice
-from generator._internal.formats.invoices.invoice import Invoice
-from generator._internal.model.flag import NotCompared
-from generator._internal.records.invoice_file import invoice_content
+from generator.audit.flags.evidence import invoices as rules
+from generator.audit.flags.evidence.overused_invoices import InvoiceOverused
+from generator.audit.flags.find_flags import village_flags
+from generator.audit.flags.payments.receipts import ReceiptTwice
+from generator.core.values.flag import NotCompared
+from generator.read.formats.invoices.invoice import Invoice
+from generator.read.registers.invoice_file import invoice_content
 from tests.support.counties import written
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties

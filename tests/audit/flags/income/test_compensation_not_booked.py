@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.income.unbooked import CompensationNotBooked
+from generator.audit.flags.income.unbooked import CompensationNotBooked
 from tests.support.flags.registers import table
 from tests.support.flags.sums import outcome, village
 

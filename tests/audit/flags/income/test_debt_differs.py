@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.income.debts import DebtDiffers
+from generator.audit.flags.income.debts import DebtDiffers
 from tests.support.flags.money_tables import loan
 from tests.support.flags.sums import outcome, village
 

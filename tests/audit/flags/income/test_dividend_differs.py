@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.income.dividends import DividendDiffers
+from generator.audit.flags.income.dividends import DividendDiffers
 from tests.support.flags.money_tables import dividend
 from tests.support.flags.registers import table
 from tests.support.flags.sums import outcome, village

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
-from generator._internal.site.village.period.table_warnings import public_warnings
+from generator.audit.flags.income.unbooked import IncomeNotBooked
+from generator.render.village.period.table_warnings import public_warnings
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import contracts
 from tests.support.flags.registers import table

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.income.other_payees import PaidToOther
+from generator.audit.flags.income.other_payees import PaidToOther
 from tests.support.flags.entries import booked
 from tests.support.flags.money_tables import project
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator.audit.flags.income.pay import PayAboveTable
 from tests.support.flags.money_tables import pay
 from tests.support.flags.sums import outcome, village
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.income.overpaid import ProjectOverpaid
+from generator.audit.flags.income.overpaid import ProjectOverpaid
 from tests.support.flags.money_tables import project
 from tests.support.flags.sums import decision, outcome, village
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.income.unbooked import ProjectPaymentNotBooked
+from generator.audit.flags.income.unbooked import ProjectPaymentNotBooked
 from tests.support.flags.money_tables import project
 from tests.support.flags.sums import outcome, village
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator.audit.flags.land.missing_contracts import LetWithoutContract
 from tests.support.flags.registers import table
 from tests.support.flags.sums import outcome, village
 

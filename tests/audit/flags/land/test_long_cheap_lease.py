@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.land.cheap_leases import LongCheapLease
+from generator.audit.flags.land.cheap_leases import LongCheapLease
 from tests.support.flags.registers import table
 from tests.support.flags.sums import decision, outcome, village
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.land.low_rent import LowRent
+from generator.audit.flags.land.low_rent import LowRent
 from tests.support.flags.books import books_of
 from tests.support.flags.registers import table
 from tests.support.flags.sums import decision, outcome, village

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator.audit.flags.land.unpaid_rent import UnpaidRent
 from tests.support.flags.registers import table
 from tests.support.flags.sums import decision, outcome, village
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.lists.areas import CollectiveFieldArea
+from generator.audit.flags.lists.areas import CollectiveFieldArea
 from tests.support.flags.small_cases import (
     RENTED,
     areas,

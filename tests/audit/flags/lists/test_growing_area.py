@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.lists.areas import GrowingArea
+from generator.audit.flags.lists.areas import GrowingArea
 from tests.support.flags.registers import subsidies
 from tests.support.flags.small_cases import (
     RENTED,

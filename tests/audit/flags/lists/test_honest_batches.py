@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import VillageFlags, county_flags, village_flags
-from generator._internal.audit.flags.lists.rate_flag import Standard
+from generator.audit.flags.find_flags import VillageFlags, county_flags, village_flags
+from generator.audit.flags.lists.rate_flag import Standard
 from tests.support.flags.books import books_of
 from tests.support.flags.registers import subsidies, table
 

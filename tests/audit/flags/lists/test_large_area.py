@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.lists.areas import LargeArea
+from generator.audit.flags.lists.areas import LargeArea
 from tests.support.flags.books import books_of
 from tests.support.flags.small_cases import (
     RENTED,

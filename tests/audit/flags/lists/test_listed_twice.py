@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator.audit.flags.lists.listed_twice import ListedTwice
 from tests.support.flags.registers import subsidies
 from tests.support.flags.small_cases import (
     farmland,

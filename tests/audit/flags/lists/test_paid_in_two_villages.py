@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.audit.flags.lists.two_villages import PaidInTwoVillages
+from generator.audit.flags.lists.two_villages import PaidInTwoVillages
 from tests.support.flags.books import books_of
 from tests.support.flags.registers import subsidies
 

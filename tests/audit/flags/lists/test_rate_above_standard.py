@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.lists.high_rates import RateAboveStandard
-from generator._internal.audit.flags.lists.rate_flag import Standard
+from generator.audit.flags.lists.high_rates import RateAboveStandard
+from generator.audit.flags.lists.rate_flag import Standard
 from tests.support.flags.books import books_of
 from tests.support.flags.registers import subsidies, table
 

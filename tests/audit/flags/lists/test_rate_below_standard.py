@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.lists.rate_flag import Standard
-from generator._internal.audit.flags.lists.short_rates import RateBelowStandard
-from generator._internal.model.flag import NotCompared
+from generator.audit.flags.lists.rate_flag import Standard
+from generator.audit.flags.lists.short_rates import RateBelowStandard
+from generator.core.values.flag import NotCompared
 from tests.support.flags.books import books_of
 from tests.support.flags.registers import subsidies, table
 from tests.support.flags.small_cases import farmland

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.lists.votes import VotesOutOfSight
+from generator.audit.flags.lists.votes import VotesOutOfSight
 from tests.support.flags.small_cases import (
     election,
     outcomes,

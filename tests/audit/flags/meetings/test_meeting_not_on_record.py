@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.meetings.undecided import MeetingNotOnRecord
+from generator.audit.flags.meetings.undecided import MeetingNotOnRecord
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.registers import meeting

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
+from generator.audit.flags.meetings.undecided import MeetingOnOtherMatter
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import decided, outcomes, paid
 from tests.support.flags.money_tables import project

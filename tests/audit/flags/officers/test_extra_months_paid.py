@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.officers.extra_months import ExtraMonthsPaid
+from generator.audit.flags.officers.extra_months import ExtraMonthsPaid
 from tests.support.flags.small_cases import (
     outcomes,
     payroll,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.officers.taken_money import HandlerApproves
+from generator.audit.flags.officers.taken_money import HandlerApproves
 from tests.support.flags.small_cases import (
     outcomes,
     signed,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.officers.head_count import MoreOfficersPaid
+from generator.audit.flags.officers.head_count import MoreOfficersPaid
 from tests.support.flags.small_cases import (
     election,
     outcomes,

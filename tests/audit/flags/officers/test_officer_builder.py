@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.officers.own_interest import OfficerBuilder
+from generator.audit.flags.officers.own_interest import OfficerBuilder
 from tests.support.flags.registers import tender
 from tests.support.flags.small_cases import (
     election,

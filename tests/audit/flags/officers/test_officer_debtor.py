@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator.audit.flags.officers.taken_money import OfficerDebtor
 from tests.support.flags.books import ledger
 from tests.support.flags.small_cases import (
     debt,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.officers.own_interest import OfficerTenant
+from generator.audit.flags.officers.own_interest import OfficerTenant
 from tests.support.flags.small_cases import (
     outcomes,
     pond,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.officers.changed_parties import PartyChanged
+from generator.audit.flags.officers.changed_parties import PartyChanged
 from tests.support.flags.small_cases import (
     outcomes,
     replaced,

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.audit.flags.payments.cash import CashAboveLimit
+from generator.audit.flags.payments.cash import CashAboveLimit
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import cash, outcomes
 

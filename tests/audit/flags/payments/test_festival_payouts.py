@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.payments.festival_payouts import FestivalPayouts
+from generator.audit.flags.payments.festival_payouts import FestivalPayouts
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.money_tables import pay

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator.audit.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.officers import parties

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator.audit.flags.payments.repeats import PaidAgain
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.officers import parties

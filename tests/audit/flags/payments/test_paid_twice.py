@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.payments.repeats import PaidTwice
+from generator.audit.flags.payments.repeats import PaidTwice
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 

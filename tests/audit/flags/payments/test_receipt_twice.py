@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.payments.receipts import ReceiptTwice
+from generator.audit.flags.payments.receipts import ReceiptTwice
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid, receipt
 from tests.support.flags.money_tables import project

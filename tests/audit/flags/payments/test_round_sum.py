@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.payments.round_sums import RoundSum
+from generator.audit.flags.payments.round_sums import RoundSum
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import decided, outcomes, paid, receipt
 

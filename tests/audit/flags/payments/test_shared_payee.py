@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.payments.shared_payees import SharedPayee
-from generator._internal.model.flag import Flag
+from generator.audit.flags.payments.shared_payees import SharedPayee
+from generator.core.values.flag import Flag
 from tests.support.flags.books import books_of
 
 PROJECTS = (

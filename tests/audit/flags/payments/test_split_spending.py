@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator.audit.flags.payments.split_spending import SplitSpending
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import decided, outcomes, paid
 from tests.support.flags.officers import parties

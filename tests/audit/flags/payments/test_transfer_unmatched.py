@@ -6,8 +6,8 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.audit.flags.payments.transfers import TransferUnmatched
-from generator._internal.model.flag import Flag
+from generator.audit.flags.payments.transfers import TransferUnmatched
+from generator.core.values.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties
 

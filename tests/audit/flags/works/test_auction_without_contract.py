@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.works.auction_ends import AuctionWithoutContract
+from generator.audit.flags.works.auction_ends import AuctionWithoutContract
 from tests.support.flags.registers import table
 from tests.support.flags.small_cases import (
     auction,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.works.better_offers import BetterOfferLost
+from generator.audit.flags.works.better_offers import BetterOfferLost
 from tests.support.flags.registers import tender
 from tests.support.flags.small_cases import (
     WINNER,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.works.overruns import ContractAboveOffer
+from generator.audit.flags.works.overruns import ContractAboveOffer
 from tests.support.flags.registers import tender
 from tests.support.flags.small_cases import (
     auction,

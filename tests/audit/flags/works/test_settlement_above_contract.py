@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.works.overruns import SettlementAboveContract
+from generator.audit.flags.works.overruns import SettlementAboveContract
 from tests.support.flags.registers import meeting, tender
 from tests.support.flags.small_cases import (
     decision,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.flags.works.tenders import SoleValidOffer
+from generator.audit.flags.works.tenders import SoleValidOffer
 from tests.support.flags.registers import tender
 from tests.support.flags.small_cases import (
     WINNER,

@@ -1,9 +1,0 @@
-"""The red flags' amounts, for the queries that an export writes."""
-
-from __future__ import annotations
-
-from generator._internal.audit.flags.payments.round_sums import RoundSum
-from generator._internal.audit.flags.payments.split_spending import SplitSpending
-from generator._internal.exports.export_county import QueryLines
-
-QUERY_LINES = QueryLines(SplitSpending.lower_line, RoundSum.least)

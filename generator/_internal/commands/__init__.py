@@ -1,1 +1,0 @@
-"""The subcommands of ``cunwu``, one per module."""

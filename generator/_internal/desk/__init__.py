@@ -1,1 +1,0 @@
-"""The desk: a local web app in which clerks upload spreadsheets and reviewers approve them."""

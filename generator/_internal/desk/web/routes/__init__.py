@@ -1,1 +1,0 @@
-"""Flask routes. Only ``app`` imports these modules, so code that two of them need belongs elsewhere."""

@@ -1,1 +1,0 @@
-"""Converts clerks' spreadsheets, documents and receipts into the county's data files."""

@@ -1,1 +1,0 @@
-"""Finds personal data in texts, files, folders and commits, and cleans receipts."""

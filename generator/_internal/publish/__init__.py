@@ -1,1 +1,0 @@
-"""Releases, the publication log, verification, buckets and server configuration."""

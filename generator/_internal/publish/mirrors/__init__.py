@@ -1,1 +1,0 @@
-"""Copies a release to a bucket, and remembers where copies are."""

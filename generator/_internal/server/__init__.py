@@ -1,1 +1,0 @@
-"""Sets up a county's server: repositories, nightly job, web server and health checks."""

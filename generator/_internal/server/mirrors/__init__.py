@@ -1,1 +1,0 @@
-"""Keeps the mirrors of a site up to date: buckets, branches and other machines."""

@@ -1,1 +1,0 @@
-"""Turns validated data into pages, without writing files or reading the clock."""

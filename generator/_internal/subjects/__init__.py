@@ -1,1 +1,0 @@
-"""Typed models of what villages publish, with their arithmetic and without any wording."""

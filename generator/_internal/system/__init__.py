@@ -1,1 +1,0 @@
-"""Operating-system helpers: atomic writes, caches, locks, file stats and worker processes."""

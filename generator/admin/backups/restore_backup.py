@@ -1,0 +1,222 @@
+"""Restores a backup onto a new server, keeping any newer data that was pushed to it meanwhile.
+
+``parts`` is the module ``backup_state``, which names the files in a backup.
+"""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from generator.admin.backups import backup_state as parts
+from generator.admin.backups.backup_state import purges_in, tip_of
+from generator.admin.backups.continue_log import commit_folder, open_work
+from generator.admin.backups.former_places import remember_destination
+from generator.admin.backups.make_backup import drop_expired, open_backups
+from generator.admin.backups.published_lists import as_published
+from generator.admin.backups.restic import Restic, ResticSnapshot
+from generator.admin.backups.waiting_lists import restore_waiting
+from generator.admin.server.server_state import ServerState, read_state, server_key
+from generator.core.config.commit_subjects import commit_subject
+from generator.core.git.queries import reaches
+from generator.core.git.remote.catch_up import CONTINUES
+from generator.core.git.remote.passwords import without_password
+from generator.core.git.remote.receipt_refs import RECEIPTS
+from generator.core.git.remote.remote_sync import refs_below
+from generator.core.git.run_git import git_lines, git_output, git_text, run_git
+from generator.core.language import _
+from generator.core.values.finding import SetupError
+from generator.privacy.purge.erased_history import prune
+from generator.publish.storage.release_folders import open_target
+from generator.read.registers.receipt_store import ReceiptFolder
+
+
+def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSnapshot]:
+    """Return the backup whose id begins with ``name`` (the newest for ""), and the newest."""
+    snapshots = restic.snapshots()
+    named = [snapshot for snapshot in snapshots if snapshot.name.startswith(name)]
+    names = "、".join(f"{snapshot.name[:8]}（{snapshot.moment:%Y-%m-%d %H:%M}）" for snapshot in snapshots)
+    facts = {"place": without_password(restic.place), "names": names or "0"}
+    if not name and (damaged := restic.unreadable()):
+        text = _(
+            "backup {damaged} in {place} is damaged, and may be the newest. "
+            "Choose an undamaged one with --snapshot: {names}"
+        )
+        raise SetupError(text.format(damaged=_(", ").join(name[:8] for name in damaged), **facts))
+    if not named:
+        raise SetupError(_("There is no such backup at {place}. Available backups: {names}").format(**facts))
+    if named[-1].tags["erasures"] != snapshots[-1].tags["erasures"]:
+        raise SetupError(
+            _(
+                "Personal data was purged after this backup was made, so it cannot be restored. "
+                "Use a newer backup"
+            )
+        )
+    return named[-1], snapshots[-1]
+
+
+def restore_backup(
+    state: ServerState, restic: Restic, snapshot: ResticSnapshot, home_folder: Path | None, today: date
+) -> Iterator[str]:
+    """Restore ``snapshot`` and yield what the operator must know; raises SetupError.
+
+    Every step can be repeated, and until ``settle_log`` has run the server neither publishes nor backs up.
+    """
+    with parts.staging_folder(state.repository) as stage:
+        restic.fetch(snapshot, stage)
+        metadata = json.loads((stage / parts.FACTS).read_bytes())
+        (state.repository / parts.RESTORING).write_text(snapshot.tags["log"], "ascii")
+        erased = parts.erased_digests(state)
+        pinned = metadata["pinned_day"]
+        drop_expired(stage, metadata["last_days"], date.fromisoformat(pinned) if pinned else today)
+        yield from _restore_records(state.repository, stage / parts.BUNDLE, metadata)
+        private = open_work(state)
+        state = read_state(state.repository)
+        if metadata["lists_tip"]:
+            subject = commit_subject(state.work, _("Restore the lists from a backup"))
+            yield from _restore_lists(state.lists, stage / parts.LISTS, metadata["lists_tip"], subject)
+            yield from _restore_waiting(state, stage)
+        if private is not None and (stage / parts.LOOSE_LISTS).is_dir():
+            shutil.copytree(stage / parts.LOOSE_LISTS, private, dirs_exist_ok=True)
+        _restore_receipts(state, stage / parts.RECEIPTS, erased | parts.erased_digests(state))
+        yield from _restore_files(state, stage / parts.FILES, home_folder)
+        _take_over_backups(state.repository, restic)
+        settings = metadata["settings"]
+        if (key_file := stage / parts.FILES / parts.GIVEN_KEY).is_file():
+            settings["key"] = str(server_key(state.repository).with_name(parts.GIVEN_KEY))
+            parts.write_secret(Path(settings["key"]), key_file.read_bytes())
+        for name, value in settings.items():
+            if value and git_output(state.repository, "config", f"cunwu.{name}") is None:
+                run_git(state.repository, "config", f"cunwu.{name}", value)
+        # What was restored from may be a copy of the place that the old server wrote to.
+        destination = without_password(parts.backup_destination(state.repository))
+        for former in sorted({without_password(restic.place), metadata.get("place", "")} - {destination, ""}):
+            remember_destination(state.repository, former, snapshot.tags["erasures"])
+            yield _("Backups now go to {place}; those in {former} are no longer pruned").format(
+                place=destination, former=former
+            )
+
+
+def _take_over_backups(repository: Path, restic: Restic) -> None:
+    """Go on with the backups that were restored from, unless the server has working ones of its own."""
+    if destination := parts.backup_destination(repository):
+        with suppress(SetupError):
+            open_backups(repository, destination).snapshots()
+            return
+    parts.write_secret(parts.backup_key(repository), f"{restic.key}\n".encode())
+    run_git(repository, "config", "cunwu.backup", destination or restic.place)
+
+
+def _restore_records(repository: Path, bundle: Path, metadata: dict[str, Any]) -> Iterator[str]:
+    existing = purges_in(repository)
+    saved = set(metadata["purges"])
+    if existing - saved:
+        yield _(
+            "The pushed history was purged after the backup was made, "
+            "so it was kept instead of the backup's history"
+        )
+        return
+    tip = tip_of(repository)
+    present = refs_below(repository)
+    heads = dict(line.split()[::-1] for line in git_lines(repository, "bundle", "unbundle", str(bundle)))
+    newest = heads.pop("HEAD")
+    is_purged = bool(tip and saved - existing)
+    if is_purged:
+        for ref in present:
+            run_git(repository, "update-ref", "-d", ref)
+    for ref, name in heads.items():
+        if is_purged or ref not in present:
+            run_git(repository, "update-ref", ref, name)
+    if not tip or not reaches(repository, tip, newest):
+        run_git(repository, "update-ref", "HEAD", newest)
+    if is_purged:
+        prune(repository)
+        yield _(
+            "The pushed history was from before a purge and was deleted: delete that clone and clone again"
+        )
+    elif tip and not reaches(repository, "HEAD", tip):
+        yield _(
+            "The pushed history was missing commits that are in the backup, "
+            "so the backup's history replaced it. Run git pull --rebase in that clone, then push again"
+        )
+
+
+def _restore_lists(lists: Path, folder: Path, saved_tip: str, subject: str) -> Iterator[str]:
+    trailer = f"{CONTINUES}: {saved_tip}"
+    tip = tip_of(lists)
+    if tip:
+        is_restored = git_output(lists, "log", "--format=%H", "--fixed-strings", f"--grep={trailer}")
+        is_purged_since = any(not (folder / path).exists() for path in purges_in(lists))
+        if is_restored or is_purged_since or reaches(lists, tip, saved_tip):
+            return
+        yield _(
+            "The pushed lists were missing changes that are in the backup, "
+            "so the backup's lists replaced them. Run cunwu sync again in that clone"
+        )
+    with as_published(folder, folder.with_name(parts.PUBLISHED_LISTS)) as published:
+        commit_folder(lists, published, f"{subject}\n\n{trailer}", parent="")
+        if published != folder:
+            commit_folder(lists, folder, subject, parent=tip_of(lists))
+    if tip:
+        prune(lists)
+
+
+def _restore_waiting(state: ServerState, stage: Path) -> Iterator[str]:
+    # What waited before a later purge may hold what was erased.
+    if any(not (stage / parts.LISTS / path).exists() for path in purges_in(state.lists)):
+        return
+    if paths := list(restore_waiting(state.lists, state.repository, stage / parts.WAITING)):
+        text = _(
+            "These lists awaiting review were not restored, "
+            "because the lists they would replace have changed; submit them again: {paths}"
+        )
+        yield text.format(paths=_(", ").join(paths))
+
+
+def _restore_receipts(state: ServerState, folder: Path, erased: set[str]) -> None:
+    names = [name for name in ReceiptFolder(folder).names() if Path(name).stem not in erased]
+    if names:
+        paths = "".join(f"{folder / name}\n" for name in names).encode()
+        blobs = git_text(state.lists, "hash-object", "-w", "--no-filters", "--stdin-paths", content=paths)
+        updates = (
+            f"update {RECEIPTS}{name} {blob}\n" for name, blob in zip(names, blobs.split(), strict=True)
+        )
+        run_git(state.lists, "update-ref", "--stdin", content="".join(updates).encode())
+    if state.receipts is None:
+        return
+    for name in names:
+        ReceiptFolder(state.receipts).put(name, (folder / name).read_bytes())
+
+
+def _restore_files(state: ServerState, folder: Path, home_folder: Path | None) -> Iterator[str]:
+    open_target(state.target)
+    for name, path in parts.single_files(state, home_folder).items():
+        if not (folder / name).is_file():
+            continue
+        saved = (folder / name).read_bytes()
+        existing = path.read_bytes() if path.is_file() else b""
+        if path.parent == server_key(state.repository).parent:
+            # The county's list of signers knows the old key, not the one that this server made.
+            parts.write_secret(path, saved)
+            if name == parts.ACCOUNTS:
+                yield _(
+                    "The desk's accounts have been restored. "
+                    "A newly installed desk adopts them automatically, "
+                    "which invalidates the invitation printed during installation. Accounts disabled since "
+                    "the backup are active again, and changed passwords have reverted, so an administrator "
+                    "must disable and reset them again. Drafts and unused invitations are not in the backup"
+                )
+        elif name == "authorized_keys":
+            if missing := [line for line in saved.splitlines() if line not in existing.splitlines()]:
+                parts.write_secret(path, b"\n".join([*existing.splitlines(), *missing, b""]))
+                yield _(
+                    "The public keys of users who can push were restored to {file}; "
+                    "remove any that were revoked after the backup"
+                ).format(file=path)
+        elif not existing:
+            path.write_bytes(saved)

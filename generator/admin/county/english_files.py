@@ -1,0 +1,33 @@
+"""Translates the template files of a county that is kept in English.
+
+A file of prose has a translation of the same name in files/en/. Scripts, pipelines and settings have only one
+source, whose comments and labels are replaced by the phrases in files/en/phrases.tsv.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from functools import cache
+from pathlib import Path
+
+from generator.core.language.languages import ENGLISH
+
+_FOLDER = Path(__file__).parent / "files/en"
+# A phrase is a comment, the value of a YAML key that ends in "name" or "_TEXT", or an echoed text.
+_PHRASE = re.compile(r'(?<=# )[^\n]+|(?<=name: |TEXT: )[^\n#]+$|(?<=echo ")[^\n"]+', re.MULTILINE)
+
+
+@cache
+def _phrases() -> Mapping[str, str]:
+    lines = (_FOLDER / "phrases.tsv").read_text(encoding="utf-8").splitlines()
+    return dict(line.split("\t") for line in lines)
+
+
+def in_language(name: str, text: str, language: str) -> str:
+    """Return the file ``name``, whose Chinese content is ``text``, for a county kept in ``language``."""
+    if language != ENGLISH:
+        return text
+    if (_FOLDER / name).is_file():
+        return (_FOLDER / name).read_text(encoding="utf-8")
+    return _PHRASE.sub(lambda phrase: _phrases().get(phrase[0], phrase[0]), text)

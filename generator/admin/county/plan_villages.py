@@ -1,0 +1,375 @@
+"""Decides which townships and villages a list adds to a county, with their names, kinds and addresses."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from generator.admin.county.init_answers import (
+    FOLDER,
+    AnswerError,
+    TownshipAnswer,
+    VillageAnswer,
+    spelled,
+    township_folder,
+    unused_folder,
+)
+from generator.admin.county.village_list import (
+    CODE,
+    PLACE_NAME,
+    TOWNSHIP_NAME,
+    VILLAGE_NAME,
+    ListError,
+    ListRow,
+    plain_text,
+)
+from generator.core.config.settings import Settings
+from generator.core.language import _, ngettext
+from generator.core.values.village import Village
+from generator.read.folders.find_files import RESERVED_SLUGS, County
+from generator.read.folders.own_addresses import own_folders
+
+# Where the digits of the township, the county and the city end in a division code.
+_LEVELS = (9, 6, 4)
+# The official lists shorten and misspell 委员会 in many ways, and some put a remark behind it.
+_COMMITTEE = re.compile(r"(.+?)((?:村|居|(?<=社区|嘎查))民?委[委员会]*)(?:社区|\(.*\))?")
+_ENDING = re.compile(r"(.{2,}?)(?:行政村|村|社区|嘎查)")
+# The statisticians' stand-ins for land that has no committee.
+_VIRTUAL = "虚拟"
+# Shorter addresses are kept for languages: en, bo.
+_SHORTEST = 3
+
+
+@dataclass(frozen=True, slots=True)
+class VillagePlan:
+    """What a list adds; ``notes`` say what was left out, and what a person should know."""
+
+    townships: tuple[TownshipAnswer, ...] = ()
+    villages: tuple[VillageAnswer, ...] = ()
+    notes: tuple[str, ...] = ()
+
+
+def listed_county(rows: Sequence[ListRow]) -> tuple[str, str]:
+    """Return the code and the name of the one county that a list is of; "" for what it does not state."""
+    codes = {_parent(_parent(row.code)) for row in rows if not _is_office(row)}
+    code = codes.pop() if len(codes) == 1 else ""
+    names = {row.name if row.code == code else row.county for row in rows} - {""}
+    return code, names.pop() if len(names) == 1 else ""
+
+
+def plan_villages(
+    rows: Sequence[ListRow],
+    county: str,
+    townships: Sequence[TownshipAnswer] = (),
+    existing: Sequence[Village] = (),
+    reserved: Collection[str] = (),
+) -> VillagePlan:
+    """Return what ``rows`` add to the county of this code, which has ``townships`` and ``existing`` already.
+
+    ``reserved`` are the addresses of its languages and own pages. Raises ListError with every problem.
+    """
+    problems: list[str] = []
+    notes = [
+        row.problem(
+            "name", _("{name} is not a village or community, and was not created").format(name=row.name)
+        )
+        for row in rows
+        if _VIRTUAL in row.name
+    ]
+    offices = [row for row in rows if _is_office(row) and not _lies_in(county, row.code)]
+    listed = [row for row in rows if not _is_office(row) and _VIRTUAL not in row.name]
+    if not listed:
+        problems.append(
+            rows[0].problem("name", _("The list has only a county and townships, and no village"))
+        )
+    problems += _repeated_codes([*offices, *listed])
+    named = _township_names(listed, offices, townships, problems)
+    taken = {*RESERVED_SLUGS, *reserved, *(v.slug for v in existing), *(t.folder for t in townships)}
+    by_name = {_township_name(township.name): township for township in townships}
+    for name in dict.fromkeys([*(_township_name(row.name) for row in offices), *(n for _row, n in named)]):
+        if name not in by_name:
+            members = [row for row, township in named if township == name]
+            heads = [row for row in offices if _township_name(row.name) == name]
+            code = _township_code(name, members, heads, list(by_name.values()), problems)
+            if not _lies_in(code, county):
+                text = _(
+                    "The code {code} of {name} does not belong to this county. "
+                    "If the county administers it, first name it with --township NAME=CODE"
+                )
+                problems.append([*heads, *members][0].problem("code", text.format(name=name, code=code)))
+            folder = unused_folder(township_folder(name) or code, taken | {r.slug for r in listed})
+            by_name[name] = TownshipAnswer(name, code, folder)
+            taken.add(folder)
+    new = _new_rows([(row, by_name[name]) for row, name in named], county, existing, problems)
+    villages = tuple(_with_slugs(new, taken, problems))
+    if problems:
+        raise ListError(problems)
+    filled = {name for _row, name in named}
+    text = _(
+        "The code of {name} identifies it as a township, but the list has no villages in it; "
+        "if it is a village, give its full name and its township"
+    )
+    bare = (row for row in offices if _township_name(row.name) not in filled)
+    notes += (row.problem("name", text.format(name=row.name)) for row in bare)
+    text = _("This is not a number of households, so it was left out. Add “households” to village.yaml")
+    notes += (
+        row.problem("households", text) for row, village in new if row.households and not village.households
+    )
+    notes += _notes(villages, listed, existing)
+    return VillagePlan(tuple(t for t in by_name.values() if t not in townships), villages, tuple(notes))
+
+
+def plan_additions(rows: Sequence[ListRow], county: County, settings: Settings) -> VillagePlan:
+    """Return what ``rows`` add to a county that exists; raises ListError."""
+    townships = [TownshipAnswer(t.name, t.code, t.folder) for t in county.townships]
+    code = settings.county_code.ljust(12, "0")
+    reserved = (*settings.languages, *(own_folders(settings.root) if settings.root else ()))
+    return plan_villages(rows, code, townships, county.villages, reserved)
+
+
+def plan_village(name: str, code: str, township: str, county: County, settings: Settings) -> VillageAnswer:
+    """Return the village that a form adds to the folder ``township``; raises AnswerError with one problem."""
+    name = plain_text(name)
+    code = plain_text(code)
+    above = next((one for one in county.townships if one.folder == township), None)
+    if above is None:
+        raise AnswerError(_("Choose the township"))
+    if not PLACE_NAME.fullmatch(name):
+        raise AnswerError(
+            _(
+                "Write the village's name, at most 40 characters, "
+                "with nothing else and no private-use characters"
+            )
+        )
+    if not CODE.fullmatch(code):
+        raise AnswerError(_("Enter the 12-digit division code"))
+    owners = [v.name for v in county.villages if code in (v.code, *v.former_codes)]
+    if owners := owners or [one.name for one in county.townships if one.code == code]:
+        raise AnswerError(
+            _("The division code {code} already belongs to {other}; check it").format(
+                code=code, other=owners[0]
+            )
+        )
+    row = ListRow("", 0, {}, name, code, township=above.name)
+    if _is_office(row) or _VIRTUAL in name:
+        raise AnswerError(_("{name} is not a village or community").format(name=name))
+    try:
+        (village,) = plan_additions([row], county, settings).villages
+    except ListError as error:
+        raise AnswerError(error.problems[0]) from None
+    return village
+
+
+def _parent(code: str) -> str:
+    """Return the code of the division that ``code`` is in."""
+    digits = next((level for level in _LEVELS if code[level:].strip("0")), _LEVELS[-1])
+    return code[:digits].ljust(len(code), "0")
+
+
+def _lies_in(code: str, division: str) -> bool:
+    return code.startswith(_prefix(division))
+
+
+def _prefix(division: str) -> str:
+    """Return the digits with which every code in a division begins."""
+    return next(
+        (division[:level] for level in sorted((2, *_LEVELS)) if not division[level:].strip("0")), division
+    )
+
+
+def _is_office(row: ListRow) -> bool:
+    """Return whether a row is a township's or the county's own, as in the statisticians' lists."""
+    is_township = TOWNSHIP_NAME.fullmatch(row.name) or row.township in ("", row.name)
+    is_village = VILLAGE_NAME.fullmatch(row.name) and not row.name.endswith(("管委会", "管理委员会"))
+    return row.code.endswith("000") and bool(is_township) and not is_village
+
+
+def _township_name(name: str) -> str:
+    return re.sub(r"(?<=街道)办事处$|(?<=[镇乡])人民政府$", "", name)
+
+
+def _repeated_codes(rows: Sequence[ListRow]) -> Iterator[str]:
+    seen: dict[str, ListRow] = {}
+    for row in rows:
+        if (other := seen.setdefault(row.code, row)) is not row:
+            text = _(
+                "The code {code} is written twice: {name} in row {line} has it too. "
+                "Correct the code, or delete one row"
+            )
+            yield row.problem("code", text.format(code=row.code, line=other.line, name=other.name))
+
+
+def _township_names(
+    rows: Sequence[ListRow], offices: Sequence[ListRow], known: Sequence[TownshipAnswer], problems: list[str]
+) -> list[tuple[ListRow, str]]:
+    """Return each row with its township's name: its own cell, or else what its code leads to."""
+    names: dict[str, set[str]] = {}
+    for code, name in [*((o.code, o.name) for o in offices), *((t.code, t.name) for t in known)]:
+        names.setdefault(code, set()).add(_township_name(name))
+    stated: dict[str, set[str]] = {}
+    for row in rows:
+        if row.township:
+            stated.setdefault(_township_code_of(row), set()).add(_township_name(row.township))
+    named = []
+    for row in rows:
+        code = _township_code_of(row)
+        found = {_township_name(row.township)} if row.township else stated.get(code) or names.get(code, set())
+        if len(found) == 1 and row.heading and _township_name(row.heading) not in found:
+            text = _(
+                "{name} is listed under {heading}, but its township column or code says {township}. "
+                "Correct the one that is wrong"
+            )
+            values = {"name": row.name, "heading": row.heading, "township": min(found)}
+            problems.append(row.problem("code", text.format(**values)))
+        elif len(found) == 1:
+            named.append((row, min(found)))
+        else:
+            text = _("It is unclear which township {name} belongs to. Write it in the column “乡镇”").format(
+                name=row.name
+            )
+            problems.append(row.problem("township", text))
+    return named
+
+
+def _township_code_of(row: ListRow) -> str:
+    return row.township_code.ljust(12, "0") if row.township_code else _parent(row.code)
+
+
+def _township_code(
+    name: str,
+    rows: Sequence[ListRow],
+    heads: Sequence[ListRow],
+    others: Sequence[TownshipAnswer],
+    problems: list[str],
+) -> str:
+    """Return a township's code: as the list states it, or else as all its villages' codes begin."""
+    stated = {row.code for row in heads} | {_township_code_of(row) for row in rows if row.township_code}
+    code, *rest = sorted(stated or {_parent(row.code) for row in rows})
+    first = [*heads, *rows][0]
+    if not re.fullmatch(r"[0-9]{9}000", code):
+        problems.append(first.problem("township_code", _("A township's division code has 9 or 12 digits")))
+        return _parent(first.code)
+    if not PLACE_NAME.fullmatch(name):
+        problems.append(
+            first.problem("township", _("Write only the township's name, in at most 40 characters"))
+        )
+    elif rest:
+        # Villages often keep their codes when townships merge, and nothing says which code went on.
+        odd = next(row for row in (*heads, *rows) if code not in (row.code, _township_code_of(row)))
+        text = _(
+            "{name} has several codes: {codes}. Correct the wrong one; "
+            "for a merged township, write today's code in a column “乡镇代码”"
+        )
+        problems.append(odd.problem("code", text.format(name=name, codes=_(", ").join([code, *rest]))))
+    elif other := next((township for township in others if township.code == code), None):
+        text = _(
+            "{name} and {other} both have the code {code}. "
+            "Correct the name, or write each one's code in a column “乡镇代码”"
+        )
+        problems.append(first.problem("township", text.format(name=name, other=other.name, code=code)))
+    return code
+
+
+def _name_and_kind(row: ListRow, township: str) -> tuple[str, str]:
+    """Return what villagers call a village, and its kind: 上营社区居民委员会 is the community 上营社区."""
+    name = row.name.removeprefix(township) if len(row.name) > len(township) + 1 else row.name
+    name = re.sub(r"\(原.*\)$", "", name)
+    committee = ""
+    if match := _COMMITTEE.fullmatch(name):
+        name, committee = match.groups()
+        if not name.endswith(("村", "社区", "嘎查")):
+            name += "村" if committee.startswith("村") else "社区"
+    for words in (row.kind, committee, name[-2:]):
+        is_village = re.search("村|嘎查|village", words)
+        is_community = re.search("居|社区|community", words)
+        if bool(is_village) != bool(is_community):
+            return name, "village" if is_village else "community"
+    # The last three digits begin with 0, 1 or 4 for a residents' committee.
+    return name, "community" if row.code[9] in "014" and not row.code.endswith("000") else "village"
+
+
+def _new_rows(
+    rows: Sequence[tuple[ListRow, TownshipAnswer]],
+    county: str,
+    existing: Sequence[Village],
+    problems: list[str],
+) -> list[tuple[ListRow, VillageAnswer]]:
+    """Return the villages that the county lacks; their ``slug`` is still what the list says."""
+    villages = [village for village in existing if village.kind in ("village", "community")]
+    codes = {(v.township, v.name): v.code for v in villages if v.valid_to is None}
+    new = []
+    for row, township in rows:
+        name, kind = _name_and_kind(row, township.name)
+        owners = [village for village in villages if row.code in (village.code, *village.former_codes)]
+        if any(v.name in (name, row.name) and v.township == township.folder for v in owners):
+            continue
+        other = codes.setdefault((township.folder, name), row.code)
+        if owners:
+            text = _(
+                "The code {code} already belongs to {other} ({folder}). "
+                "To rename it or move it to another township, use cunwu village"
+            )
+            values = {"code": row.code, "other": owners[0].name, "folder": owners[0].folder}
+            problems.append(row.problem("code", text.format(**values)))
+        elif other != row.code:
+            text = _(
+                "{township} already has a {name}, with the code {code}. "
+                "If they are two villages, give them different names"
+            )
+            problems.append(row.problem("name", text.format(township=township.name, name=name, code=other)))
+        elif not _lies_in(row.code, county) and not _lies_in(row.code, township.code):
+            text = _("The code {code} does not belong to this county, whose codes begin with {prefix}")
+            problems.append(row.problem("code", text.format(code=row.code, prefix=_prefix(county))))
+        else:
+            new.append(
+                (row, VillageAnswer(name, row.code, kind, township.folder, row.slug, row.household_count))
+            )
+    return new
+
+
+def _with_slugs(
+    new: Sequence[tuple[ListRow, VillageAnswer]], taken: set[str], problems: list[str]
+) -> Iterator[VillageAnswer]:
+    """Yield each village with an address of its own; those with the same pinyin get a township prefix."""
+    wanted = Counter(village.slug or _short_slug(village) for _row, village in new)
+    explicit_slugs = {village.slug for _row, village in new}
+    for row, village in new:
+        slug = village.slug or _short_slug(village)
+        if village.slug and (slug in taken or not FOLDER.fullmatch(slug)):
+            text = _(
+                "This slug cannot be used or is taken: use at most 40 lower-case letters, digits and hyphens"
+            )
+            problems.append(row.problem("slug", text))
+        elif not village.slug and (wanted[slug] > 1 or slug in taken):
+            slug = unused_folder(f"{village.township[:18].rstrip('-')}-{slug[:18]}", taken | explicit_slugs)
+        taken.add(slug)
+        yield replace(village, slug=slug)
+
+
+def _short_slug(village: VillageAnswer) -> str:
+    match = _ENDING.fullmatch(village.name)
+    slug = spelled(match[1] if match else village.name)
+    return slug if len(slug) >= _SHORTEST else f"{slug}-{village.code}".lstrip("-")
+
+
+def _notes(
+    villages: Sequence[VillageAnswer], rows: Sequence[ListRow], existing: Sequence[Village]
+) -> Iterator[str]:
+    running = [v for v in existing if v.kind in ("village", "community") and v.valid_to is None]
+    slugs: dict[str, list[str]] = {}
+    for name, slug in [*((v.name, v.slug) for v in running), *((v.name, v.slug) for v in villages)]:
+        slugs.setdefault(name, []).append(slug)
+    for name in dict.fromkeys(village.name for village in villages if len(slugs[village.name]) > 1):
+        yield _("There is more than one {name}; their slugs are {slugs}").format(
+            name=name, slugs=_(", ").join(slugs[name])
+        )
+    codes = {row.code for row in rows}
+    if absent := [v.name for v in running if codes.isdisjoint((v.code, *v.former_codes))]:
+        names = _(", ").join(absent[:5]) + ("…" if absent[5:] else "")
+        yield ngettext(
+            "{count} existing village is not in the list and was left unchanged: {names}",
+            "{count} existing villages are not in the list and were left unchanged: {names}",
+            len(absent),
+        ).format(count=len(absent), names=names)

@@ -1,0 +1,1 @@
+"""The checks of ``cunwu doctor``: the server, its stores, mirrors, certificates and size."""

@@ -1,0 +1,133 @@
+"""Reads and writes a village's accounts, statements and explanations, in the private content folder."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from generator.check.bank_marks.lines import BankAccount, BankError, Line, Statement, kind_of
+from generator.core.config.county_config import mask_digits
+from generator.core.language import _
+from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.period import read_stem
+from generator.core.values.resource import Package
+from generator.privacy.detectors.detect_personal_data import detect_row
+from generator.read.formats.cells.date_parser import read_stored_day
+from generator.read.formats.csv_text import format_csv, named_cells
+
+ACCOUNTS = "accounts.csv"
+EXPLANATIONS = "explanations.csv"
+_ACCOUNT_HEADER = ("编号", "主体", "尾号", "校验值")
+_STATEMENT_HEADER = ("日期", "摘要", "对方", "其他", "金额", "余额")
+_OPEN_END = "末尾未证实"
+_EXPLANATION_HEADER = ("编号", "说明", "身份", "日期")
+# Seven digits or more, also in groups or partly starred; a date has hyphens after four and after two.
+LONG_NUMBER = lazy_regex(r"(?!\d{4}-\d\d-\d\d(?![\d-]))[\d*＊](?:[ -]?[\d*＊]){6,}")
+_LONGEST_TEXT = 200
+
+
+class Explanation(NamedTuple):
+    """Why the line with this ``reference`` has no match; ``by`` is a role."""
+
+    reference: str
+    text: str
+    by: str
+    day: date
+
+
+@dataclass(slots=True)
+class BankFiles:
+    """What is on file about a village's bank accounts."""
+
+    accounts: dict[int, BankAccount] = field(default_factory=dict)
+    statements: list[Statement] = field(default_factory=list)
+    explanations: list[Explanation] = field(default_factory=list)
+
+
+def read_bank_files(package: Package) -> BankFiles:
+    """Return the village's files, each statement proved again; raises BankError for a damaged one."""
+    found = BankFiles()
+    files = package.bank_files
+    for name in sorted(files, key=lambda name: (name != ACCOUNTS, name)):
+        try:
+            if name == ACCOUNTS:
+                rows = _rows(files[name], _ACCOUNT_HEADER)
+                found.accounts = {int(n): BankAccount(int(n), *rest) for _line, (n, *rest) in rows}
+            elif name == EXPLANATIONS:
+                rows = _rows(files[name], _EXPLANATION_HEADER)
+                found.explanations = [
+                    Explanation(a, b, c, read_stored_day(day)) for _line, (a, b, c, day) in rows
+                ]
+            else:
+                found.statements.append(_statement(name, _rows(files[name], _STATEMENT_HEADER), found))
+        except (ValueError, ArithmeticError, LookupError, TypeError):
+            problem = _(
+                "The stored {name} was edited, or not written by the program, so nothing was reconciled; "
+                "restore it, or delete it and import the statement again"
+            )
+            raise BankError(problem.format(name=mask_digits(name))) from None
+    return found
+
+
+def _statement(name: str, rows: Sequence[tuple[int, list[str]]], found: BankFiles) -> Statement:
+    month, number = read_stem(name.removesuffix(".csv"))
+    account = found.accounts[int(number)]
+    lines = []
+    balance = opening = Decimal(rows[0][1][-1])
+    for line, (written, text, party, more, figure, stated) in rows[1:]:
+        day = read_stored_day(written)
+        amount = Decimal(figure)
+        balance += amount
+        if balance != Decimal(stated) or not month.start <= day <= month.end or not amount:
+            raise ValueError
+        kind = kind_of(text, amount, more)
+        lines.append(Line(day, amount, text, party, kind, None, account.number, line, more=more))
+    if month.kind != "month" or not balance.is_finite():
+        raise ValueError
+    return Statement(account, month, opening, tuple(lines), _OPEN_END in rows[0][1])
+
+
+def _rows(content: bytes, header: Sequence[str]) -> list[tuple[int, list[str]]]:
+    rows = named_cells(content, header)
+    if rows is None:
+        raise ValueError
+    return rows
+
+
+def statement_name(statement: Statement) -> str:
+    """Return the name of a statement's file."""
+    return f"{statement.month.text}--{statement.account.number}.csv"
+
+
+def statement_content(statement: Statement) -> bytes:
+    """Return a statement's file: the opening, then each line with its balance."""
+    balance = statement.opening
+    rows = [(statement.month.start, "期初", "", _OPEN_END * statement.has_open_end, "", f"{balance:.2f}")]
+    for line in statement.lines:
+        balance += line.amount
+        rows.append((line.day, line.text, line.party, line.more, f"{line.amount:.2f}", f"{balance:.2f}"))
+    return format_csv([_STATEMENT_HEADER, *rows]).encode()
+
+
+def accounts_content(accounts: Iterable[BankAccount]) -> bytes:
+    """Return the file of accounts."""
+    return format_csv([_ACCOUNT_HEADER, *((a.number, a.entity, a.tail, a.digest) for a in accounts)]).encode()
+
+
+def explanations_content(explanations: Iterable[Explanation]) -> bytes:
+    """Return the file of explanations."""
+    return format_csv([_EXPLANATION_HEADER, *explanations]).encode()
+
+
+def stored_words(text: str, party: str, more: str) -> tuple[str, str, str]:
+    """Return a line's words without long numbers, or what the privacy scan would name."""
+    cells = [
+        LONG_NUMBER.sub("…", " ".join(cell.split()))[:_LONGEST_TEXT].lstrip("=+-@ ").replace("*", "…")
+        for cell in (text, party, more)
+    ]
+    while hits := detect_row(list(zip(_STATEMENT_HEADER[1:], cells, strict=False))):
+        cells[next(at for at in (hits[0][0], 2, 0, 1) if cells[at])] = ""
+    return cells[0], cells[1], cells[2]

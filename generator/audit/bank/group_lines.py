@@ -1,0 +1,127 @@
+"""Finds several lines of one side that are one line of the other.
+
+Some sum of the lines left over equals almost any round amount. So a sum counts only if its lines belong
+together by more than that, or if chance could hardly have made it.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+from itertools import accumulate, combinations
+
+from generator.audit.bank.pair_lines import NEAR_DAYS, Key, grouped
+from generator.check.bank_marks.lines import Line, LineKind, Match, days_apart, total
+from generator.check.phrases.wording import party_of, subject_of
+
+GROUP_DAYS = 5
+_FEW_LINES = 12
+_MOST_PICKED = 4
+_LONGEST_RUN = 12
+_CHANCE = Decimal("0.02")
+_SMALL = 100
+_FEW_SMALL = 6
+
+
+def _of_day(words: Key) -> Key:
+    return lambda line: (line.day, word) if (word := words(line)) else None
+
+
+def _of_month(words: Key) -> Key:
+    return lambda line: (line.day.year, line.day.month, word) if (word := words(line)) else None
+
+
+# What makes lines one matter, the strongest first, and how many days they may lie from the other side's.
+BONDS: tuple[tuple[Key, int], ...] = (
+    (_of_day(lambda line: line.cell("voucher")), NEAR_DAYS),
+    (_of_day(lambda line: party_of(line.party)), NEAR_DAYS),
+    (_of_day(lambda line: subject_of(line.text)), NEAR_DAYS),
+    (_of_day(lambda line: line.cell("category")), GROUP_DAYS),
+    (_of_day(lambda line: line.kind is not LineKind.FEE), GROUP_DAYS),
+    (lambda line: line.day, GROUP_DAYS),
+    (_of_month(lambda line: party_of(line.party)), NEAR_DAYS),
+    (_of_month(lambda line: subject_of(line.text)), NEAR_DAYS),
+)
+
+
+def sums_by(lines: Sequence[Line], bond: Key, days: int) -> Iterator[Line]:
+    """Yield a line for each whole group within ``days``; cash is never added to other money."""
+    for group in grouped(lines, bond).values():
+        for parts in grouped(group, lambda line: (line.amount > 0, line.kind is LineKind.CASH)).values():
+            if len(parts) > 1 and days_apart(parts[0], parts[-1]) <= days:
+                kind = parts[0].kind if all(p.kind is parts[0].kind for p in parts) else LineKind.PLAIN
+                yield Line(parts[-1].day, total(parts), parts[0].text, kind=kind, parts=tuple(parts))
+
+
+def unlikely_sums(wholes: Sequence[Line], lines: Sequence[Line]) -> list[Match]:
+    """Return each of ``wholes`` with the only few of ``lines`` (by day) that make it, unless by chance."""
+    claims: list[Match] = []
+    for is_income in (False, True):
+        own = [x for x in lines if (x.amount > 0) == is_income and x.kind is not LineKind.CASH]
+        days = [line.day for line in own]
+        by_day: dict[date, list[Line]] = {}
+        for whole in wholes:
+            if (whole.amount > 0) == is_income and whole.kind is not LineKind.CASH:
+                by_day.setdefault(whole.day, []).append(whole)
+        for day, targets in by_day.items():
+            reach = timedelta(days=GROUP_DAYS)
+            near = own[bisect_left(days, day - reach) : bisect_right(days, day + reach)]
+            count, sums = _sums(near, {target.amount for target in targets})
+            for whole in targets:
+                parts = sums.get(whole.amount)
+                if parts and (_is_batch(parts) or count * _finest(parts) <= _CHANCE * abs(whole.amount)):
+                    claims.append((whole, *parts))
+    claimed = Counter(line for claim in claims for line in claim)
+    return [claim for claim in claims if all(claimed[line] == 1 for line in claim)]
+
+
+def small_sums(rows: Sequence[Line], lines: Sequence[Line]) -> Iterator[Match]:
+    """Yield each of ``rows`` that a month's small ``lines`` add up to: all of them, or some of a few."""
+    small = [line for line in lines if abs(line.amount) <= _SMALL and line.kind is not LineKind.CASH]
+    if len(small) > _FEW_SMALL:
+        sums = {total(small): tuple(small)}
+    else:
+        _count, sums = _sums(small, {row.amount for row in rows})
+    for row in rows:
+        if row.kind is not LineKind.CASH and (parts := sums.get(row.amount)):
+            yield (*parts, row)
+
+
+def _sums(near: Sequence[Line], wanted: set[Decimal]) -> tuple[int, dict[Decimal, Match]]:
+    """Return how many sums were tried, and the lines of each wanted one: none if several choices make it."""
+    count = 0
+    found = dict[Decimal, Match]()
+
+    def note(amount: Decimal, parts: Match) -> None:
+        first = found.setdefault(amount, parts)
+        if [(x.day, x.amount) for x in first] != [(x.day, x.amount) for x in parts]:
+            found[amount] = ()
+
+    amounts = [line.amount for line in near]
+    for start in range(len(near)):
+        for length, amount in enumerate(accumulate(amounts[start : start + _LONGEST_RUN]), 1):
+            count += length > 1
+            if length > 1 and amount in wanted:
+                note(amount, tuple(near[start : start + length]))
+    if len(near) <= _FEW_LINES:
+        for size in range(2, _MOST_PICKED + 1):
+            for picked in combinations(range(len(near)), size):
+                if picked[-1] - picked[0] >= size:
+                    count += 1
+                    if (amount := sum((amounts[at] for at in picked[1:]), amounts[picked[0]])) in wanted:
+                        note(amount, tuple(near[at] for at in picked))
+    return count, found
+
+
+def _finest(parts: Match) -> Decimal:
+    """Return how round the least round amount is: 100 for 2300, 0.1 for 12.30."""
+    return min(Decimal(1).scaleb(int(x.amount.normalize().as_tuple().exponent)) for x in parts)
+
+
+def _is_batch(parts: Match) -> bool:
+    """Return whether the lines, fees aside, have one day and one subject."""
+    matters = {(line.day, subject_of(line.text)) for line in parts if line.kind is not LineKind.FEE}
+    return len(matters) == 1 and all(subject for _day, subject in matters)

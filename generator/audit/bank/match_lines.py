@@ -1,0 +1,225 @@
+"""Matches the bank's lines with the ledger's by amount, side and day; words only choose among candidates."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from itertools import accumulate, chain
+
+from generator.audit.bank.group_lines import BONDS, GROUP_DAYS, small_sums, sums_by, unlikely_sums
+from generator.audit.bank.pair_lines import (
+    FAR_DAYS,
+    NEAR_DAYS,
+    Key,
+    by_amount,
+    grouped,
+    look_alike,
+    pairs_by,
+)
+from generator.check.bank_marks.lines import CHARGES, Line, LineKind, Match, days_apart, total
+from generator.check.phrases.named_times import period_named
+from generator.check.phrases.wording import party_of
+from generator.core.values.period import Period
+from generator.core.values.table import ZERO
+from generator.read.formats.cells.plain_text import plain
+
+_SURE_DAYS = 3
+_ROUND = 100
+_STRONG_BONDS = 3
+_MOST_TRIED = 144
+# Books that have this share of their lines on the bank's own day are taken to be kept to the day.
+_PUNCTUAL = 0.97
+
+
+class Matching:
+    """``matches`` are sets of lines that cancel each other; ``bank`` and ``book`` hold the rest, by day."""
+
+    def __init__(self, lines: Iterable[Line], is_parted: Callable[[Match], bool]) -> None:
+        in_order = sorted(lines, key=lambda line: line.day)
+        self.bank = dict.fromkeys(line for line in in_order if not line.row)
+        self.book = dict.fromkeys(line for line in in_order if line.row)
+        self.matches: list[Match] = []
+        self._taken: set[Line] = set()
+        self._is_parted = is_parted
+        self._booked = grouped(self.book, by_amount)
+
+    def take(self, found: Iterable[Sequence[Line]]) -> None:
+        """Note each of ``found`` as a match, unless a person parted it or a line of it is taken."""
+        for lines in list(found):
+            match = tuple(part for line in lines for part in line.parts or (line,))
+            if self._taken.isdisjoint(match) and not self._is_parted(match):
+                self.matches.append(match)
+                self._taken.update(match)
+                for line in match:
+                    (self.book if line.row else self.bank).pop(line, None)
+
+    def free(self, lines: Iterable[Line]) -> list[Line]:
+        """Return those of ``lines`` that are in no match."""
+        return [line for line in lines if line not in self._taken]
+
+    def match_near(self) -> None:
+        """Match what lies a few days apart, the surest way first."""
+        bank = self.bank
+        book = self.book
+        may_shift = not self._is_punctual()
+        # What the bank took back, unknown to the ledger, paid for no row.
+        self._take_reversed(bank, [x for x in bank if x.amount not in self._booked], _party, GROUP_DAYS)
+        self.take(pairs_by(_charges(bank), _charges(book), by_amount, 1))
+        self._take_monthly_charges(_charges(book), NEAR_DAYS)
+        # A sum that comes every month may be nearer to another month's than to its own.
+        self.take(x for x in pairs_by(bank, book, _by_period, FAR_DAYS) if _is_next(*x) and look_alike(*x))
+        for key in (_by_party, _by_words):
+            self.take(pairs_by(bank, book, key, NEAR_DAYS, may_shift=may_shift))
+        for _round in range(2):
+            self._take_batches({*chain(*pairs_by(bank, book, _by_cash, NEAR_DAYS, may_shift=may_shift))})
+        self.take(pairs_by(bank, book, _by_cash, NEAR_DAYS, may_shift=may_shift))
+        self._take_one_sided()
+        for bond, days in BONDS:
+            for wholes, lines in ((bank, book), (book, bank)):
+                self.take(pairs_by(wholes, sums_by(list(lines), bond, days), _by_cash, days))
+        self._take_charges(list(book))
+        for wholes, lines in ((bank, book), (book, bank)) * 2:
+            self.take(unlikely_sums(list(wholes), list(lines)))
+        # Cash drawn is taken for a payment only where no other row nearby has that amount.
+        for line, row in pairs_by(bank, book, by_amount, NEAR_DAYS):
+            rivals = (x for x in self._booked[row.amount] if days_apart(x, line) <= GROUP_DAYS)
+            if not line.is_cash or all(x is row for x in rivals):
+                self.take([(line, row)])
+        self._take_small(list(book))
+
+    def match_far(self) -> None:
+        """Match what was cleared or booked by the next month, if more than a round amount speaks for it."""
+        count = Counter(line.amount for line in (*self.bank, *self.book))
+        for line, row in pairs_by(self.bank, self.book, _by_cash, FAR_DAYS):
+            is_cheque = (
+                _month(row) < _month(line) and line.kind is not LineKind.CASH and count[row.amount] == 2
+            )
+            if _is_next(line, row) and (is_cheque or not _is_round(line) or look_alike(line, row)):
+                self.take([(line, row)])
+
+    def match_ahead(self, rows: Sequence[Line]) -> None:
+        """Match with the ``rows`` of a month without statements, most of which have their lines there."""
+        self._take_reversed(self.book, rows, _category, FAR_DAYS)
+        self._take_charges(rows)
+        self._take_small(rows)
+        earlier = [line for line in self.bank if rows and _month(rows[0]) - _month(line) == 1]
+        for line, row in pairs_by(earlier, self.free(rows), _by_cash, FAR_DAYS):
+            is_new = row.amount not in self._booked
+            days = days_apart(line, row)
+            if (is_new and (days <= GROUP_DAYS or not _is_round(row))) or (
+                days <= NEAR_DAYS and look_alike(line, row)
+            ):
+                self.take([(line, row)])
+        for bond, _days in BONDS[:_STRONG_BONDS]:
+            self.take(pairs_by(sums_by(self.free(earlier), bond, 0), self.free(rows), _by_cash, GROUP_DAYS))
+
+    def _is_punctual(self) -> bool:
+        def shared(key: Key) -> int:
+            return (Counter(map(key, self.bank)) & Counter(map(key, self.book))).total()
+
+        return shared(lambda line: (line.amount, line.day)) >= _PUNCTUAL * shared(by_amount)
+
+    def _take_batches(self, paired: set[Line]) -> None:
+        """Match a day's batches, though up to half of their parts could be ``paired`` by a round amount."""
+        for wholes, lines in ((self.book, self.bank), (self.bank, self.book)):
+            for bond, _days in BONDS[:_STRONG_BONDS]:
+                sums = sums_by([x for x in lines if x not in paired or _is_round(x)], bond, 0)
+                loose = (x for x in sums if 2 * len(paired.intersection(x.parts)) <= len(x.parts))
+                self.take(pairs_by((x for x in wholes if x not in paired), loose, _by_cash, GROUP_DAYS))
+
+    def _take_one_sided(self) -> None:
+        """Match reversals, transfers between the accounts, and rows with their later corrections."""
+        bank, book = self.bank, self.book
+        self._take_reversed(book, book, _category, FAR_DAYS)
+        self._take_reversed(book, book, lambda line: line.day, 0)
+        self._take_reversed(bank, bank, _party, GROUP_DAYS)
+        self._take_reversed(bank, [x for x in bank if not x.outsider], lambda line: line.account, GROUP_DAYS)
+        for account in sorted({line.account for line in bank}):
+            inside = [x for x in bank if not x.outsider and x.kind is not LineKind.CASH]
+            paid = [x for x in inside if x.account == account and x.amount < 0]
+            arrived = [x for x in inside if x.account != account and x.amount > 0]
+            self.take(pairs_by(paid, arrived, lambda line: abs(line.amount), _SURE_DAYS))
+        for fix in [x for x in book if x.kind is LineKind.REVERSAL][:_MOST_TRIED]:
+            rows = (x for x in book if x is not fix and x.day <= fix.day and _category(x) == _category(fix))
+            sums = [Line(row.day, row.amount + fix.amount, parts=(row, fix)) for row in rows]
+            self.take(pairs_by(bank, sums, by_amount, NEAR_DAYS))
+
+    def _take_reversed(self, lines: Iterable[Line], later: Iterable[Line], bond: Key, days: int) -> None:
+        def key(line: Line) -> Hashable:
+            return line.account, bond(line), -line.amount if line.kind is LineKind.REVERSAL else line.amount
+
+        if fixes := [line for line in later if line.kind is LineKind.REVERSAL]:
+            self.take(pairs_by((x for x in lines if x.kind is not LineKind.REVERSAL), fixes, key, days))
+
+    def _take_monthly_charges(self, rows: Sequence[Line], days: int) -> None:
+        """Match one row with a month's fees, those of one wording, or its fees less its interest."""
+        bonds: tuple[Key, ...] = (lambda x: (_month(x), x.kind), lambda x: (_month(x), x.text), _month)
+        for bond in bonds:
+            sums = [
+                Line(Period.holding(own[0].day, "month").end, total(own), kind=own[0].kind, parts=tuple(own))
+                for own in grouped(_charges(self.bank), bond).values()
+            ]
+            self.take(pairs_by(sums, self.free(rows), by_amount, days))
+
+    def _take_small(self, rows: Sequence[Line]) -> None:
+        """Match a month's small lines, whatever they are called, with one row of it or of the days after."""
+        by_month = grouped(rows, _month)
+        for lines in grouped(self.bank, _month).values():
+            month = _month(lines[0])
+            soon_after = (row for row in by_month.get(month + 1, ()) if row.day.day <= NEAR_DAYS)
+            self.take(small_sums(self.free((*by_month.get(month, ()), *soon_after)), lines))
+
+    def _take_charges(self, rows: Sequence[Line]) -> None:
+        """Match the bank's fees or interest with the row that books a month of them, one, or a run."""
+        rows = [row for row in rows if row.kind in CHARGES or not _is_round(row)]
+        self._take_monthly_charges(rows, FAR_DAYS // 2)
+        self.take(pairs_by(_charges(self.bank), _charges(self.free(rows)), by_amount, FAR_DAYS))
+        for row in sorted(self.free(rows), key=lambda row: row.kind not in CHARGES)[:_MOST_TRIED]:
+            own = [x for x in _charges(self.bank) if x.amount * row.amount > 0 and _month(x) <= _month(row)]
+            starts = {ZERO: 0}
+            for end, so_far in enumerate(accumulate(line.amount for line in own), 1):
+                if so_far - row.amount in starts and days_apart(own[end - 1], row) <= FAR_DAYS:
+                    self.take([(*own[starts[so_far - row.amount] : end], row)])
+                starts[so_far] = end
+
+
+def _charges(lines: Iterable[Line]) -> list[Line]:
+    return [line for line in lines if line.kind in CHARGES]
+
+
+def _month(line: Line) -> int:
+    return line.day.year * 12 + line.day.month
+
+
+def _is_next(first: Line, second: Line) -> bool:
+    return abs(_month(first) - _month(second)) <= 1
+
+
+def _is_round(line: Line) -> bool:
+    return not line.amount % _ROUND
+
+
+def _category(line: Line) -> str:
+    return line.cell("category")
+
+
+def _party(line: Line) -> str:
+    return party_of(line.party or next(iter(line.sellers), ""))
+
+
+def _by_party(line: Line) -> Hashable:
+    return (line.amount, party) if (party := _party(line)) else None
+
+
+def _by_cash(line: Line) -> Hashable:
+    return line.amount, line.kind is LineKind.CASH
+
+
+def _by_words(line: Line) -> Hashable:
+    # A bank's line has its own word for the transaction before the payer's.
+    return (line.amount, plain(line.text.rpartition("｜")[2])) if line.text else None
+
+
+def _by_period(line: Line) -> Hashable:
+    period = period_named(line.text, line.day) if "月" in line.text else None
+    return (line.amount, period) if period else None

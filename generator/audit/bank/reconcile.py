@@ -1,0 +1,197 @@
+"""Holds each entity's ledger against the statements on file, with what people have said of their lines."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+
+from generator.audit.bank.bank_files import BankFiles, Explanation, read_bank_files
+from generator.audit.bank.coverage import lacking_accounts, match_opening
+from generator.audit.bank.match_lines import Matching
+from generator.audit.bank.pair_lines import grouped, pairs_by
+from generator.audit.bank.payees import name_parties, payee_questions
+from generator.audit.bank.reconciliation import Outstanding, Reconciliation
+from generator.audit.bank.references import JOINED, PARTED, name_of, names_of, references
+from generator.audit.bank.statement_books import with_current_books
+from generator.check.bank_marks.bank_ledger import (
+    LedgerMonth,
+    bank_ledger,
+    bank_months,
+    undivided_months,
+)
+from generator.check.bank_marks.lines import Line, Match, Statement, surplus, total
+from generator.check.books.village_books import Books
+from generator.core.values.period import Period
+from generator.core.values.table import ZERO
+
+
+def reconciliations(books: Books) -> list[Reconciliation]:
+    """Return them by month and entity; ask through ``books.once``. Raises BankError for a damaged file."""
+    return reconcile(books, read_bank_files(books.package))
+
+
+def reconcile(books: Books, files: BankFiles) -> list[Reconciliation]:
+    """Return the reconciliations of ``files``, for the months of which the ledger is known."""
+    found: list[Reconciliation] = []
+    if not files.statements:
+        return found
+    ledgers = books.once(bank_ledger)
+    statements = list(with_current_books(files.statements, ledgers))
+    divided = bank_months(books) - books.once(undivided_months)
+    for entity in {statement.account.entity for statement in statements}:
+        own = [statement for statement in statements if statement.account.entity == entity]
+        ledger = ledgers.get(entity) or {month: LedgerMonth() for month in divided}
+        name_parties(books, [x for s in own for x in s.lines] + [x for m in ledger.values() for x in m.lines])
+        found += _reconcile_entity(entity, own, ledger, files.explanations)
+    return sorted(found, key=lambda one: (one.month, one.entity))
+
+
+def missing_months(books: Books) -> dict[str, list[Period]]:
+    """Return the months in which an entity had money at the bank, and a statement is missing."""
+    lacks = {(one.entity, one.month): one.lacking for one in books.once(reconciliations)}
+    return {
+        entity: missing
+        for entity, months in books.once(bank_ledger).items()
+        if (missing := [p for p, own in months.items() if lacks.get((entity, p), own.needs_statement)])
+    }
+
+
+def _reconcile_entity(
+    entity: str, own: Sequence[Statement], ledger: Mapping[Period, LedgerMonth], log: Sequence[Explanation]
+) -> Iterator[Reconciliation]:
+    """Yield a reconciliation for each month in which an entity has both a ledger and a bank statement."""
+    said = _current_explanations(log)
+    seen = {
+        month: [s for s in own if s.month == month] for month in sorted({s.month for s in own} & {*ledger})
+    }
+    lacking = {month: dict(lacking_accounts(month, own, said)) for month in seen}
+    whole = [month for month in seen if not lacking[month]]
+    bank_lines = [line for month in seen for statement in seen[month] for line in statement.lines]
+    ledger_lines = [line for month in seen for line in ledger[month].lines]
+
+    matching, vouched = _as_told(entity, bank_lines + ledger_lines, log)
+    matching.match_near()
+    dropped = _match_across_missing_months(matching, seen, whole, ledger)
+    matching.match_far()
+    left = references(entity, [*matching.bank, *matching.book])
+    vouched |= _match_explained(matching, left, said)
+    payees = list(payee_questions(entity, matching.matches, said))
+
+    gone = set[Line]()
+    spans = _with_dates(matching.matches)
+    for month, statements in seen.items():
+        start = month.start
+        end = month.end
+        gone = dropped.get(month, gone)
+        matches = [match for first, last, match in spans if first <= end and last >= start]
+        still = (x for x in matching.free(left) if x.day <= end and x not in gone)
+        items = [Outstanding(x, x.amount, (), left[x], said.get(left[x])) for x in still]
+        items += (_under_way(match, month) for first, last, match in spans if first <= end < last)
+        yield Reconciliation(
+            entity,
+            month,
+            statements,
+            ledger[month],
+            lacking[month],
+            sorted((item for item in items if item.amount), key=lambda item: item.line.day),
+            matches,
+            {match: vouched[match] for match in matches if match in vouched},
+            [one for one in payees if start <= one.lines[0].day <= end],
+            month.following not in whole,
+            _break_after(month, statements, own),
+        )
+
+
+def _current_explanations(log: Sequence[Explanation]) -> dict[str, Explanation]:
+    """Return the newest explanation for each reference, unless it was withdrawn."""
+    # A stored reference may end with a month, or with the mark that withdraws its explanation.
+    newest = {one.reference.partition("-")[0].removesuffix(PARTED): one for one in log}
+    return {name: one for name, one in newest.items() if PARTED not in one.reference}
+
+
+def _match_across_missing_months(
+    matching: Matching,
+    seen: Mapping[Period, Sequence[Statement]],
+    whole: Sequence[Period],
+    ledger: Mapping[Period, LedgerMonth],
+) -> dict[Period, set[Line]]:
+    """Match the lines whose counterparts are in months without bank statements.
+
+    ``seen`` has the statements by month, and the ``whole`` months have one for every account. For the first
+    of each run of whole months, return the earlier lines that are no longer outstanding.
+    """
+    for month in sorted({month.following for month in seen} & {*ledger} - {*seen}):
+        matching.match_ahead(ledger[month].lines)
+    unseen = [line for month in ledger if month not in seen for line in ledger[month].lines]
+    dropped = {}
+    for month in sorted({*whole} - {month.following for month in whole}):
+        gap = sum(statement.opening for statement in seen[month]) - ledger[month].opening
+        dropped[month] = match_opening(matching, month.start, gap, unseen)
+    return dropped
+
+
+def _match_explained(
+    matching: Matching, left: Mapping[Line, str], said: Mapping[str, Explanation]
+) -> dict[Match, Explanation]:
+    """Match the remaining lines that are explained and cancel out, and return each match's explanation."""
+    explained = (line for line in left if left[line] in said)
+    settled = {match: said[left[match[0]]] for match in _cancelling(explained)}
+    matching.take(settled)
+    return settled
+
+
+def _with_dates(matches: Iterable[Match]) -> list[tuple[date, date, Match]]:
+    """Return each match with the dates of its earliest and its latest line."""
+    return [(min(line.day for line in match), max(line.day for line in match), match) for match in matches]
+
+
+def _break_after(
+    month: Period, statements: Sequence[Statement], all_statements: Sequence[Statement]
+) -> Decimal:
+    """Return by how much the closing balances of a month's statements differ from the next opening ones."""
+    openings = {one.account: one.opening for one in all_statements if one.month == month.following}
+    return sum((abs(openings.get(one.account, one.closing) - one.closing) for one in statements), ZERO)
+
+
+def _as_told(
+    entity: str, lines: Sequence[Line], log: Sequence[Explanation]
+) -> tuple[Matching, dict[Match, Explanation]]:
+    """Return a matching that starts from what people joined and parted, and who vouches for each match."""
+    joined: dict[tuple[str, ...], list[Explanation]] = {}
+    parted: set[tuple[str, ...]] = set()
+    for one in log:
+        names = tuple(one.reference.replace(PARTED, JOINED).split(JOINED))
+        if JOINED in one.reference:
+            joined.setdefault(names, []).append(one)
+            parted.discard(names)
+        elif PARTED in one.reference:
+            joined.pop(names, None)
+            parted.add(names)
+    matching = Matching(lines, lambda x: bool(parted) and names_of(entity, x) in parted)
+    vouched = {}
+    free = grouped(lines if joined else (), lambda line: name_of(entity, line))
+    for names, one in ((names, one) for names, own in joined.items() for one in own):
+        if all(len(free.get(name, ())) >= names.count(name) for name in names):
+            vouched[tuple(free[name].pop() for name in names)] = one
+    matching.take(match for match in vouched if not surplus(match))
+    return matching, vouched
+
+
+def _cancelling(explained: Iterable[Line]) -> list[Match]:
+    """Return the lines that cancel each other: in twos, all of a month, or all that are left."""
+    lines = list(explained)
+    more, less = ([x for x in lines if surplus([x]) * sign > 0] for sign in (1, -1))
+    found: list[Match] = [*pairs_by(more, less, lambda line: abs(line.amount), 3 * 366)]
+    for key in (lambda line: line.day.replace(day=1), lambda _line: True):
+        taken = set[Line]().union(*found)
+        groups = grouped((line for line in lines if line not in taken), key).values()
+        found += (tuple(group) for group in groups if not surplus(group))
+    return found
+
+
+def _under_way(match: Match, month: Period) -> Outstanding:
+    """Return by how much one side of a match was ahead at the month's end; what both had does not count."""
+    sides = ([x for x in match if x.day <= month.end and bool(x.row) == side] for side in (False, True))
+    behind, ahead = sorted(sides, key=lambda lines: (abs(total(lines)), len(lines)))
+    return Outstanding(ahead[0], total(ahead) - total(behind), tuple(x for x in match if x.day > month.end))

@@ -1,0 +1,42 @@
+"""Names the lines, so that what a person said of them can be found again."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+
+from generator.check.bank_marks.lines import Line
+from generator.core.values.flag import short_digest
+
+# Separates the names of lines that a person has matched with each other.
+JOINED = "+"
+# Separates the names of lines whose match a person has rejected.
+PARTED = "/"
+
+
+def reference_of(letter: str, *facts: str) -> str:
+    """Return a short name for ``facts``."""
+    return (letter + short_digest(*facts)[:7]).upper()
+
+
+def name_of(entity: str, line: Line, count: int = 1) -> str:
+    """Return a name that changes with a line's day, amount, words and party; equal lines share it."""
+    # So little of the private words that no name can be guessed from it.
+    private = short_digest(line.text, line.party, line.more)[:2]
+    facts = str(line.day), f"{line.amount:.2f}", line.text if line.row else str(line.account), private
+    return reference_of("Z" if line.row else "Y", entity, *facts, str(count))
+
+
+def names_of(entity: str, lines: Iterable[Line]) -> tuple[str, ...]:
+    """Return the names by which a match is kept."""
+    return tuple(sorted(name_of(entity, line) for line in lines))
+
+
+def references(entity: str, lines: Iterable[Line]) -> dict[Line, str]:
+    """Return a name of its own for each line."""
+    seen = Counter[str]()
+    found = {}
+    for line in lines:
+        seen[name := name_of(entity, line)] += 1
+        found[line] = name_of(entity, line, seen[name])
+    return found

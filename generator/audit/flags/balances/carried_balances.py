@@ -1,0 +1,118 @@
+"""The red flag on a balance that appears from nowhere, or vanishes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from decimal import Decimal
+
+from generator.audit.flags.balances import balance_breaks as breaks
+from generator.audit.flags.flagged_rows import lasting_name
+from generator.audit.flags.likeness import total_of
+from generator.audit.flags.payments.advances import OWED_TO_US
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.links import links_of
+from generator.check.books.meetings import meetings_of
+from generator.check.books.things import things_of
+from generator.check.books.village_books import LEDGER, Books
+from generator.check.figures import money
+from generator.core.language import N_, _
+from generator.core.values.flag import Flag, NotCompared
+from generator.core.values.table import ZERO
+from generator.subjects.finance.citations import ITEM_OF
+from generator.subjects.finance.rows import Row
+
+
+class BalanceNotCarried(RedFlag):
+    """A debt appears with an opening balance and is repaid, or a balance is gone from the next table."""
+
+    name = "balance-not-carried"
+    kind = N_("Loans differ from the ledger")
+    title = N_("A balance does not match the previous table")
+    question = N_("Where did this balance come from, or where did it go?")
+    rule = N_(
+        "This rule flags a village debt that appears with an opening balance although it was not "
+        "in the previous table, if ¥{least:,} or more is then repaid. "
+        "It also flags a balance that disappears from later tables while ¥{least:,} "
+        "or more is still outstanding, after allowing for later ledger entries and waivers."
+    )
+    example = N_(
+        "An old debt of ¥23,000 first appears in the second quarter's table, "
+        "and ¥6,500 is repaid in the same quarter."
+    )
+    why = N_(
+        "An invented debt allows money to be paid out as a repayment. "
+        "A receivable that is removed from the table is never collected."
+    )
+    innocent = N_(
+        "An old debt was discovered during a review of the books; an unchanged row was not copied over; "
+        "the number or name changed."
+    )
+    look_at = N_("The original loan notes, IOUs and vouchers; confirm the balance with the other party.")
+    needs = (LEDGER,)
+    also_reads = (*breaks.CARRIED, "receivables", "meeting")
+
+    least: Decimal = Decimal(100)
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield a flag for each such balance, and a gap where it may be a slip."""
+        gone = list(breaks.dropped(books))
+        for one in gone:
+            # Rent that an old table shows as owed is asked about as unpaid.
+            if not one.row.text("合同号") and not breaks.goes_on(books, one):
+                yield from self._of_dropped(books, one)
+        for row, opening in breaks.appeared(books):
+            is_known = any(one.balance == opening and breaks.is_same_balance(one.row, row) for one in gone)
+            if opening >= self.least and not is_known:
+                yield self._of_appeared(books, row, opening)
+
+    def _of_appeared(self, books: Books, row: Row, opening: Decimal) -> Flag | NotCompared:
+        is_owed = row.resource.item.name == "debts" and row.text("种类") not in OWED_TO_US
+        own = things_of(books).of_row(row).rows if is_owed else ()
+        repaying = [
+            one for one in own if one.resource.period >= row.resource.period and one.number("本期减少")
+        ]
+        repaid = min(opening, sum((one.number("本期减少") or ZERO for one in repaying), ZERO))
+        subject = f"{row.resource.stem}/{lasting_name(row)}/opening"
+        if repaid < self.least:
+            said = _("The previous table does not include this opening balance of ¥{opening}.").format(
+                opening=money(opening)
+            )
+            return self.gap([row], opening, said, subject=subject)
+        said = _(
+            "The previous table does not include this debt of ¥{opening}, yet ¥{amount} was repaid."
+        ).format(opening=money(opening), amount=money(repaid))
+        return self.flag(list(dict.fromkeys((row, *repaying))), repaid, said, subject=subject, is_dated=False)
+
+    def _of_dropped(self, books: Books, gone: breaks.Dropped) -> Iterator[Flag | NotCompared]:
+        row, balance, table = gone
+        links = links_of(books)
+        item = row.resource.item.name
+        thing = things_of(books).of_row(row) if item in ITEM_OF.values() else None
+        side = (
+            books.ledger.incomes
+            if item == "receivables" or row.text("种类") in OWED_TO_US
+            else books.ledger.payments
+        )
+        later = [one for one in side if one.day > row.resource.period.end]
+        own = [one for one in later if thing in links[one].things]
+        missing = balance - total_of(own) - (meetings_of(books).decided(thing).waived if thing else ZERO)
+        if missing < self.least:
+            return
+        # A fund may be spent under any category.
+        pool = set(links.pool(thing) if thing and row.text("对方") else later)
+        loose = [one for one in later if one in pool and one not in own and one.day <= table.period.end]
+        said = _("A balance of ¥{amount} was outstanding, but this row is no longer in “{table}”.").format(
+            amount=money(balance), table=table.title
+        )
+        rows = [row, *(one.row for one in own)]
+        subject = f"{row.resource.stem}/{lasting_name(row)}/closing"
+        if (
+            missing - total_of(loose) < self.least
+            or not books.covers(table.period.start, min(table.period.end, books.last_day))
+            or books.last_day < table.period.start
+        ):
+            yield self.gap(rows, missing, said, subject=subject)
+        else:
+            yield self.flag(
+                rows, missing, said, subject=subject, is_likely=bool(own or loose), is_dated=False
+            )

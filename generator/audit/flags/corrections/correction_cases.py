@@ -1,0 +1,58 @@
+"""Sets each correction beside the days on which its record, and the next one, were posted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from generator.check.calendar.obligations import Obligation
+from generator.compare.corrections.correction_kinds import Correction
+
+
+class CorrectionCase(NamedTuple):
+    """A correction with its record's first posting, and the day on which the next period was posted.
+
+    ``earlier`` are the file's corrections before it.
+    """
+
+    correction: Correction
+    posted_from: date | None
+    posted_to: date | None
+    next_posted: date | None
+    earlier: Sequence[Correction] = ()
+
+
+def correction_cases(
+    corrections: Sequence[Correction], obligations: Sequence[Obligation], online: Mapping[str, date]
+) -> Iterator[CorrectionCase]:
+    """Yield the case of each of a village's ``corrections``, which come newest first.
+
+    ``online`` gives, by path, the day that stands in for a posting which nobody registered.
+    """
+    if not corrections:
+        return
+    owed = {one.resource.path: one for one in obligations if one.resource is not None}
+    first_days = {
+        (o.item.name, o.period, o.resource.slug): o.first_posted_on or online.get(o.resource.path)
+        for o in obligations
+        if o.resource
+    }
+    waiting: dict[str, list[Correction]] = {}
+    for one in reversed(corrections):
+        waiting.setdefault(one.path, []).append(one)
+    for correction in corrections:
+        waiting[correction.path].pop()
+        posting = following = None
+        if (obligation := owed.get(correction.path)) and obligation.resource:
+            posting = obligation.first_posting
+            following = first_days.get(
+                (obligation.item.name, obligation.period.following, obligation.resource.slug)
+            )
+        yield CorrectionCase(
+            correction,
+            posting.posted_from if posting else online.get(correction.path),
+            posting.online_until if posting else None,
+            following,
+            tuple(waiting[correction.path]),
+        )

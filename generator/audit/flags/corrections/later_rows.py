@@ -1,0 +1,76 @@
+"""Finds what became of the rows of a correction: rewritten at once, or edited later."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+
+from generator.compare.changes.rows.file_diff import TableChange
+from generator.compare.changes.rows.table_diff import RowAt
+from generator.compare.changes.rows.text_table import normalise_number
+from generator.core.values.item import Field
+from generator.core.values.table import Table
+
+
+def found_again(rows: Sequence[RowAt], change: TableChange, now: Table) -> Iterator[int]:
+    """Yield the index that each of ``rows`` has ``now``: by all it says, its key, or its day and its lead.
+
+    Rows that are alike are told apart by their order. If one of them is gone, none is taken for another.
+    """
+    columns = change.difference.columns
+    fields = {
+        one.name: one for one in now.schema.fields if one.name in columns.after and one.name in now.texts
+    }
+    said, key, about = _identifying_columns(fields, change, now)
+    then = dict(zip(columns.after, zip(*change.after.rows(), strict=True), strict=False))
+
+    def alike(texts: Mapping[str, Sequence[str]], names: Sequence[str]) -> dict[Hashable, list[int]]:
+        groups: dict[Hashable, list[int]] = {}
+        cells = (map(normalise_number if fields[n].is_numeric else str.strip, texts[n]) for n in names)
+        for index, values in enumerate(zip(*cells, strict=True)):
+            groups.setdefault(values, []).append(index)
+        return groups
+
+    found: dict[int, int] = {}
+    for names in filter(None, (said, key, about)):
+        if not then or all(row.line in found for row in rows):
+            break
+        later = alike(now.texts, names)
+        taken = set(found.values())
+        for values, earlier in alike(then, names).items():
+            lines = [line for at in earlier if (line := change.after.lines[at]) not in found]
+            same = [at for at in later.get(values, ()) if at not in taken]
+            if len(same) == len(lines) or (names is said and len(same) > len(lines)):
+                found.update(zip(lines, same, strict=False))
+    return (found[row.line] for row in rows if row.line in found)
+
+
+def _identifying_columns(
+    fields: Mapping[str, Field], change: TableChange, now: Table
+) -> tuple[list[str], list[str], list[str]]:
+    """Return three sets of columns that identify a row: its content, its key, and its date and lead column.
+
+    A key that is a serial number is left out, because rows may have been renumbered.
+    """
+    key = [name for name in change.difference.key if name in fields]
+    serial = key if len(key) == 1 and all(map(str.isdecimal, now.texts[key[0]])) else []
+    said = [
+        n for n, one in fields.items() if n not in serial and not one.is_derived and one.role != "voucher"
+    ]
+    about = [name for name in map(now.schema.name_of, ("date", "lead")) if name and name in fields]
+    return said, [] if serial else key, about
+
+
+def not_rewritten(change: TableChange) -> list[RowAt]:
+    """Return the removed rows, less those for which a row with the same day and lead was added."""
+    names = change.difference.columns.names
+    about = [names.index(name) for name in map(change.schema.name_of, ("date", "lead")) if name in names]
+    if change.schema.name_of("lead") not in names:
+        return list(change.entered.removed)
+    added = Counter(tuple(row.cells[at] for at in about) for row in change.entered.added)
+    gone = []
+    for row in change.entered.removed:
+        added[name := tuple(row.cells[at] for at in about)] -= 1
+        if added[name] < 0:
+            gone.append(row)
+    return gone

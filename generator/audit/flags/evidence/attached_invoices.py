@@ -1,0 +1,99 @@
+"""Joins the ledger's payments with the invoices that are attached to them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from decimal import Decimal
+
+from generator.audit.flags.evidence.invoice_cover import Limits, overpaid, sharing
+from generator.audit.flags.evidence.packed_rows import Use
+from generator.check.books.links import words_in
+from generator.check.books.village_books import LEDGER, Books
+from generator.check.receipt_checks import receipts_of
+from generator.core.values.receipt import Receipt
+from generator.read.formats.invoices.invoice import Invoice, by_number
+from generator.read.registers.invoice_file import Invoices, village_invoices
+from generator.subjects.finance.rows import LedgerEntry
+
+
+@dataclass(slots=True, eq=False)
+class Invoiced:
+    """A payment with its invoices, and its receipts that were not read as any."""
+
+    entry: LedgerEntry
+    invoices: tuple[Invoice, ...]
+    unread: tuple[Receipt, ...]
+
+    @property
+    def use(self) -> Use:
+        """Return its row, day and amount."""
+        return Use(self.entry.row, self.entry.day, self.entry.amount, self.entry)
+
+    @property
+    def limits(self) -> Limits:
+        """Return the most that each invoice can be for."""
+        return {invoice.number: invoice.most for invoice in self.invoices}
+
+
+def read_invoices(books: Books) -> Invoices:
+    """Return the village's invoices by the digest of their receipt; ask through ``books.once``."""
+    return village_invoices(books.config, books.village.folder)
+
+
+def is_counted(books: Books, digest: str) -> bool:
+    """Return whether a receipt is invoices of known amounts."""
+    return {invoice.most is not None for invoice in books.once(read_invoices).get(digest, ())} == {True}
+
+
+def has_bill(books: Books, receipts: Iterable[Receipt]) -> bool:
+    """Return whether one of ``receipts`` may be an invoice or a receipt, as a picture of the site is not."""
+    return any(
+        one.sha256 in books.once(read_invoices)
+        or words_in(one.caption, "bill")
+        or not (words_in(one.caption, "standing_paper") or words_in(one.caption, "other_paper"))
+        for one in receipts
+    )
+
+
+def with_receipts(books: Books) -> list[Invoiced]:
+    """Return the payments that have receipts; ask through ``books.once``."""
+    named = {resource.path: receipts_of(resource.table) for resource in books.resources(LEDGER)}
+    found = []
+    if any(named.values()):
+        for entry in books.ledger.payments:
+            if receipts := named[entry.row.resource.path].get(entry.row.index):
+                known = books.once(read_invoices)
+                read = tuple(invoice for receipt in receipts for invoice in known.get(receipt.sha256, ()))
+                # A red invoice goes with the refund that was taken off the payment.
+                back = (receipt for one in entry.row.reversals if one.amount for receipt in one.row.receipts)
+                read += tuple(invoice for one in back if read for invoice in known.get(one.sha256, ()))
+                unread = tuple(receipt for receipt in receipts if receipt.sha256 not in known)
+                found.append(Invoiced(entry, by_number(read) if len(read) > 1 else read, unread))
+    return found
+
+
+def invoiced(books: Books) -> list[Invoiced]:
+    """Return the payments that have invoices; ask through ``books.once``."""
+    return [one for one in books.once(with_receipts) if one.invoices]
+
+
+def paid_in_parts(books: Books) -> dict[LedgerEntry, int]:
+    """Return the payments that share invoices large enough for them all, each with the number of its set."""
+    uses = books.once(invoiced)
+    amounts = [one.entry.amount for one in uses]
+    limits = [one.limits for one in uses]
+    above = {index for indexes, _covered in overpaid(amounts, limits) for index in indexes}
+    groups = (group for group in sharing(limits) if len(group) > 1)
+    return {uses[one].entry: at for at, group in enumerate(groups) for one in group if one not in above}
+
+
+def excesses(books: Books) -> dict[LedgerEntry, Decimal]:
+    """Return the payments that exceed the invoices they share, each with the excess of its whole set."""
+    uses = books.once(invoiced)
+    found = dict[LedgerEntry, Decimal]()
+    for indexes, covered in overpaid([one.entry.amount for one in uses], [one.limits for one in uses]):
+        if covered is not None:
+            entries = [uses[index].entry for index in indexes]
+            found |= dict.fromkeys(entries, sum((entry.amount for entry in entries), -covered))
+    return found

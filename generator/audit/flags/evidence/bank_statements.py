@@ -1,0 +1,329 @@
+"""Red flags from the bank's statements: lines that only one side has, and balances that differ."""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import timedelta
+from decimal import Decimal
+
+from generator.audit.bank.bank_change import bank_folder
+from generator.audit.bank.bank_files import statement_name
+from generator.audit.bank.pair_lines import FAR_DAYS
+from generator.audit.bank.reconcile import missing_months, reconciliations
+from generator.audit.bank.reconciliation import Reconciliation
+from generator.audit.bank.sheets import side_of
+from generator.audit.flags.flagged_rows import flagged_row
+from generator.audit.flags.red_flag import LARGE_EXPENSE, RedFlag
+from generator.check.bank_marks.bank_ledger import LedgerMonth, bank_ledger, book_title
+from generator.check.bank_marks.lines import CHARGES, BankError, Line, Statement, size_of
+from generator.check.books.officers import officers_named
+from generator.check.books.village_books import LEDGER, Books
+from generator.check.figures import money
+from generator.core.language import N_, _, ngettext
+from generator.core.values.flag import Flag, FlaggedRow, NotCompared, short_digest
+
+_USUAL_DELAY = timedelta(days=15)
+_Found = Iterator[Flag | NotCompared]
+
+
+class _BankFlag(RedFlag):
+    kind = N_("The ledger and the bank disagree")
+    needs = (LEDGER,)
+    reads_parties = False
+
+    def find(self, books: Books) -> _Found:
+        """Name the months that lack a statement, and yield the flags of the statements on file."""
+        if not books.package.bank_files:
+            yield self.not_compared(books, _("There is no bank statement; not compared"))
+            return
+        try:
+            missing = books.once(missing_months)
+        except BankError as error:
+            yield self.not_compared(books, str(error))
+            return
+        for entity, months in missing.items():
+            said = _("{entity} is missing bank statements, so these months were not compared: {months}")
+            named = _(", ").join(month.text for month in months)
+            yield self.not_compared(books, said.format(entity=book_title(entity), months=named))
+        for result in books.once(reconciliations):
+            yield from self.look(books, result)
+
+    @abstractmethod
+    def look(self, books: Books, result: Reconciliation) -> _Found:
+        """Yield the flags of one month."""
+
+
+def _is_overdue(books: Books, result: Reconciliation) -> bool:
+    """Return whether the next month's ledger is in, or should be."""
+    following = result.month.following
+    return following in books.months or books.as_of > following.end + _USUAL_DELAY
+
+
+def _said(result: Reconciliation, line: Line) -> str:
+    return _("The account of {entity} has a transaction of ¥{amount} on {day}: {side}. ").format(
+        entity=book_title(result.ledger.name or result.entity),
+        day=line.day,
+        amount=money(abs(line.amount)),
+        side=side_of(line),
+    )
+
+
+def _as_gap(flag: Flag) -> NotCompared:
+    return NotCompared(flag.name, flag.village, flag.message, flag.amount, gap=replace(flag, is_likely=True))
+
+
+class OnlyAtBank(_BankFlag):
+    """The bank moved money that the ledger lacks."""
+
+    name = "only-at-bank"
+    title = N_("On the bank statement but not in the ledger")
+    question = N_("Why is this bank transaction missing from the ledger, or recorded differently?")
+    rule = N_(
+        "A transaction on the bank statement is not in the ledger, even if an explanation was given. "
+        "For a transaction under ¥{large_expense:,} in the last ten days of the month, "
+        "the rule waits for next month's ledger. For fees and interest under ¥{petty:,} a month, "
+        "it waits two months. A transaction booked more than {late} days late is noted but not flagged. If "
+        "the amount matches but the payee is clearly different and no one has verified it, the transaction "
+        "is flagged only if it is large, is a cash withdrawal, or the payee has the same name as an official."
+    )
+    example = N_("On 12 January the bank received ¥900 of rent that the ledger does not include.")
+    why = N_(
+        "If money is taken secretly, or received but not recorded, the ledger still adds up. "
+        "The only trace is at the bank."
+    )
+    innocent = N_(
+        "The receipt has not been submitted yet; fees or interest were not entered; "
+        "it was entered under another entity or as cash."
+    )
+    look_at = N_(
+        "Ask the bank for the voucher: who made the payment, and where it went. "
+        "Check who keeps the cheque stubs and seals."
+    )
+
+    large_expense: Decimal = LARGE_EXPENSE
+    petty: Decimal = Decimal(10)
+    late: int = 30
+
+    def look(self, books: Books, result: Reconciliation) -> _Found:
+        """Yield a flag for each line, and one for the month's fees and interest."""
+        lines = [x.line for x in result.unmatched if not x.line.row and x.line.day >= result.month.start]
+        ahead = books.once(bank_ledger).get(result.entity, {}).get(result.month.following, LedgerMonth())
+        for line in (line for line in lines if line.kind not in CHARGES):
+            is_early = result.is_under_way(line) and not _is_overdue(books, result)
+            may_be_transfer = result.lacking and not (line.outsider or line.is_cash)
+            if not may_be_transfer and (not is_early or abs(line.amount) >= self.large_expense):
+                # Citing an open row of the same amount makes one question of the two.
+                equal = [x.line for x in result.unmatched if x.line.row and x.amount == line.amount]
+                flag = self._on(books, result, [line, *equal[-1:]], _said(result, line))
+                may_be_booked = result.is_last and any(x.amount == line.amount for x in ahead.lines)
+                yield replace(flag, is_likely=is_early or may_be_booked)
+        if (charges := [line for line in lines if line.kind in CHARGES]) and _is_overdue(books, result):
+            said = ngettext(
+                "The ledger is missing {count} fee or interest entry for {month}.",
+                "The ledger is missing {count} fee or interest entries for {month}.",
+                len(charges),
+            ).format(month=result.month.title, count=len(charges))
+            if size_of(charges) >= self.petty or (books.last_day - result.month.end).days > FAR_DAYS:
+                yield self._on(books, result, charges, said)
+        yield from self._other_payees(books, result)
+        yield from self._odd_matches(books, result)
+
+    def _other_payees(self, books: Books, result: Reconciliation) -> _Found:
+        for one in (one for one in result.payees if not one.answer):
+            first = one.lines[0]
+            said = (
+                _("¥{amount} was drawn in cash, but booked as a payment.")
+                if first.is_cash
+                else _("The amounts match (¥{amount}), but the bank and the ledger name different parties.")
+            )
+            flag = self._on(books, result, one.lines, said.format(amount=money(one.amount)))
+            flag = replace(flag, amount=one.amount, is_likely=True)
+            is_grave = one.amount >= self.large_expense or first.is_cash or flag.details
+            yield flag if one.is_contrary and first.amount < 0 and is_grave else _as_gap(flag)
+
+    def _odd_matches(self, books: Books, result: Reconciliation) -> _Found:
+        for match in (sorted(match, key=lambda line: line.day) for match in result.matches):
+            first = match[0]
+            days = (match[-1].day - match[0].day).days
+            if first.row or first.kind in CHARGES or first.day < result.month.start:
+                continue
+            if not any(line.row for line in match):
+                flag = self._on(
+                    books,
+                    result,
+                    match,
+                    _(
+                        "The bank statement shows a payment and a receipt that cancel out, "
+                        "and neither is in the ledger."
+                    ),
+                )
+                flag = replace(flag, subject=f"{first.day}/{flag.amount:.2f}", is_likely=True)
+                yield (
+                    flag if days and flag.details and size_of(match) >= self.large_expense else _as_gap(flag)
+                )
+            elif days >= self.late:
+                yield _as_gap(
+                    self._on(
+                        books,
+                        result,
+                        match,
+                        ngettext(
+                            "It was booked {days} day after the bank transaction.",
+                            "It was booked {days} days after the bank transaction.",
+                            days,
+                        ).format(days=days),
+                    )
+                )
+
+    def _on(self, books: Books, result: Reconciliation, lines: Sequence[Line], said: str) -> Flag:
+        day = lines[0].day
+        rows = tuple(_row_of(books, line) for line in lines)
+        subject = f"{result.entity}/{day}/{lines[0].amount:.2f}"
+        officer = _said_of_officer(books, lines)
+        return Flag(self.name, books.village.slug, subject, day, size_of(lines), said, rows, details=officer)
+
+
+class OnlyInLedger(_BankFlag):
+    """The ledger has a bank row that the bank lacks."""
+
+    name = "only-in-ledger"
+    title = N_("In the ledger but not on the bank statement")
+    question = N_("Why is this ledger entry missing from the bank statement?")
+    rule = N_(
+        "A ledger entry for the bank account appears on neither this month's statement nor next month's. "
+        "If next month's ledger is published or due but its statement has not been submitted, "
+        "entries that have an explanation or fall in the last ten days of the month are noted but not "
+        "flagged. Income that reached the bank more than {late} days after it was booked is also only noted."
+    )
+    example = N_(
+        "The ledger has ¥18000 of rent on 28 January that had not reached the bank by the end of February."
+    )
+    why = N_(
+        "A fictitious payment can cover up money that was taken. "
+        "Income that was booked but not deposited is still in someone's hands."
+    )
+    innocent = N_(
+        "A cheque has not been cashed yet; the transaction was actually in cash; "
+        "it went through another account."
+    )
+    look_at = N_(
+        "Check the bank slip for this entry. "
+        "If there is none, ask the other party whether they received or paid the money."
+    )
+
+    late: int = 30
+
+    def look(self, books: Books, result: Reconciliation) -> _Found:
+        """Yield a flag for each row."""
+        is_due = not result.lacking and (not result.is_last or _is_overdue(books, result))
+        if is_due:
+            for item in result.unmatched:
+                if (line := item.line).row and line.day >= result.month.start:
+                    flag = self.flag(
+                        [line.row], abs(line.amount), _said(result, line), is_likely=result.is_last
+                    )
+                    yield (
+                        _as_gap(flag)
+                        if result.is_under_way(line) or (result.is_last and item.explanation)
+                        else flag
+                    )
+        for match, line in ((own, x) for own in result.matches for x in own if x.amount > 0):
+            days = max(((x.day - line.day).days for x in match if not x.row), default=0)
+            if line.row and days >= self.late and line in result.ledger.lines:
+                yield self.gap(
+                    [line.row],
+                    line.amount,
+                    ngettext(
+                        "It reached the bank {days} day after it was booked.",
+                        "It reached the bank {days} days after it was booked.",
+                        days,
+                    ).format(days=days),
+                )
+
+
+class BankBalanceDiffers(_BankFlag):
+    """The balances differ by more than the outstanding lines."""
+
+    name = "bank-balance-differs"
+    title = N_("The adjusted balances differ")
+    question = N_("Why do the ledger and the bank still differ after allowing for outstanding items?")
+    rule = N_(
+        "The ledger and bank balances still differ after allowing for outstanding items. "
+        "The same difference in consecutive months counts as one flag."
+    )
+    example = N_("Every line matches, yet the bank's balance is ¥9000 short.")
+    why = N_(
+        "The difference dates from before the first statement was submitted. "
+        "Money taken at that time still shows as a gap between the balances."
+    )
+    innocent = N_(
+        "Another account or a time deposit has no statement on file; "
+        "an earlier cheque has not been cashed yet."
+    )
+    look_at = N_(
+        "Have the bank list all the village's accounts, "
+        "and get earlier statements to find the month in which the difference appeared."
+    )
+
+    def look(self, books: Books, result: Reconciliation) -> _Found:
+        """Yield a flag where a difference first appears."""
+        own = (x for x in books.once(reconciliations) if x.entity == result.entity and not x.lacking)
+        before = [x for x in own if x.month < result.month][-1:]
+        if result.lacking or result.difference in (0, *(x.difference for x in before)):
+            return
+        day = result.month.end
+        amount = abs(result.difference)
+        said = _(
+            "On {day}, the ledger balance of {entity} was ¥{book} and the bank balance was ¥{bank}. "
+            "After allowing for outstanding items, they still differ by ¥{amount}."
+        ).format(
+            entity=book_title(result.ledger.name or result.entity),
+            day=day,
+            book=money(result.ledger.closing),
+            bank=money(result.bank_balance),
+            amount=money(amount),
+        )
+        rows = tuple(_statement_row(books, statement) for statement in result.statements)
+        subject = f"{result.entity}/{result.month.text}"
+        is_likely = bool(result.unmatched)
+        yield Flag(self.name, books.village.slug, subject, day, amount, said, rows, is_likely, is_dated=False)
+
+
+def _said_of_officer(books: Books, lines: Sequence[Line]) -> tuple[str, ...]:
+    """Return the sentence that the bank names somebody like an officer of any time, if it does."""
+    said = _(
+        "The other party on the statement has the same name as a current or former official, "
+        "but may be a different person."
+    )
+    return (said,) * any(x.party and not x.row and officers_named(books, x.party, None) for x in lines)
+
+
+def _row_of(books: Books, line: Line) -> FlaggedRow:
+    """Return where a line of either side stands."""
+    if line.row:
+        return flagged_row(line.row)
+    statements = (one for result in books.once(reconciliations) for one in result.statements)
+    own = (one for one in statements if one.account.number == line.account and line.day <= one.month.end)
+    return _statement_row(books, next(own), line)
+
+
+def _statement_row(books: Books, statement: Statement, line: Line | None = None) -> FlaggedRow:
+    """Return a line of a statement, or its balance, without the bank's words."""
+    cells = [("余额", f"{statement.closing:.2f}")]
+    if line is not None:
+        cells = [("日期", str(line.day)), ("收入" if line.amount > 0 else "支出", f"{abs(line.amount):.2f}")]
+        cells += [("摘要", line.shown_kind.value)] if line.shown_kind else []
+    return FlaggedRow(
+        books.village.slug,
+        LEDGER,
+        statement.month.text,
+        books.config.display_path(bank_folder(books) / statement_name(statement)),
+        line.line if line else 0,
+        "",
+        _("{what}, {period}").format(period=statement.month.title, what=_("bank statement")),
+        short_digest(*(text for _column, text in cells), *((line.text, line.party) if line else ())),
+        tuple(cells),
+        lead_column=cells[-1][0] if line and line.shown_kind else "",
+    )

@@ -1,0 +1,86 @@
+"""Packs the rows that name receipts or invoices, of which a county has very many, to compare villages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+from itertools import groupby
+from typing import NamedTuple
+
+from generator.audit.flags.flagged_rows import digest_with_parties, payment_cells
+from generator.check.books.village_books import LEDGER, Books
+from generator.core.values.flag import FlaggedRow
+from generator.core.values.spoken_references import row_keys
+from generator.subjects.finance.rows import LedgerEntry, Row
+
+
+class Use(NamedTuple):
+    """A row with the money that it rests on a paper; ``entry`` is None outside the ledger."""
+
+    row: Row
+    day: date
+    amount: Decimal
+    entry: LedgerEntry | None
+
+
+class PackedRows(NamedTuple):
+    """One table's uses, a line each, with tabs between its cells; the last is its papers as key=value."""
+
+    village: str
+    item: str
+    stem: str
+    file: str
+    title: str
+    lines: str
+
+
+class SharedUse(NamedTuple):
+    """A use as the county sees it."""
+
+    row: FlaggedRow
+    day: date
+    amount: Decimal
+    papers: Mapping[str, str]
+
+
+def packed(books: Books, uses: Iterable[tuple[Use, Mapping[str, object]]]) -> Iterator[PackedRows]:
+    """Yield ``uses``, each with what is known of its papers, table by table."""
+    for path, grouped in groupby(uses, lambda one: one[0].row.resource.path):
+        own = list(grouped)
+        resource = own[0][0].row.resource
+        keys = row_keys(resource.table, resource.table.schema)
+        lines = []
+        for (row, day, amount, entry), papers in own:
+            digests = " ".join(
+                (
+                    digest_with_parties(books, row, entry),
+                    *(one.sha256 for one in row.receipts if one.sha256 not in papers),
+                )
+            )
+            known = " ".join(f"{key}={'' if value is None else value}" for key, value in papers.items())
+            lines.append(f"{row.line}\t{keys[row.index]}\t{day}\t{amount}\t{digests}\t{known}")
+        yield PackedRows(
+            books.village.slug, resource.item.name, resource.stem, path, resource.title, "\n".join(lines)
+        )
+
+
+def shared_uses(tables: Sequence[PackedRows]) -> Iterator[SharedUse]:
+    """Yield all uses of the villages that have a paper in common with another."""
+    owners = dict[int, str]()
+    villages = set[str]()
+    for table in tables:
+        for key in (hash(key) for text in table.lines.split("\n") for key in _papers(text)):
+            if owners.setdefault(key, table.village) != table.village:
+                villages |= {owners[key], table.village}
+    for table in (one for one in tables if one.village in villages):
+        for text in table.lines.split("\n"):
+            line, name, day, paid, digests, _known = text.split("\t")
+            digest, *receipts = digests.split()
+            cells = payment_cells(day, paid) if table.item == LEDGER else ()
+            row = FlaggedRow(*table[:4], int(line), name, table.title, digest, cells, tuple(receipts))
+            yield SharedUse(row, date.fromisoformat(day), Decimal(paid), _papers(text))
+
+
+def _papers(line: str) -> dict[str, str]:
+    return dict(paper.rpartition("=")[::2] for paper in line.rpartition("\t")[2].split())

@@ -1,0 +1,50 @@
+"""Says whom a payment's invoices and the bank name, whatever the clerk wrote. No message prints them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from generator.audit.bank.reconcile import reconciliations
+from generator.audit.flags.evidence.attached_invoices import invoiced
+from generator.check.bank_marks.lines import BankError, Line, LineKind
+from generator.check.books.village_books import Books
+from generator.subjects.finance.rows import LedgerEntry, Row
+
+
+class ShownPayee(NamedTuple):
+    """The seller on an invoice, or the one party whom the bank paid."""
+
+    name: str
+    is_seller: bool
+
+
+def shown_payees(books: Books) -> dict[LedgerEntry, list[ShownPayee]]:
+    """Return them by payment, sellers first; ask through ``books.once``."""
+    found = {
+        one.entry: [ShownPayee(invoice.seller, True) for invoice in one.invoices if invoice.seller]
+        for one in books.once(invoiced)
+    }
+    if books.package.bank_files:
+        for entry in books.ledger.net_entries:
+            names = {line.party for line in bank_lines(books, entry.row) if line.kind is not LineKind.FEE}
+            if len(names) == 1 and all(names) and not entry.is_income:
+                found.setdefault(entry, []).append(ShownPayee(names.pop(), False))
+    return found
+
+
+def bank_lines(books: Books, row: Row) -> Sequence[Line]:
+    """Return the bank's lines that a row of the ledger is matched with."""
+    return books.once(_matched).get((row.resource.path, row.index), ())
+
+
+def _matched(books: Books) -> dict[tuple[str, int], list[Line]]:
+    try:
+        results = books.once(reconciliations) if books.package.bank_files else ()
+    except BankError:  # the red flags on statements report it
+        return {}
+    found: dict[tuple[str, int], list[Line]] = {}
+    for match in (match for result in results for match in result.matches):
+        at_bank = [line for line in match if not line.row]
+        found |= {(line.row.resource.path, line.row.index): at_bank for line in match if line.row}
+    return found

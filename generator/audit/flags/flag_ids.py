@@ -1,0 +1,59 @@
+"""Gives flags of one subject ids of their own, and lets an id stay with the rows that were asked about."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from generator.core.values.flag import Flag, short_digest
+
+# So many flags that were alike in everything may have gone, and the others are still recognised.
+_MOST_GONE = 20
+
+
+def with_ids(flags: Iterable[Flag], noted: Mapping[str, str]) -> list[Flag]:
+    """Return ``flags``, each with an id of its own. ``noted`` are the ids with steps, and their last digest.
+
+    A flag that is alone with its subject is known by that, so that it outlasts a change of its rows. Several
+    are told apart by what their rows say, and by their order only where that is the same. One that has steps
+    keeps its id when such another comes or goes.
+    """
+    subjects: dict[str, list[Flag]] = {}
+    for flag in flags:
+        subjects.setdefault(flag.subject_id, []).append(flag)
+    return [flag for name, same in subjects.items() for flag in _told_apart(name, same, noted)]
+
+
+def _told_apart(name: str, flags: list[Flag], noted: Mapping[str, str]) -> list[Flag]:
+    if len(flags) == 1 and not noted:
+        return flags
+    alike: dict[str, list[Flag]] = {}
+    for flag in sorted(flags, key=lambda flag: [(row.stem, row.line) for row in flag.rows]):
+        alike.setdefault(flag.variant, []).append(flag)
+    found = list[Flag]()
+    taken = set[str]()
+    for variant, same in alike.items():
+        own = [short_digest(name, variant, str(count)) for count in range(len(same) + _MOST_GONE)]
+        # The first of equal rows has the subject's id if it was asked about before the others came.
+        was_alone = name in noted and name not in taken and any(noted[name] in one.digests for one in same)
+        moved = []
+        for flag, one in zip(same, [name, *own] if was_alone else own, strict=False):
+            if one in noted and noted[one] in flag.digests:
+                found.append(replace(flag, reference=one))
+                taken.add(one)
+            else:
+                moved.append(flag)
+        by_digest: dict[str, list[str]] = {}
+        for one in (name, *own):
+            if one in noted and one not in taken:
+                by_digest.setdefault(noted[one], []).append(one)
+        rest = []
+        for flag in moved:
+            if ids := next(filter(None, map(by_digest.get, flag.digests)), None):
+                found.append(replace(flag, reference=ids[0]))
+                taken.add(ids.pop(0))
+            else:
+                rest.append(flag)
+        free = [name] if len(flags) == 1 and own[0] not in noted else [x for x in own if x not in taken]
+        found += (replace(flag, reference=one) for flag, one in zip(rest, free, strict=False))
+    return found

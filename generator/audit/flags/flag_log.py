@@ -1,0 +1,556 @@
+"""What was asked, answered and closed: one line a step, in each village's private flags.csv."""
+
+from __future__ import annotations
+
+from codecs import BOM_UTF8
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from enum import StrEnum
+from itertools import pairwise
+from pathlib import Path
+from typing import NamedTuple
+
+from generator.audit.flags.change_days import ChangeDays
+from generator.audit.flags.flag_ids import with_ids
+from generator.audit.flags.flagged_rows import without_leaks
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import N_, WordedError, _, join_texts, translate_message
+from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.flag import EDITION, Flag
+from generator.core.values.village import Village
+from generator.privacy.detectors.detect_personal_data import detect_row
+from generator.read.folders.find_files import FLAG_FILES, FLAG_LOG
+from generator.read.formats.cells.damaged_text import spreadsheet_text, without_unseen
+from generator.read.formats.cells.date_parser import read_day
+from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.csv_text import format_csv, headed_rows
+from generator.read.formats.decode_text import decode_or_none
+from generator.read.registers.receipt_store import ReceiptFolder
+
+COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则", "别的村")
+# A step's files follow its text, as receipts follow their captions: a new column would not merge by line.
+_FILE = lazy_regex(" sha256:([0-9a-f]{64})")
+_REQUIRED = COLUMNS[:3]
+# In place of a digest: the flag was not raised when it was answered or closed.
+_GONE = "gone"
+_MOST_SUCCESSORS = 3
+_DIGEST = lazy_regex(f"[a-z]{{10}}|{_GONE}|")
+_OTHERS: dict[bool | None, str] = {True: "有", False: "没有", None: ""}
+
+
+class StepKind(StrEnum):
+    """What was done about a flag, as the column 步骤 spells it."""
+
+    ASK = "询问"
+    REMIND = "催办"
+    ANSWER = "答复"
+    CLOSE = "了结"
+
+
+_REPLIES = (StepKind.ANSWER, StepKind.CLOSE)
+_KINDS = {kind.value: kind for kind in StepKind} | {
+    "再问": StepKind.ASK,
+    "回答": StepKind.ANSWER,
+    "回复": StepKind.ANSWER,
+    "办结": StepKind.CLOSE,
+    "销号": StepKind.CLOSE,
+    "关闭": StepKind.CLOSE,
+}
+
+
+class FlagState(StrEnum):
+    """Whose turn it is: the auditor's to ask, the village's to answer, the auditor's to close, nobody's.
+
+    It is unknown where the steps cannot be read.
+    """
+
+    OPEN = "open"
+    ASKED = "asked"
+    ANSWERED = "answered"
+    CLOSED = "closed"
+    UNKNOWN = "unknown"
+
+
+STATE_TITLES = {
+    FlagState.OPEN: N_("not asked yet"),
+    FlagState.ASKED: N_("waiting for the village"),
+    FlagState.ANSWERED: N_("answered, to be closed"),
+    FlagState.CLOSED: N_("closed"),
+    FlagState.UNKNOWN: N_("Question status unknown"),
+}
+
+
+class FlagLogError(WordedError):
+    """A step cannot be written; the text is a sentence for the user."""
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """One line: who (``by``, a role or an account) did what about the flag ``id``.
+
+    ``digest`` is the flag's at that time, "" if a person left it out. ``matter`` is its message at that time.
+    ``turn`` is its place among the flag's steps. ``rule`` names the red flag, which an id does not tell.
+    ``names_others`` is whether it had rows of another village then; None if the line does not say.
+    ``files`` are the SHA-256 of those that came with it.
+    """
+
+    id: str
+    kind: StepKind
+    day: date
+    by: str = ""
+    text: str = ""
+    digest: str = ""
+    matter: str = ""
+    line: int = 0
+    turn: int = 0
+    rule: str = ""
+    names_others: bool | None = None
+    files: tuple[str, ...] = ()
+
+    @classmethod
+    def on(cls, flag: Flag, kind: StepKind, day: date, by: str, text: str = "") -> Step:
+        """Return a step about ``flag`` as it is now."""
+        step = cls(flag.id, kind, day, by, text, flag.digest, flag.text)
+        return replace(step, rule=flag.name, names_others=flag.names_others)
+
+    @classmethod
+    def on_gone(cls, name: str, kind: StepKind, day: date, by: str, text: str = "") -> Step:
+        """Return a step about a flag that is not raised; a reply holds only while that is so."""
+        return cls(name, kind, day, by, text, _GONE if kind in _REPLIES else "")
+
+
+class FlagStatus(NamedTuple):
+    """Where a flag stands. ``steps`` hold for its rows as they are, ``old_steps`` for earlier ones.
+
+    ``asked_on`` is the day of the question that waits or was answered. ``note`` is what must be said with it.
+    """
+
+    state: FlagState = FlagState.OPEN
+    asked_on: date | None = None
+    steps: tuple[Step, ...] = ()
+    old_steps: tuple[Step, ...] = ()
+    note: str = ""
+
+    def age(self, today: date) -> int | None:
+        """Return the days since it was asked; None if it is not asked by ``today``, or closed."""
+        if self.asked_on is None or self.asked_on > today or self.state is FlagState.CLOSED:
+            return None
+        return (today - self.asked_on).days
+
+    @property
+    def reopening(self) -> str:
+        """Return what its state is called if it is open although it was answered or closed; else ""."""
+        if self.state is not FlagState.OPEN or not self.old_steps:
+            return ""
+        is_closed = self.old_steps[-1].kind is StepKind.CLOSE
+        return _("closed before, reopened") if is_closed else _("answered before, reopened")
+
+    @property
+    def title(self) -> str:
+        """Return its state in words."""
+        return self.reopening or translate_message(STATE_TITLES[self.state])
+
+    @property
+    def all_steps(self) -> list[Step]:
+        """Return the steps, old ones too, in their order."""
+        return sorted((*self.steps, *self.old_steps), key=lambda step: step.turn)
+
+
+class GoneFlag(NamedTuple):
+    """A flag that has steps and is no longer raised. Unless it ``is_closed``, it still wants a look.
+
+    It ``is_unsure`` while some of the village's tables cannot be compared. ``standing`` says what the
+    records still show of its matter, and ``unfit`` which files of parties no longer fit the ledger.
+    ``successors`` are the ids of the village's unasked flags of the same rule.
+    """
+
+    id: str
+    steps: tuple[Step, ...]
+    is_unsure: bool = False
+    standing: str = ""
+    unfit: str = ""
+    successors: tuple[str, ...] = ()
+
+    @property
+    def state(self) -> FlagState:
+        """Return whose turn it is, by the last step.
+
+        It is open again if it was closed while it was raised, and went although its matter stands.
+        """
+        last = self.steps[-1]
+        if last.kind is StepKind.CLOSE:
+            digest = next((step.digest for step in reversed(self.steps) if step.digest), "")
+            return FlagState.OPEN if self.standing and digest.startswith(EDITION) else FlagState.CLOSED
+        return FlagState.ANSWERED if last.kind is StepKind.ANSWER else FlagState.ASKED
+
+    @property
+    def asked_on(self) -> date | None:
+        """Return the day of the question that waits or was answered; None if there is none."""
+        day = None
+        is_waiting = False
+        for step in self.steps:
+            if step.kind is StepKind.CLOSE:
+                day = None
+            elif step.kind is not StepKind.ANSWER and (
+                day is None or (step.kind is StepKind.ASK and not is_waiting)
+            ):
+                day = step.day
+            is_waiting = step.kind not in _REPLIES
+        return day
+
+    @property
+    def is_closed(self) -> bool:
+        """Return whether the auditor had the last word, and that holds."""
+        return self.state is FlagState.CLOSED
+
+    @property
+    def matter(self) -> str:
+        """Return what it asked, if a line has kept that."""
+        return next((step.matter for step in reversed(self.steps) if step.matter), "")
+
+    @property
+    def as_asked(self) -> str:
+        """Return its matter as words of that time, whose lines and figures may no longer hold."""
+        return self.matter and _(
+            "When the question was asked, the flag read (with the line numbers at that time): {matter}"
+        ).format(matter=self.matter)
+
+    @property
+    def rule(self) -> str:
+        """Return the name of its red flag, if a line has kept that."""
+        return next((step.rule for step in reversed(self.steps) if step.rule), "")
+
+    @property
+    def sentence(self) -> str:
+        """Return what became of it, as far as that is known."""
+        unfit = self.unfit and _("Also, though perhaps unrelated: {said}").format(said=self.unfit)
+        said = _(
+            "The same rule has other flags that have not been asked about (such as {ids}). "
+            "They may be unrelated, but a flag's id can change when its records change. "
+        )
+        successors = (
+            said.format(ids=_(", ").join(self.successors)) if self.successors and not self.is_unsure else ""
+        )
+        if known := self.standing + successors + unfit:
+            return _("{said}. {standing}").format(said=self._said_of_state, standing=known)
+        return self._said_of_state
+
+    @property
+    def _said_of_state(self) -> str:
+        if self.state is FlagState.OPEN:
+            return _(
+                "Flag {id} was closed and is open again: it is no longer raised, "
+                "but the records still show the issue. Review it, then ask or close it again"
+            ).format(id=self.id)
+        if self.is_unsure:
+            return _(
+                "Flag {id} {state}. Some of this village's tables have errors or are missing and were not "
+                "compared, so it is not known whether it is still raised; its answers and history are kept"
+            ).format(id=self.id, state=_("closed") if self.is_closed else _("not yet closed"))
+        if self.is_closed:
+            said = _("Flag {id} was closed and is no longer raised; its answer and steps are kept").format(
+                id=self.id
+            )
+            since = _(
+                ". It was still raised when it was closed; "
+                "the closure does not cover later changes to the records"
+            )
+            return said if not self.steps[-1].digest.startswith(EDITION) else said + since
+        return _(
+            "Flag {id} is no longer raised but has not been closed. Its rows "
+            "or their payees may have been changed or deleted, or there may be a later refund, entry, "
+            "meeting or table{mistyped}. Its answers and history are kept; review them before closing it"
+        ).format(id=self.id, mistyped=self._other_cause)
+
+    @property
+    def _other_cause(self) -> str:
+        if any(step.names_others for step in self.steps):
+            return _(", or another village's table changed or is withheld")
+        return "" if self.matter else _(", or the id is mistyped")
+
+
+@dataclass(frozen=True, slots=True)
+class FlagLog:
+    """A village's steps by flag, by their days; ``problems`` name the lines that do not count."""
+
+    steps: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
+    problems: tuple[str, ...] = ()
+    is_known: bool = True
+    today: date = date.max
+    changes: ChangeDays = field(default_factory=ChangeDays)
+
+    def sort_out(self, found: Sequence[Flag], former: Sequence[Flag] = ()) -> tuple[list[Flag], list[Flag]]:
+        """Return a village's flags, with the gaps that an auditor took up, and its gaps on other money.
+
+        Of the ``former`` flags, those that have steps are kept.
+        """
+        flags = list[Flag]()
+        gaps = list[Flag]()
+        for one in self.named(found):
+            is_gap = one.is_gap and self.status(one).state in (FlagState.OPEN, FlagState.UNKNOWN)
+            (gaps if is_gap else flags).append(one)
+        raised = {flag.id for flag in flags}
+        flags += {one.id: one for one in former if one.id in self.steps and one.id not in raised}.values()
+        asked = {(row.file, row.line, flag.amount) for flag in flags for row in flag.rows}
+        return flags, [gap for gap in gaps if (gap.rows[0].file, gap.rows[0].line, gap.amount) not in asked]
+
+    def _digests(self, flag: Flag) -> list[str]:
+        """Return the digests that stand for ``flag`` as it is now."""
+        own = flag.digests
+        former = (one for one in self.steps[flag.id] if one.digest not in ("", _GONE, *own))
+        return own + [
+            one.digest
+            for one in former
+            if flag.is_settled
+            or (not one.digest.startswith(EDITION) and self.changes.is_unchanged(flag, one.day))
+        ]
+
+    def named(self, flags: Sequence[Flag]) -> Sequence[Flag]:
+        """Return all of the village's ``flags``, those with steps under the id that these name."""
+        noted = {
+            name: next((step.digest for step in reversed(steps) if step.digest not in ("", _GONE)), "")
+            for name, steps in self.steps.items()
+        }
+        return with_ids(flags, noted) if noted else flags
+
+    def status(self, flag: Flag) -> FlagStatus:
+        """Return where ``flag`` stands.
+
+        A line without a digest speaks of the same rows as the flag's step before it. If no line says which
+        rows, nobody would notice their change, so it closes nothing.
+        """
+        if flag.id not in self.steps:
+            return FlagStatus(FlagState.OPEN if self.is_known else FlagState.UNKNOWN)
+        state = FlagState.OPEN
+        asked_on = None
+        note = ""
+        digest = ""
+        digests = self._digests(flag)
+        steps: list[Step] = []
+        old: list[Step] = []
+        for step in self.steps[flag.id]:
+            digest = step.digest or digest
+            is_reply = step.kind in _REPLIES
+            is_old = is_reply and digest not in ("", *digests)
+            (old if is_old else steps).append(step)
+            if not is_reply:
+                is_waiting = state is FlagState.ASKED or (step.kind is StepKind.REMIND and asked_on)
+                state = FlagState.ASKED
+                asked_on = asked_on if is_waiting else step.day
+                note = ""
+            elif is_old:
+                state = FlagState.OPEN
+                asked_on = None
+                note = _why_open_again(flag, step)
+            else:
+                is_closed = step.kind is StepKind.CLOSE and digest
+                state = FlagState.CLOSED if is_closed else FlagState.ANSWERED
+                note = ""
+            if is_reply and not step.digest and digest not in digests:
+                note += (note and "。") + _(
+                    "Line {line} of {file} has no digest, so it may refer to different rows "
+                    "and does not close the flag; if it refers to the current rows, write {digest} there"
+                ).format(file=FLAG_LOG, line=step.line, digest=flag.digest)
+        grown = _since_asked(flag, steps, digests) if asked_on and state is not FlagState.CLOSED else ""
+        note = join_texts(N_(". "), filter(None, (grown, note, self._odd_day(self.steps[flag.id]))))
+        return FlagStatus(state, asked_on, tuple(steps), tuple(old), note)
+
+    def _odd_day(self, steps: Sequence[Step]) -> str:
+        """Return the sentence about a day that may be mistyped, if there is one."""
+        if ahead := next((step for step in steps if step.day > self.today), None):
+            text = _("{file} line {line}: the date {day} is in the future; please check it")
+            return text.format(file=FLAG_LOG, line=ahead.line, day=ahead.day)
+        if added := next((one for one, following in pairwise(steps) if one.line > following.line), None):
+            text = _(
+                "{file} line {line}: the date {day} is earlier than those above it; "
+                "steps are applied in date order"
+            )
+            return text.format(file=FLAG_LOG, line=added.line, day=added.day)
+        return ""
+
+    def gone(
+        self,
+        flags: Iterable[Flag],
+        *,
+        is_unsure: bool = False,
+        standing: Mapping[str, str] | None = None,
+        unfit: Sequence[str] = (),
+    ) -> list[GoneFlag]:
+        """Return those with steps that are not among all of the village's ``flags``, the county's too."""
+        raised = {flag.id: (flag.name, *flag.joined) for flag in flags}
+        unasked: dict[str, list[str]] = {}
+        for name in (one for one in raised if one not in self.steps):
+            for rule in raised[name]:
+                unasked.setdefault(rule, []).append(name)
+        gone = [
+            GoneFlag(name, steps, is_unsure, (standing or {}).get(name, ""), join_texts("", unfit))
+            for name, steps in self.steps.items()
+            if name not in raised
+        ]
+        return [one._replace(successors=tuple(unasked.get(one.rule, ())[:_MOST_SUCCESSORS])) for one in gone]
+
+
+def _why_open_again(flag: Flag, reply: Step) -> str:
+    """Return why an answer or a closing no longer holds for ``flag``."""
+    if reply.digest == _GONE:
+        return _(
+            "It was not listed when it was answered or closed, and is listed again: "
+            "the fix may have been undone, or some tables could not be seen then"
+        )
+    if flag.caveat and flag.caveat not in reply.matter:
+        return _(
+            "The flag has changed since it was answered or closed, "
+            "possibly only because some tables are unavailable. Restore those tables first; "
+            "if the flag's rows are then unchanged, the earlier answer and closure still apply"
+        )
+    return _(
+        "Rows have since been changed or added, or their payee, handler or invoice was changed or deleted, "
+        "so the earlier answer and closure no longer apply"
+    )
+
+
+def _since_asked(flag: Flag, steps: Sequence[Step], digests: Sequence[str]) -> str:
+    """Return the sentence that ``flag`` is no longer what the last question was about, if so."""
+    asked = next((step for step in reversed(steps) if step.kind is StepKind.ASK and step.digest), None)
+    if asked is None or asked.digest in digests:
+        return ""
+    said = _(
+        "Its rows or amount have changed since the village was asked on {day}, "
+        "so that question did not cover them"
+    ).format(day=asked.day)
+    if asked.matter in ("", flag.text):
+        return said
+    return _("{said}. When asked it read: “{matter}”").format(said=said, matter=asked.matter)
+
+
+def log_path(village: Village, config: CountyConfig) -> Path | None:
+    """Return where a village's steps are kept; None without the private content folder."""
+    private = config.settings.private_content
+    return None if private is None else private / village.folder / FLAG_LOG
+
+
+def file_store(village: Village, private: Path | None) -> ReceiptFolder | None:
+    """Return where the files of a village's answers are kept, below the ``private`` content folder."""
+    return None if private is None else ReceiptFolder(private / village.folder / FLAG_FILES)
+
+
+def read_flag_log(village: Village, config: CountyConfig, today: date) -> FlagLog:
+    """Return a village's steps; none if it has no such file."""
+    path = log_path(village, config)
+    if path is None or path.is_symlink() or not path.is_file():
+        return FlagLog(is_known=path is not None and not path.is_symlink())
+    try:
+        content = path.read_bytes()
+        file = config.display_path(path)
+        if not content.removeprefix(BOM_UTF8).strip():
+            return FlagLog(
+                problems=(
+                    _(
+                        "{file} is empty; if it had questions and answers, please restore it from a backup"
+                    ).format(file=file),
+                )
+            )
+        changes = ChangeDays((config.settings.content / village.folder, path.parent))
+        return replace(parse_flag_log(content, file, today), changes=changes)
+    except OSError:
+        problem = _("{file} was not read, and so not compared").format(file=config.display_path(path))
+        return FlagLog(problems=(problem,), is_known=False)
+
+
+def parse_flag_log(content: bytes, file: str = FLAG_LOG, today: date = date.max) -> FlagLog:
+    """Return the steps in a file's bytes, however a spreadsheet saved them; texts come masked."""
+    try:
+        rows, head = _rows(content, file)
+    except FlagLogError as error:
+        return FlagLog(problems=(str(error),), is_known=False)
+    steps: dict[str, list[Step]] = {}
+    problems = []
+    for line, row in enumerate(rows[head + 1 :], head + 2):
+        cells = dict(zip(rows[head], (_as_typed(cell.strip()) for cell in row), strict=False))
+        if any(cells.values()):
+            step = _step(cells, line, is_too_long=any(row[len(rows[head]) :]))
+            if isinstance(step, Step):
+                steps.setdefault(step.id, []).append(step)
+            else:
+                problem = _("{file}, line {line}, “{column}”: {hint}. This line was ignored")
+                problems.append(problem.format(file=file, line=line, column=step[0], hint=step[1]))
+    ordered = {name: _by_day(found, today) for name, found in steps.items()}
+    return FlagLog(ordered, tuple(problems), today=today)
+
+
+def _by_day(steps: Sequence[Step], today: date) -> tuple[Step, ...]:
+    """Return ``steps`` by day and line. One whose day is still to come stays behind the lines above it."""
+    latest = date.min
+    days = {}
+    for step in steps:
+        days[step] = step.day if step.day <= today else latest
+        latest = max(latest, days[step])
+    return tuple(replace(step, turn=turn) for turn, step in enumerate(sorted(steps, key=days.__getitem__)))
+
+
+def with_step(content: bytes, step: Step) -> bytes:
+    """Return a file's bytes (b"" for a new one) with a line added, all else kept; raises FlagLogError."""
+    step = replace(step, text=without_unseen(step.text).strip(), by=without_unseen(step.by).strip())
+    if not step.text and step.kind in _REPLIES:
+        raise FlagLogError(_("Give the text of the answer, or the reason for closing the flag"))
+    if any(hit.is_error for _index, hit in detect_row([("经办", step.by), ("内容", step.text)])):
+        raise FlagLogError(
+            _("This appears to contain personal data, such as an ID, card or phone number; remove it")
+        )
+    rows, head = _rows(content, FLAG_LOG)
+    rows[head] += [name for name in COLUMNS if name not in rows[head]]
+    text = " sha256:".join((step.text, *step.files))
+    texts = (step.id, step.kind.value, step.day.isoformat(), step.by, text, step.digest, step.matter)
+    cells = dict(
+        zip(COLUMNS, map(spreadsheet_text, (*texts, step.rule, _OTHERS[step.names_others])), strict=True)
+    )
+    padded = (row + [""] * (len(rows[head]) - len(row)) for row in rows)
+    return format_csv([*padded, (cells.get(name, "") for name in rows[head])]).encode("utf-8-sig")
+
+
+def _rows(content: bytes, file: str) -> tuple[list[list[str]], int]:
+    """Return all rows, and which of them is the heading; raises FlagLogError."""
+    text = decode_or_none(content)
+    if text is not None and not text.strip():
+        return [list(COLUMNS)], 0
+    if found := headed_rows(content, set(_REQUIRED).issubset):
+        return found
+    problem = _(
+        "{file} cannot be read, so its answers were ignored. "
+        "Save it as CSV, with balanced quotation marks and the header {columns}"
+    )
+    raise FlagLogError(problem.format(file=file, columns=",".join(COLUMNS)))
+
+
+def _as_typed(cell: str) -> str:
+    return cell[1:] if cell and spreadsheet_text(cell[1:]) == cell else cell
+
+
+def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | Sequence[str]:
+    """Return a line's step, or the column that is wrong and what to write there."""
+    name, word, written, by, text, digest, matter, rule, others = (
+        cells.get(column, "") for column in COLUMNS
+    )
+    kind = _KINDS.get(normalise_label(word))
+    if is_too_long:
+        return "内容", _(
+            "There are more cells than headings; put quotation marks around any text that contains commas"
+        )
+    if not _DIGEST.fullmatch(digest := normalise_label(digest).lower()):
+        return "校验值", _("it should be ten letters; if “内容” has a comma, put that text in quotes")
+    if not name:
+        return "编号", _("Write the flag's id")
+    if kind is None:
+        return "步骤", _("Write one of {words}").format(words=_(", ").join(StepKind))
+    if not text and kind in _REPLIES:
+        return "内容", _("Give the text of the answer, or the reason for closing the flag")
+    try:
+        day = read_day(written, None)
+    except ValueError:
+        return "日期", _("Write dates like 2026-01-31")
+    files = tuple(_FILE.findall(f" {text}"))
+    text = _FILE.sub("", f" {text}").strip()
+    name, by, text, matter = map(without_leaks, (normalise_label(name).lower(), by, text, matter))
+    step = Step(name, kind, day, by, text, digest, matter, line, files=files)
+    return replace(step, rule=rule, names_others=others != _OTHERS[False] if others else None)

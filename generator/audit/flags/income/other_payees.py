@@ -1,0 +1,83 @@
+"""The red flag on a project's price that went to another party than its builder."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator.audit.flags.income.sum_flag import subject_of_sum
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.booked_sums import BookedSum, booked_sums, total
+from generator.check.books.named_party import is_another, is_go_between, payees_named
+from generator.check.books.newest_rows import NO_PARTY
+from generator.check.books.parties import is_ours, parties_of
+from generator.check.books.sameness import Sameness, sameness
+from generator.check.books.village_books import LEDGER, Books
+from generator.check.figures import money
+from generator.check.phrases.wording import is_description, party_of
+from generator.core.language import N_, ngettext
+from generator.core.values.flag import Flag, NotCompared
+
+
+class PaidToOther(RedFlag):
+    """The ledger paid a project's price to a party that the table does not have as its builder."""
+
+    name = "paid-to-other"
+    kind = N_("Work done by someone other than the winning bidder")
+    title = N_("A project payment did not go to the builder")
+    question = N_(
+        "How is the payee related to the builder? Did the builder authorise the payee to collect the money?"
+    )
+    rule = N_(
+        "The recorded payee of a project's payment is clearly not its builder. "
+        "Similar names, and payments through a finance office, a bank or the village, are not flagged."
+    )
+    example = N_("A construction crew built the road, but the ¥50,000.00 was paid to a trading company.")
+    why = N_(
+        "If the table names the winning bidder but someone else is paid, "
+        "the actual builder may have borrowed the winning bidder's licence."
+    )
+    innocent = N_(
+        "The builder had someone else collect the money; the payee heads the crew; "
+        "the village paid wages or materials on the builder's behalf."
+    )
+    look_at = N_(
+        "The account in the contract, the letter that authorises another payee, "
+        "the invoice's seller and the bank slip."
+    )
+    needs = (LEDGER, "projects")
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield a flag for each project of which others got a part."""
+        for one in booked_sums(books, "projects"):
+            yield from paid_to_others(self, books, one, subject_of_sum(one.stated))
+
+
+def paid_to_others(
+    red_flag: RedFlag, books: Books, one: BookedSum, subject: str
+) -> Iterator[Flag | NotCompared]:
+    """Yield a flag on the payments of a sum whose recorded payee is plainly not its party."""
+    party = one.stated.things[0].party
+    if NO_PARTY.fullmatch(party_of(party)) or is_description(party) or party.startswith("本村"):
+        return
+    # An entry that is only partly needed may be a cost beside the price.
+    paid = one.linked | {entry: share for entry, share in one.guessed.items() if share == entry.amount}
+    asked = {e: share for e, share in paid.items() if _is_other(books, parties_of(books, e).payee, party)}
+    if total(asked) > 0:
+        said = ngettext(
+            "{count} payment totalling ¥{amount} went to someone other than the party named in the table.",
+            "{count} payments totalling ¥{amount} went to someone other than the party named in the table.",
+            len(asked),
+        ).format(count=len(asked), amount=money(total(asked)))
+        rows = [*(entry.row for entry in asked), one.stated.row]
+        is_likely = not asked.keys() <= one.linked.keys()
+        # Beside payments to the right party, another payee speaks against the guess.
+        if len(asked) < len(paid) and asked.keys().isdisjoint(one.linked):
+            yield red_flag.gap(rows, total(asked), said, subject=subject)
+        else:
+            yield red_flag.flag(rows, total(asked), said, subject=subject, is_likely=is_likely)
+
+
+def _is_other(books: Books, payee: str, party: str) -> bool:
+    if not payees_named(payee) or is_go_between(payee) or is_ours(books, payee):
+        return False
+    return sameness(payee, party) is Sameness.OTHER and is_another(payee, party)

@@ -1,0 +1,198 @@
+"""What the red flags share that hold a table's sums against the ledger."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+from typing import ClassVar
+
+from generator.audit.flags.flagged_rows import lasting_name
+from generator.audit.flags.likeness import total_of
+from generator.audit.flags.red_flag import RedFlag, title_of_rows
+from generator.check.books.booked_sums import BookedSum, booked_sums, total
+from generator.check.books.links import links_of
+from generator.check.books.meetings import meetings_of
+from generator.check.books.newest_rows import current_rows
+from generator.check.books.table_sums import (
+    TO_HOUSEHOLDS,
+    TableSum,
+    off_books,
+)
+from generator.check.books.village_books import Books
+from generator.check.calendar.dates import reporting_day
+from generator.check.figures import money
+from generator.core.language import _, translate_term
+from generator.core.values.flag import Flag, NotCompared
+from generator.core.values.table import ZERO
+from generator.subjects.finance.rows import Row
+
+# Guessed money beyond a sum may be a cost beside it, such as a design's fee, unless it is this share of it.
+_TELLING = Decimal("0.1")
+_Rows = list[tuple[Row, Decimal]]
+
+
+class SumFlag(RedFlag):
+    """The ledger differs by at least ``least`` 元 from a sum of one of the ``tables``."""
+
+    tables: ClassVar[tuple[str, ...]]
+
+    least: Decimal = Decimal(100)
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield what the ledger lacks, once however many tables state it, and what was taken on trust."""
+        asked: dict[object, str] = {}
+        for item in self.tables:
+            sums = self.sums(books, item)
+            unknown = _Rows()
+            again = _Rows()
+            for one in sums:
+                missing = one.missing - self.excused(books, one)
+                pooled = total(one.pooled)
+                unlinked = missing + (pooled if one.stated.things else ZERO)
+                if unlinked <= 0 or unlinked < self.least:
+                    continue
+                if not one.is_comparable(books):
+                    unknown.append((one.stated.row, unlinked))
+                elif missing <= 0 or missing < self.least:
+                    yield self._unlinked(one)
+                elif asked.setdefault((missing, one.stated.end), item) == item:
+                    yield self.lacking(books, one, missing)
+                else:
+                    again.append((one.stated.row, missing))
+            # Only where the clerk can state a link is its absence worth a note.
+            guessed = [
+                (e.row, share) for one in sums if one.stated.things for e, share in one.guessed.items()
+            ]
+            elsewhere = [(row, off_books(row)) for row in books.rows(item) if off_books(row)]
+            for said, rows in (
+                (
+                    _(
+                        "¥{amount} from {rows} was not found in the ledger. The ledgers "
+                        "for the months in which it may have been booked are missing, so it was not compared."
+                    ),
+                    unknown,
+                ),
+                (
+                    _(
+                        "{rows} are also short by ¥{amount}, "
+                        "which is assumed to be the money already flagged in another table."
+                    ),
+                    again,
+                ),
+                (
+                    _(
+                        'The ¥{amount} in {rows} has no link, and was matched to "{table}" by name, '
+                        "party or amount."
+                    ),
+                    guessed,
+                ),
+                (
+                    _(
+                        "{rows} state that ¥{amount} bypassed the village's books; "
+                        "check with the body that paid or holds it."
+                    ),
+                    elsewhere,
+                ),
+            ):
+                if rows:
+                    yield self._note(books, item, said, rows)
+
+    def sums(self, books: Books, item: str) -> Sequence[BookedSum]:
+        """Return the sums of a table that this red flag asks about."""
+        return booked_sums(books, item)
+
+    def excused(self, books: Books, one: BookedSum) -> Decimal:
+        """Return how much of a sum the ledger may lack: a debt also shrinks by what a meeting waives."""
+        debts = (thing for thing in one.stated.things if thing.item in ("debts", "receivables"))
+        return sum((meetings_of(books).decided(thing).waived for thing in debts), ZERO)
+
+    def lacking(self, books: Books, one: BookedSum, missing: Decimal) -> Flag | NotCompared:
+        """Return the flag that the ledger has less than a sum."""
+        stated = one.stated
+        said = (
+            _(
+                "{stated}; even including unlinked entries in the same category, "
+                "the ledger shows only ¥{booked}, which is ¥{missing} less."
+            )
+            if one.pooled
+            else _("{stated}; the ledger shows ¥{booked}, which is ¥{missing} less.")
+        ).format(
+            stated=_figure(stated.column, stated.amount, stated.elsewhere + one.missing - missing),
+            booked=money(one.booked + total(one.pooled)),
+            missing=money(missing),
+        )
+        moved = stated.row.day("收到日") or stated.row.day("接收日")
+        return self.flag(
+            [stated.row, *(entry.row for entry in (*one.entries, *one.pooled))],
+            missing,
+            said,
+            day=moved or min(reporting_day(stated.row.resource, books.as_of), books.last_day),
+            is_dated=moved is not None,
+            subject=subject_of_sum(stated),
+            is_likely=bool(one.guessed or one.pooled),
+        )
+
+    def exceeding(
+        self, books: Books, one: BookedSum, column: str, limit: Decimal
+    ) -> Iterator[Flag | NotCompared]:
+        """Yield that the ledger has more than ``limit``, on the entry that most likely is too much."""
+        excess = one.booked + one.stated.elsewhere - limit
+        links = links_of(books)
+        if excess < self.least or not one.entries:
+            return
+        times = Counter(entry.amount for entry in one.entries)
+        first = max(reversed(one.entries), key=lambda e: (e.amount == excess, times[e.amount] > 1))
+        rows = [first.row, one.stated.row, *(entry.row for entry in one.entries if entry is not first)]
+        said = _("{stated}; the ledger shows ¥{booked}, which is ¥{excess} more.").format(
+            stated=_figure(column, limit, one.stated.elsewhere),
+            booked=money(one.booked),
+            excess=money(excess),
+        )
+        guessed = total_of([entry for entry in one.entries if not links[entry].stated_things])
+        if excess <= guessed and excess < limit * _TELLING and times[excess] < 2:
+            yield self.gap(rows, excess, said, subject=subject_of_sum(one.stated))
+        else:
+            yield self.flag(rows, excess, said, subject=subject_of_sum(one.stated), is_likely=bool(guessed))
+
+    def _unlinked(self, one: BookedSum) -> NotCompared:
+        stated = one.stated
+        pooled = total(one.pooled)
+        said = _(
+            '¥{amount} of "{column}" cannot be traced to specific ledger entries, '
+            "because the entries in that category have no links."
+        )
+        said = said.format(column=translate_term(stated.column), amount=money(pooled))
+        rows = [*(entry.row for entry in one.pooled), stated.row]
+        return self.gap(rows, pooled, said, subject=subject_of_sum(stated))
+
+    def _note(self, books: Books, item: str, said: str, rows: _Rows) -> NotCompared:
+        amount = sum((amount for _row, amount in rows), ZERO)
+        table = books.resources(item)[0].item.title
+        title = title_of_rows([row for row, _amount in sorted(rows, key=lambda one: -one[1])], len(rows))
+        said = said.format(rows=title, amount=money(amount), table=translate_term(table))
+        return self.not_compared(books, said, amount)
+
+
+def _figure(column: str, amount: Decimal, less: Decimal) -> str:
+    said = (
+        _('"{column}" is ¥{amount} (of which ¥{less} need not be in these ledgers)')
+        if less
+        else _('"{column}" is ¥{amount}')
+    )
+    return said.format(column=translate_term(column), amount=money(amount), less=money(less))
+
+
+def subject_of_sum(stated: TableSum) -> str:
+    """Return what tells a flag on this sum from others, whichever entries it rests on."""
+    row = stated.row
+    if stated.kind is TO_HOUSEHOLDS:
+        return f"{row.role('lead')}/{stated.column}"
+    stem = "" if row.resource.item.name == "projects" else row.resource.stem
+    return f"{stem}/{lasting_name(row)}/{stated.column}"
+
+
+def is_listed_as_owed(books: Books, one: BookedSum) -> bool:
+    """Return whether the newest table of debts has the village owe just what is unpaid of a sum."""
+    owed = (row for row in current_rows(books, "debts") if row.text("种类") in ("应付款", "其他债务"))
+    return one.missing + total(one.pooled) in (row.number("期末余额") for row in owed)

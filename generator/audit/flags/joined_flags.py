@@ -1,0 +1,56 @@
+"""Lists one flag where several rules ask about the same rows and money."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from generator.audit.flags.corrections.changed_records import CORRECTION_FLAGS
+from generator.core.values.flag import Flag, FlaggedRow
+
+_UNDECIDED = ("no-meeting-named", "meeting-not-on-record", "meeting-on-other-matter")
+_PAID_TOO_MUCH = ("project-overpaid", "invoice-overused", "receipt-twice")
+_ON_CHANGES = {kind.name: tuple(one.name for one in kind.yields_to) for kind in CORRECTION_FLAGS}
+# Each red flag with those that may put its question too. No rule keeps silent for another's sake.
+_JOINS = {
+    "no-receipt": _UNDECIDED,
+    "round-sum": ("split-spending", *_UNDECIDED),
+    "paid-twice": _PAID_TOO_MUCH,
+    "paid-again": _PAID_TOO_MUCH,
+    "receipt-twice": ("invoice-overused",),
+    "invoice-short": ("invoice-overused",),
+    "only-in-ledger": ("only-at-bank",),
+    "festival-payouts": ("hospitality",),
+    "open-advance": ("officer-debtor",),
+    "officer-builder": ("officer-debtor", "festival-payouts"),
+    "large-area": ("collective-field-area",),
+    **_ON_CHANGES,
+}
+
+
+def joined_flags(flags: Sequence[Flag]) -> list[Flag]:
+    """Return ``flags`` less each that another covers, among whose details its message then stands."""
+    kept = dict(enumerate(flags))
+    by_name = dict[str, list[int]]()
+    by_row: dict[tuple[str, FlaggedRow], list[int]] = {}
+    for at, flag in kept.items():
+        by_name.setdefault(flag.name, []).append(at)
+        for row in flag.rows:
+            by_row.setdefault((flag.name, row), []).append(at)
+    for lesser, greater in _JOINS.items():
+        for at in by_name.get(lesser, ()):
+            flag = kept[at]
+            others = (one for name in greater for one in by_row.get((name, flag.rows[0]), ()) if one in kept)
+            if (main := next((one for one in others if _stands_for(kept[one], flag)), None)) is not None:
+                kept[main] = _with(kept[main], kept.pop(at))
+    return list(kept.values())
+
+
+def _stands_for(main: Flag, flag: Flag) -> bool:
+    # Several corrections may touch the same rows.
+    return main.covers(flag) and (flag.name not in _ON_CHANGES or main.subject == flag.subject)
+
+
+def _with(main: Flag, flag: Flag) -> Flag:
+    _message, *details = dict.fromkeys((main.message, *main.details, flag.message, *flag.details))
+    return replace(main, details=tuple(details), joined=(*main.joined, flag.name, *flag.joined))

@@ -1,0 +1,84 @@
+"""Shares out a village's contracts among the resources and assets that it has let."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator.audit.flags.land.leases import BUILDINGS, Lease, kind_of
+from generator.check.books.newest_rows import current_rows
+from generator.check.books.village_books import Books
+from generator.check.phrases.wording import are_alike
+from generator.core.values.table import ZERO
+from generator.read.formats.cells.plain_text import plain
+from generator.subjects.finance.rows import Row
+
+_LET = ("发包", "出租", "承包", "租赁", "流转", "对外")
+_MACHINES = ("台", "辆")
+
+
+@dataclass(slots=True, eq=False)
+class LetThing:
+    """So many 亩 of a row are let, 0 if it does not say. It ``is_pooled`` with contracts of other names."""
+
+    row: Row
+    area: Decimal = ZERO
+    leases: list[Lease] = field(default_factory=list)
+    covered: Decimal = ZERO
+    is_pooled: bool = False
+
+
+def let_things(books: Books) -> tuple[list[LetThing], list[LetThing]]:
+    """Return the resources and the assets that are let. Machines are hired by the job, without contracts."""
+    land = [
+        LetThing(row, row.number("发包") or ZERO)
+        for row in current_rows(books, "resources")
+        if row.number("发包") or (row.number("发包") is None and row.text("经营方式").startswith(_LET))
+    ]
+    assets = [
+        LetThing(row)
+        for row in current_rows(books, "assets")
+        if row.text("使用状况") == "出租"
+        and not (row.text("数量") + row.text("计量单位")).endswith(_MACHINES)
+    ]
+    return land, assets
+
+
+def cover(things: Sequence[LetThing], leases: Sequence[Lease]) -> None:
+    """Give each thing its contracts: of its name, of a like name, then of its kind. No 亩 counts twice."""
+    left = {lease: lease.area for lease in leases}
+    named: dict[str, list[Lease]] = {}
+    for lease in leases:
+        named.setdefault(plain(lease.name), []).append(lease)
+    for fits in (None, _is_alike, _may_be):
+        spent = set()
+        for thing in [one for one in things if not one.leases or one.covered < one.area]:
+            same = named.get(plain(thing.row.text("名称")), ())
+            for lease in (one for one in left if fits(thing, one)) if fits else same:
+                if (area := left[lease]) == 0:
+                    continue
+                thing.leases.append(lease)
+                thing.is_pooled = fits is _may_be
+                if area and thing.area:
+                    taken = min(area, thing.area - thing.covered)
+                    thing.covered += taken
+                    left[lease] = area - taken
+                else:
+                    thing.covered = thing.area
+                    spent.add(lease)
+                if thing.area and thing.covered == thing.area:
+                    break
+        left = {lease: area for lease, area in left.items() if area != 0 and lease not in spent}
+
+
+def _is_alike(thing: LetThing, lease: Lease) -> bool:
+    return are_alike(thing.row.text("名称"), lease.name)
+
+
+def _may_be(thing: LetThing, lease: Lease) -> bool:
+    """Return whether both are buildings, or both land."""
+    is_land = lease.row.text("计量单位") == "亩" or kind_of(lease.name) not in ("", "大棚", *BUILDINGS)
+    if thing.row.resource.item.name == "assets":
+        return not is_land
+    return is_land or not kind_of(lease.name) or thing.row.text("种类") == "集体建设用地"

@@ -1,0 +1,126 @@
+"""Finds the rent that the tables show as owed, and when it was due."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from generator.audit.flags.flagged_rows import lasting_name
+from generator.check.books.booked_sums import booked_sums
+from generator.check.books.links import links_of
+from generator.check.books.meetings import meetings_of
+from generator.check.books.newest_rows import current_rows
+from generator.check.books.table_sums import (
+    drawn_up,
+)
+from generator.check.books.things import Thing, things_of
+from generator.check.books.village_books import Books
+from generator.check.phrases.wording import party_of
+from generator.core.values.nature import Nature
+from generator.core.values.table import ZERO
+from generator.subjects.finance.rows import LedgerEntry, Row
+
+_RENT_WORDS = ("租", "承包", "流转", "占用费")
+
+
+class OwedRent(NamedTuple):
+    """The ``amount`` that ``rows`` show as owed on ``things``. It ``is_dated`` if a cell says when."""
+
+    rows: list[Row]
+    things: list[Thing]
+    amount: Decimal
+    due: date
+    is_dated: bool
+
+    @property
+    def subject(self) -> str:
+        """Return what its flag is known by: a contract owes each year's rent, a receivable is one debt."""
+        row = self.rows[0]
+        return lasting_name(row) + (
+            f"/{row.resource.period.text}" if self.things[0].item == "contracts" else ""
+        )
+
+
+def owed_rents(books: Books) -> Sequence[OwedRent]:
+    """Return each debt once, oldest first; ask through ``books.once``."""
+    receivables = [one.stated for one in booked_sums(books, "receivables")]
+    # The last year in which the table of receivables has a debt of a contract, or of a tenant.
+    carried: dict[object, date] = {}
+    for one in sorted(receivables, key=lambda one: one.end):
+        carried |= dict.fromkeys(one.things[1:] or [party_of(one.row.text("对方"))], one.end)
+    found: list[OwedRent] = []
+    same: dict[object, OwedRent] = {}
+    for thing in things_of(books).of_item("contracts"):
+        keys = thing, party_of(thing.party)
+        for at, row in enumerate(thing.rows):
+            owed = (row.number("欠收") or ZERO) - sum(map(_beyond_rent, thing.rows[at + 1 :]))
+            if owed > 0 and all(carried.get(key, date.min) <= row.resource.period.end for key in keys):
+                found.append(_owed(row, [thing], owed, "约定付款日"))
+                same |= {(key, owed, row.resource.period.end): found[-1] for key in keys}
+    current = {row.place for row in current_rows(books, "receivables")}
+    for one in (one for one in receivables if one.row.place in current):
+        row = one.row
+        owed = one.row.number("尚欠") or ZERO
+        if twin := same.get(((*one.things, party_of(row.text("对方")))[1], owed, one.end)):
+            twin.rows.append(row)
+            twin.things.append(one.things[0])
+        elif owed > 0 and (row.text("合同号") or any(word in row.role("lead") for word in _RENT_WORDS)):
+            found.append(_owed(row, list(one.things), owed, "约定日"))
+    return sorted(found, key=lambda one: one.due)
+
+
+def _owed(row: Row, things: list[Thing], amount: Decimal, column: str) -> OwedRent:
+    due = row.day(column) or min(row.resource.period.end, row.day("到期日") or date.max)
+    return OwedRent([row], things, amount, due, row.day(column) is not None)
+
+
+def _beyond_rent(row: Row) -> Decimal:
+    """Return what a later year asks or got beyond its own rent, which is an earlier year's."""
+    most = max(row.number("本年应收") or ZERO, row.number("已收") or ZERO)
+    return max(ZERO, most - (row.number("年租金") or row.number("本年应收") or most))
+
+
+def paid_since(books: Books, debt: OwedRent) -> Iterator[tuple[LedgerEntry, Decimal]]:
+    """Yield the debt's incomes since its table, each less what a table already counts of it."""
+    links = links_of(books)
+    since = drawn_up(books, debt.rows[0])
+    counted = books.once(_counted)
+    for entry in dict.fromkeys(entry for thing in debt.things for entry in links.entries_of(thing)):
+        link = links[entry]
+        is_later_rent = link.period is not None and link.period.start > debt.rows[0].resource.period.end
+        if (
+            entry.is_income
+            and entry.day > since
+            and link.nature in (None, Nature.RECOVERED)
+            and not is_later_rent
+        ):
+            yield entry, max(ZERO, entry.amount - counted[entry])
+
+
+def _counted(books: Books) -> defaultdict[LedgerEntry, Decimal]:
+    counted: defaultdict[LedgerEntry, Decimal] = defaultdict(Decimal)
+    for one in booked_sums(books, "contracts"):
+        for entry, share in (one.linked | one.guessed).items():
+            counted[entry] += share
+    return counted
+
+
+def unasked_rents(books: Books) -> Iterator[tuple[Row, Decimal]]:
+    """Yield the rows of past years that asked less than the yearly rent, and so show nothing as owed."""
+    for thing in things_of(books).of_item("contracts"):
+        spare = meetings_of(books).decided(thing).waived + sum(map(_beyond_rent, thing.rows))
+        for row in thing.rows:
+            period = row.resource.period
+            rent = row.number("年租金")
+            asked = row.number("本年应收")
+            start = row.day("开始日") or row.day("签订日") or date.min
+            end = row.day("到期日") or date.max
+            is_whole = start <= period.start and period.end <= min(end, drawn_up(books, row))
+            if rent and asked is not None and is_whole and row.text("状态") != "已终止":
+                less = max(ZERO, rent - max(asked, row.number("已收") or ZERO))
+                if less > spare:
+                    yield row, less - spare
+                spare = max(ZERO, spare - less)

@@ -1,0 +1,49 @@
+"""What two payments have in common, and what keeps them apart."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from decimal import Decimal
+from operator import attrgetter
+
+from generator.check.books.links import links_of
+from generator.check.books.parties import parties_of
+from generator.check.books.sameness import Sameness, sameness
+from generator.check.books.village_books import Books
+from generator.subjects.finance.rows import LedgerEntry
+
+PAY = ("干部报酬", "误工补贴")
+# How many earlier payments one is compared with, so that time stays linear when most amounts are equal.
+NEIGHBOURS = 12
+in_order = attrgetter("day", "row.index")
+
+
+def total_of(entries: Iterable[LedgerEntry]) -> Decimal:
+    """Return the sum of the entries' amounts."""
+    return sum((entry.amount for entry in entries), Decimal(0))
+
+
+def same_payee(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool | None:
+    """Return whether one party received both; None if a payee is unknown, or the names leave it open."""
+    ours = parties_of(books, first).payee
+    theirs = parties_of(books, second).payee
+    found = sameness(ours, theirs) if ours and theirs else Sameness.NEAR
+    return None if found is Sameness.NEAR else found >= Sameness.LIKELY
+
+
+def are_distinct(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether two payments are for different periods, things or payees."""
+    ours = links_of(books)[first]
+    theirs = links_of(books)[second]
+    pairs = (ours.period, theirs.period), (ours.stated_things, theirs.stated_things)
+    return any(a and b and a != b for a, b in pairs) or same_payee(books, first, second) is False
+
+
+def equal_amounts(entries: Iterable[LedgerEntry]) -> list[list[LedgerEntry]]:
+    """Return each two or more entries whose amounts lie within 1 元 of the least, by day."""
+    groups: list[list[LedgerEntry]] = []
+    for entry in sorted(entries, key=attrgetter("amount")):
+        if not groups or entry.amount - groups[-1][0].amount > 1:
+            groups.append([])
+        groups[-1].append(entry)
+    return [sorted(group, key=in_order) for group in groups if len(group) > 1 and group[0].amount > 0]

@@ -1,0 +1,96 @@
+"""Works out at which rates a village's lists pay."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import replace
+from decimal import Decimal
+from typing import NamedTuple
+
+from generator.audit.flags.lists.list_entries import (
+    ListEntry,
+    is_back_payment,
+    scheme_of,
+    subsidy_lists,
+    welfare_lists,
+)
+from generator.check.books.village_books import Books
+from generator.core.values.resource import Resource
+
+# Each household gets what it is found to need, which may be less than the standard.
+_MEANS_TESTED = ("低保", "临时救助")
+
+
+class Rate(NamedTuple):
+    """What is paid for a ``unit`` of a ``scheme``; one that ``is_derived`` comes from the amounts.
+
+    One that ``is_assumed`` comes from rows that do not say how many months or people they are for.
+    """
+
+    scheme: str
+    year: int
+    unit: str
+    rate: Decimal
+    is_derived: bool
+    is_assumed: bool = False
+
+
+def paid_rates(books: Books) -> dict[Rate, list[ListEntry]]:
+    """Return the entries by their rate. What another list adds for the same quantity counts for the first."""
+    spans: dict[tuple[str, int], list[ListEntry]] = defaultdict(list)
+    places: dict[object, int] = {}
+    for scheme, resource, entries in sorted(_lists(books), key=lambda one: is_back_payment(one[1])):
+        start = resource.period.start
+        own = spans[scheme, start.year]
+        is_top_up = is_back_payment(resource)
+        for entry in (one for one in entries if one.quantity):
+            is_monthly = entry.unit == "月" or (resource.period.kind == "month" and entry.unit != "亩")
+            key = scheme, start if is_monthly else start.year, entry.household, entry.quantity
+            if is_top_up and key not in places:
+                # The row may be only the difference from a payment whose list has expired.
+                continue
+            at = places.setdefault(key, len(own))
+            if at < len(own) and own[at].resource is not resource:
+                own[at] = replace(own[at], amount=own[at].amount + entry.amount, rate=None)
+            else:
+                own.append(entry)
+    found: dict[tuple[str, int, str, Decimal, bool], list[ListEntry]] = defaultdict(list)
+    for (scheme, year), own in spans.items():
+        for entry in own:
+            found[scheme, year, entry.unit, _rate_of(entry), entry.rate is None].append(entry)
+    return {Rate(*key): found[key] for key in sorted(found)}
+
+
+def rates_of_rows(books: Books) -> dict[Rate, list[ListEntry]]:
+    """Return the entries by the rate of each row alone. A row of a monthly list counts as one month."""
+    found: dict[tuple[str, int, str, Decimal, bool, bool], list[ListEntry]] = defaultdict(list)
+    for scheme, resource, entries in _lists(books):
+        year = resource.period.start.year
+        is_monthly = resource.period.kind == "month" and not is_back_payment(resource)
+        is_welfare = resource.item.name == "welfare_list"
+        for written in entries:
+            entry = written
+            is_assumed = is_welfare and not entry.row.number("保障人数")
+            if is_monthly and not entry.quantity and entry.unit in ("", "月"):
+                entry = replace(entry, quantity=Decimal(1), unit="月")
+                is_assumed = is_assumed or entry.rate is None
+            # An amount per person or household may be for any number of months.
+            if entry.quantity and (entry.rate is not None or entry.unit in ("亩", "月")):
+                found[scheme, year, entry.unit, _rate_of(entry), entry.rate is None, is_assumed].append(entry)
+    return {Rate(*key): found[key] for key in sorted(found)}
+
+
+def _rate_of(entry: ListEntry) -> Decimal:
+    return round(entry.amount / entry.quantity, 2) if entry.rate is None else entry.rate
+
+
+def _lists(books: Books) -> Iterator[tuple[str, Resource, list[ListEntry]]]:
+    """Yield entries with their scheme; welfare goes by its category, and by the months of all persons."""
+    yield from ((scheme_of(resource), resource, entries) for resource, entries in books.once(subsidy_lists))
+    for resource, entries in books.once(welfare_lists):
+        for entry in entries:
+            if (category := entry.row.text("类别")) not in _MEANS_TESTED:
+                persons = entry.row.number("保障人数") or 1
+                each = entry if persons == 1 else replace(entry, quantity=entry.quantity * persons, rate=None)
+                yield category, resource, [each]

@@ -1,0 +1,105 @@
+"""What the red flags that compare a list's rates with the county's standards have in common."""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from itertools import chain
+from typing import NamedTuple
+
+from generator.audit.flags.lists.list_entries import ListEntry
+from generator.audit.flags.lists.paid_rates import Rate
+from generator.audit.flags.red_flag import CountyRedFlag
+from generator.check.books.village_books import Books
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.flag import Flag, NotCompared, short_digest
+from generator.core.values.table import ZERO
+from generator.read.formats.cells.plain_text import plain
+
+
+class Standard(NamedTuple):
+    """What the county pays for a ``unit`` of a ``scheme`` from ``year`` on; None in a table held back."""
+
+    scheme: str
+    year: int
+    unit: str
+    rate: Decimal | None
+
+
+class Paid(NamedTuple):
+    """So many ``rows`` pay ``amount`` for ``quantity`` at one rate; ``draft`` is a flag on one of them."""
+
+    at: Rate
+    rows: int
+    quantity: Decimal
+    amount: Decimal
+    draft: Flag
+
+    def short_of(self, grades: Sequence[Decimal]) -> Decimal | None:
+        """Return the grade that the rate falls short of, if any."""
+        if self.at.is_derived:
+            # Amounts may be cut to the 元, and two payments may exceed a grade without meaning the next.
+            return grades[0] if grades[0] * self.quantity - self.amount >= self.rows else None
+        return None if self.at.rate in grades else next((one for one in grades if one > self.at.rate), None)
+
+
+class RateFlag(CountyRedFlag[Standard | Paid]):
+    """Compares the rates of each village, scheme and year with the county's."""
+
+    compares_villages = False
+    needs = ("subsidy",)
+    also_reads = ("subsidy_standard", "welfare_list")
+
+    @abstractmethod
+    def rates(self, books: Books) -> dict[Rate, list[ListEntry]]:
+        """Return the entries of a village's lists by their rate."""
+
+    @abstractmethod
+    def judge(
+        self, paid: Sequence[Paid], standards: Sequence[Standard], config: CountyConfig
+    ) -> Iterator[Flag | NotCompared]:
+        """Yield the flags on the rates of one village, scheme, year and unit."""
+
+    def facts(self, books: Books) -> Iterator[Standard | Paid]:
+        """Yield the county's standards, or the rates of each of a village's schemes and years."""
+        for row in books.rows("subsidy_standard"):
+            year = row.resource.period.start.year
+            yield Standard(plain(row.text("项目")).casefold(), year, row.text("单位"), row.number("标准"))
+        for resource in books.unusable("subsidy_standard"):
+            yield Standard("", resource.period.start.year, "", None)
+        for at, entries in self.rates(books).items():
+            quantity = sum((one.quantity for one in entries), ZERO)
+            amount = sum((one.amount for one in entries), ZERO) if at.is_derived else at.rate * quantity
+            titled = at._replace(scheme=entries[-1].resource.item.scheme_title(at.scheme))
+            yield Paid(titled, len(entries), quantity, amount, self._draft(at, entries))
+
+    def _draft(self, at: Rate, entries: Sequence[ListEntry]) -> Flag:
+        """Return a flag on one row of the newest list, whose digest changes with any of the households."""
+        draft = self.flag(
+            [next(one.row for one in entries if one.resource is entries[-1].resource)], None, ""
+        )
+        row = draft.rows[0]
+        names = ",".join(chain.from_iterable(one.household for one in entries))
+        unsealed = row.unsealed and short_digest(row.unsealed, names)
+        row = row._replace(digest=short_digest(row.digest, names), unsealed=unsealed)
+        return replace(draft, subject=f"{at.scheme}/{at.year}/{at.unit}", rows=(row,))
+
+    def compare(self, facts: Sequence[Standard | Paid], config: CountyConfig) -> Iterator[Flag | NotCompared]:
+        """Yield the flags of each village, scheme and year."""
+        standards = [fact for fact in facts if isinstance(fact, Standard)]
+        lists: dict[tuple[str, str], list[Paid]] = defaultdict(list)
+        for fact in (one for one in facts if isinstance(one, Paid)):
+            lists[fact.draft.village, fact.draft.subject].append(fact)
+        for paid in lists.values():
+            yield from self.judge(paid, standards, config)
+
+
+def standards_for(standards: Sequence[Standard], at: Rate) -> tuple[int, list[Standard]]:
+    """Return the year of the standards in force, and those whose name and unit fit the scheme."""
+    year = max((one.year for one in standards if one.year <= at.year), default=0)
+    name = plain(at.scheme).casefold()
+    valid = [one for one in standards if one.year == year and one.unit == at.unit]
+    return year, [one for one in valid if name and (name in one.scheme or one.scheme in name)]

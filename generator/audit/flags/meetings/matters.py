@@ -1,0 +1,112 @@
+"""Groups payments into the matters that a meeting has to decide, and says how much a meeting allowed."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator.audit.flags.accounted import accounted
+from generator.audit.flags.likeness import total_of
+from generator.check.books.links import is_about, links_of
+from generator.check.books.meetings import Decision, Meeting, Result
+from generator.check.books.things import Thing
+from generator.check.books.village_books import Books
+from generator.core.values.table import ZERO
+from generator.subjects.finance.rows import LedgerEntry, Row
+
+# By so much the payments may exceed what was decided.
+OVERRUN = Decimal("1.1")
+_GRANTS = (Result.APPROVED, Result.ADDED)
+
+
+@dataclass(slots=True, eq=False)
+class Matter:
+    """The payments on one project, those of a year under one meeting, or a single other one.
+
+    ``named`` is the text that names its meeting, on record or not.
+    """
+
+    projects: tuple[Thing, ...]
+    named: str
+    meetings: dict[Meeting, None] = field(default_factory=dict)
+    entries: list[LedgerEntry] = field(default_factory=list)
+    is_guessed: bool = False
+
+    @property
+    def total(self) -> Decimal:
+        """Return what was paid."""
+        return total_of(self.entries)
+
+    @property
+    def rows(self) -> list[Row]:
+        """Return the rows of its payments and meetings."""
+        return [*(one.row for one in self.entries), *(one.row for one in self.meetings)]
+
+
+def matters_of(books: Books) -> list[Matter]:
+    """Return the matters of all payments that nothing else accounts for; ask through ``books.once``."""
+    links = links_of(books)
+    found = dict[object, Matter]()
+    for entry in books.ledger.payments:
+        link = links[entry]
+        projects = tuple(thing for thing in link.things if thing.item == "projects")
+        if not projects and accounted(books, entry):
+            continue
+        named = link.named_meeting or "".join(thing.row.text("决议") for thing in projects[:1])
+        on_record = (projects or (link.meetings, entry.day.year)) if link.meetings else None
+        key = on_record or ((projects, named) if projects or named else entry)
+        matter = found.setdefault(key, Matter(projects, named))
+        matter.entries.append(entry)
+        matter.meetings |= dict.fromkeys(link.meetings)
+        matter.is_guessed |= link.things != link.stated_things
+    return list(found.values())
+
+
+def allowed_by(meeting: Meeting, projects: Sequence[Thing] = ()) -> Decimal | None:
+    """Return the most that a meeting allowed, leaving out other projects than these; None if it set no sum.
+
+    Lacking decisions, it is all sums of its minutes together.
+    """
+    if not meeting.passed or meeting.revoked_by:
+        return ZERO
+    if not meeting.decisions:
+        return sum(meeting.sums, ZERO) or None
+    amounts = [
+        one.amount
+        for one in meeting.decisions
+        if one.result in _GRANTS
+        and not (
+            projects and one.things and all(x.item == "projects" and x not in projects for x in one.things)
+        )
+    ]
+    return None if None in amounts else sum(filter(None, amounts), ZERO)
+
+
+def paid_under(books: Books) -> dict[Meeting, list[Matter]]:
+    """Return the matters that each meeting is named for; ask through ``books.once``."""
+    found: dict[Meeting, list[Matter]] = {}
+    for matter in books.once(matters_of):
+        for meeting in matter.meetings:
+            found.setdefault(meeting, []).append(matter)
+    return found
+
+
+def may_cover(books: Books, meeting: Meeting, matter: Matter) -> bool:
+    """Return whether ``meeting`` has room left for a matter that does not name it, or speaks of it."""
+    first = matter.entries[0]
+    if meeting.decisions:
+        return any(_has_room(books, one, matter) for one in meeting.decisions if one.result in _GRANTS)
+    allowed = allowed_by(meeting)
+    used = sum(one.total for one in books.once(paid_under).get(meeting, ()))
+    return allowed is None or used + matter.total <= allowed * OVERRUN or is_about(first, meeting)
+
+
+def _has_room(books: Books, decision: Decision, matter: Matter) -> bool:
+    """Return whether a decision is large enough, and on nothing that such money cannot belong to."""
+    link = links_of(books)[matter.entries[0]]
+    fits = (
+        one in link.things or one in link.evidence or one.item == "special_funds" for one in decision.things
+    )
+    is_enough = decision.amount is None or matter.total <= decision.amount * OVERRUN
+    return is_enough and (not decision.things or any(fits))

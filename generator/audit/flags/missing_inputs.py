@@ -1,0 +1,54 @@
+"""Says which of the names and invoices that a red flag compares a village's records lack."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator.audit.flags.evidence.attached_invoices import read_invoices
+from generator.check.bank_marks.bank_ledger import undivided_months
+from generator.check.books.officers import officers_of
+from generator.check.books.parties import parties_of
+from generator.check.books.village_books import Books
+from generator.core.language import _, ngettext
+from generator.read.registers.party_file import Parties
+
+_ON_OFFICERS = ("officer-builder", "officer-debtor", "officer-tenant", "officer-on-welfare")
+_ON_PAYEES = ("split-spending", "paid-again", "officer-builder", "officer-debtor", "paid-to-other")
+
+
+def missing_inputs(rule: str, books: Books) -> Iterator[str]:
+    """Yield what the red flag called ``rule`` lacks, as nouns."""
+    if not books.ledger.payments:
+        return
+    if rule in _ON_OFFICERS and not officers_of(books):
+        yield _("a roster of officials")
+    if rule in _ON_PAYEES and (count := books.once(_count_without_payee)):
+        yield _of_some(_("payees"), count, books)
+    if rule == "handler-approves" and (
+        count := sum(not (one.handler and one.approver) for one in books.once(_parties))
+    ):
+        yield _of_some(_("handlers and approvers"), count, books)
+    if rule in ("income-not-booked", "fund-not-booked") and books.has_only_ledger:
+        yield _("tables to compare with the ledger")
+    if rule.startswith("invoice-") and not books.once(read_invoices):
+        yield _("electronic invoices")
+    if rule == "cash-above-limit" and books.once(undivided_months):
+        yield _("a separate cash account")
+
+
+def _parties(books: Books) -> list[Parties]:
+    return [parties_of(books, one) for one in books.ledger.payments]
+
+
+def _count_without_payee(books: Books) -> int:
+    return sum(not one.payee for one in books.once(_parties))
+
+
+def _of_some(names: str, count: int, books: Books) -> str:
+    return (
+        names
+        if count == len(books.ledger.payments)
+        else ngettext("{names} ({count} entry)", "{names} ({count} entries)", count).format(
+            names=names, count=count
+        )
+    )

@@ -1,0 +1,102 @@
+"""The red flag for more officers paid than the roster names."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from datetime import timedelta
+from decimal import Decimal
+from itertools import chain
+from operator import attrgetter
+
+from generator.audit.flags.officers.extra_months import months_in
+from generator.audit.flags.officers.posts import BODIES, bodies_paid, kinds_of_pay
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.officers import ELECTION, ROSTER, SUPERVISORS, Officer, officers_of
+from generator.check.books.village_books import Books
+from generator.core.language import N_, ngettext
+from generator.core.values.flag import Flag
+from generator.core.values.period import Period
+from generator.core.values.table import ZERO
+from generator.subjects.finance.rows import Row
+
+# A handover that begins so shortly before a period may fall into it.
+_HANDOVER = timedelta(14)
+
+
+class MoreOfficersPaid(RedFlag):
+    """The pay table or the ledger pays more officers than the roster names."""
+
+    name = "more-officers-paid"
+    kind = N_("Ghost employees")
+    title = N_("More officials are paid than are on the roster")
+    question = N_("Who received the extra pay?")
+    rule = N_(
+        "The pay table lists more officials than the roster shows in office. "
+        "Committee members, group leaders and supervisors are counted separately. "
+        "Hired staff and former officials are excluded, and a one-month handover is allowed "
+        "for each new official. The flag's amount is estimated using the lowest rate of pay."
+    )
+    example = N_("The roster lists two committee members, but three are paid for the whole quarter.")
+    why = N_("Pay may go to somebody who is not in office, and the books still balance.")
+    innocent = N_("Hired staff paid with the officials; a handover; an outdated roster.")
+    look_at = N_("The payroll and the bank's list of payments; check each name against the roster.")
+    needs = (ROSTER,)
+    also_reads = ("cadre_pay", SUPERVISORS, ELECTION)
+
+    def find(self, books: Books) -> Iterator[Flag]:
+        """Yield one flag for each kind of officers and year."""
+        found: dict[str, list[tuple[list[Row], int, Decimal]]] = defaultdict(list)
+        for (period, kinds, _pay), rows in _payrolls(books).items():
+            bodies = [[one for one in officers_of(books) if one.body in BODIES[kind]] for kind in kinds]
+            counts = [_in_office(body, period) for body in bodies]
+            latest_first = sorted(chain(*bodies), key=attrgetter("start"), reverse=True)
+            starts = {one.name: one.start for one in latest_first}.values()
+            begun = sum(period.start - _HANDOVER <= start <= period.end for start in starts)
+            if all(counts) and (amount := _excess(rows, sum(counts), begun)) > 0:
+                found[f"{period.end.year}/{kinds}"].append((rows, sum(counts), amount))
+        for subject, excesses in found.items():
+            first, serving, _amount = excesses[0]
+            said = ngettext(
+                "The pay table for {period} lists {paid} people in total, but {named} is in office.",
+                "The pay table for {period} lists {paid} people in total, but {named} are in office.",
+                serving,
+            ).format(period=first[0].resource.period.title, paid=sum(map(_heads, first)), named=serving)
+            rows = [*(row for own, *_rest in excesses for row in own), books.rows(ROSTER)[-1]]
+            total = sum((amount for *_rest, amount in excesses), ZERO)
+            yield self.flag(rows, total, said, subject=subject, is_likely=True)
+
+
+def _heads(row: Row) -> Decimal:
+    return row.number("人数") or ZERO
+
+
+def _payrolls(books: Books) -> dict[tuple[Period, tuple[int, ...], object], list[Row]]:
+    """Return the rows that pay different persons, by period, kinds of officers and kind of pay."""
+    found: dict[tuple[Period, tuple[int, ...], object], list[Row]] = defaultdict(list)
+    for row in sorted(books.rows("cadre_pay"), key=lambda row: (row.resource.period, -_heads(row))):
+        if _heads(row) and row.number("发放金额") and (kinds := bodies_paid(row.text("岗位"))):
+            pay = (row.text("主体"), *kinds_of_pay(row.text("岗位"))) if row.text("计算单位") == "月" else row
+            found[row.resource.period, kinds, pay].append(row)
+    return found
+
+
+def _in_office(body: Sequence[Officer], period: Period) -> int:
+    """Return the most who serve on one day of ``period``; 0 if the lists do not reach back to it."""
+    lists_all = any(one.row.resource.item.name != ELECTION for one in body)
+    if not lists_all or {one.body for one in body if one.start <= period.end} != {one.body for one in body}:
+        return 0
+    most = 0
+    for day in {period.start, *(one.start for one in body if period.start < one.start <= period.end)}:
+        # Whoever joins a list later had a predecessor.
+        lists = {one.row.resource.path for one in body if one.serves(day)}
+        most = max(most, len({one.name for one in body if one.row.resource.path in lists and day <= one.end}))
+    return most
+
+
+def _excess(rows: Sequence[Row], serving: int, begun: int) -> Decimal:
+    """Return the least that was paid beyond the months of those in office."""
+    span = months_in(rows[0].resource.period) if rows[0].text("计算单位") == "月" else 1
+    months = {row: _heads(row) * min(row.number("数量") or span, span) for row in rows}
+    lowest = min((row.number("发放金额") or ZERO) / months[row] for row in rows)
+    return round(max(ZERO, sum(months.values(), ZERO) - serving * span - begun) * lowest, 2)

@@ -1,0 +1,87 @@
+"""Follows each advance or loan in the ledger through what came back of it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator.audit.flags.likeness import NEIGHBOURS, same_payee
+from generator.check.books.links import links_of, same_matter, says
+from generator.check.books.things import UNSPECIFIED
+from generator.check.books.village_books import Books
+from generator.core.values.nature import Nature
+from generator.subjects.finance.net_entries import Vouchers
+from generator.subjects.finance.rows import LedgerEntry, Row
+
+OWED_TO_US = ("应收款", "其他债权")
+
+
+@dataclass(slots=True, eq=False)
+class Advance:
+    """What is ``left`` of money that was lent, with the newest row of its ``debt``.
+
+    One that ``is_guessed`` is a loan only by its summary.
+    """
+
+    entry: LedgerEntry
+    left: Decimal
+    debt: Row | None
+    is_guessed: bool
+    returns: list[LedgerEntry] = field(default_factory=list)
+
+    @property
+    def rows(self) -> list[Row]:
+        """Return its own row, that of its debt, and those of what came back."""
+        return [self.entry.row, *filter(None, [self.debt]), *(one.row for one in self.returns)]
+
+
+def advances_of(books: Books) -> Sequence[Advance]:
+    """Return the ledger's advances, less what later entries brought back; ask through ``books.once``."""
+    links = links_of(books)
+    found = list[Advance]()
+    owing = list[Advance]()
+    for entry in books.ledger.net_entries:
+        link = links[entry]
+        inflow = entry.amount if entry.is_income else -entry.amount
+        if inflow < 0 and not entry.is_income and is_lent(books, entry):
+            debt = next((thing.row for thing in link.things if thing.item == "debts"), None)
+            found.append(
+                Advance(entry, entry.amount, debt, entry.category not in entry.row.resource.item.natures)
+            )
+            owing.append(found[-1])
+        elif inflow > 0 and owing:
+            for advance in _repaid_by(books, entry, owing[-4 * NEIGHBOURS :]):
+                if share := min(inflow, advance.left):
+                    advance.left -= share
+                    inflow -= share
+                    advance.returns.append(entry)
+                if not advance.left:
+                    owing.remove(advance)
+    return found
+
+
+def is_lent(books: Books, entry: LedgerEntry) -> bool:
+    """Return whether a payment is a loan by its nature, or lacking one by its summary."""
+    link = links_of(books)[entry]
+    if link.nature or not says(entry, "advance"):
+        return link.nature is Nature.LENT
+    return not says(entry, "repayment") and all(thing.row.text("种类") in OWED_TO_US for thing in link.things)
+
+
+def _repaid_by(books: Books, entry: LedgerEntry, owing: Sequence[Advance]) -> list[Advance]:
+    """Return the advances that ``entry`` may repay, likeliest first."""
+    links = links_of(books)
+    link = links_of(books)[entry]
+    is_return = link.nature in (Nature.RECOVERED, Nature.LENT)
+    if not is_return and entry.is_income and entry.category not in UNSPECIFIED:
+        return []
+    vouched = [one for ref in link.refs for one in Vouchers([x.entry for x in owing]).named(ref, entry.day)]
+    signs: dict[Advance, tuple[bool, ...]] = {}
+    for one in owing:
+        is_named = one.entry in vouched or not set(link.things).isdisjoint(links[one.entry].things)
+        payee = same_payee(books, one.entry, entry)
+        own = is_named, bool(payee), one.left == abs(entry.amount), same_matter(one.entry, entry)
+        if is_named or (payee is not False and (is_return or (one.is_guessed and any(own)))):
+            signs[one] = own
+    return sorted(signs, key=signs.__getitem__, reverse=True)

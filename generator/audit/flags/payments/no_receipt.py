@@ -1,0 +1,109 @@
+"""The red flag for a payment that no receipt backs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+from decimal import Decimal
+from itertools import groupby
+
+from generator.audit.flags.accounted import accounted
+from generator.audit.flags.evidence.attached_invoices import with_receipts
+from generator.audit.flags.likeness import total_of
+from generator.audit.flags.payments.advances import is_lent
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.links import links_of
+from generator.check.books.named_party import is_business
+from generator.check.books.parties import parties_of
+from generator.check.books.village_books import LEDGER, Books
+from generator.check.figures import money
+from generator.core.language import N_, ngettext
+from generator.core.values.flag import Flag, NotCompared
+from generator.subjects.finance.rows import LedgerEntry
+
+# The days within which a ledger's last receipts may still be scanned.
+_SCANNED_WITHIN = 60
+# Nobody writes a bill for these.
+_GIVEN = ("福利慰问", "分红")
+
+
+class NoReceipt(RedFlag):
+    """A payment without a receipt, in a month whose like payments have one."""
+
+    name = "no-receipt"
+    kind = N_("Booking without an invoice")
+    title = N_("Other payments have receipts, but this one does not")
+    question = N_("Where is the receipt for this payment?")
+    rule = N_(
+        "A payment of at least ¥{least:,} has no receipt, "
+        "although at least two thirds of the month's other payments (or of those above ¥{large:,}) have "
+        "one. A payment that is less than ten times ¥{least:,} and is not made "
+        "to a business is noted but not flagged. Pay, welfare gifts, monthly costs and loans are excluded."
+    )
+    example = N_(
+        "In March 2026, the payments for cement and sand have invoices, "
+        "but a ¥3,650.00 payment for “materials” has none."
+    )
+    why = N_(
+        "In a village that usually attaches receipts, "
+        "a payment without one may have been booked on the basis of an informal note."
+    )
+    innocent = N_("A farmer cannot issue an invoice; the receipt has not been scanned yet.")
+    look_at = N_(
+        "What is attached to the voucher: "
+        "an invoice, a receipt or an informal note, and whether the payee signed."
+    )
+    needs = (LEDGER,)
+    parties_ahead = 0
+
+    least: Decimal = Decimal(200)
+    large: Decimal = Decimal(5000)
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield one flag or gap for a month; its largest payment without a receipt comes first."""
+        backed = {one.entry for one in books.once(with_receipts)}
+        scanned_to = max((one.day for one in backed), default=date.min)
+        due_to = max(scanned_to, books.as_of - timedelta(_SCANNED_WITHIN))
+        for period, entries in groupby(
+            books.ledger.payments if backed else (), lambda one: one.row.resource.period
+        ):
+            month = [one for one in entries if one.day <= due_to]
+            having = [one for one in month if one in backed]
+            if not having or has_period_receipts(books, having[0]):
+                continue
+            lacking = [one for one in month if one not in backed and self._needs_one(books, one)]
+            if len(having) < 2 * max(len(lacking) - 1, 1):
+                having, lacking = (
+                    [one for one in own if one.amount > self.large] for own in (having, lacking)
+                )
+            if not having or not lacking or len(having) < 2 * (len(lacking) - 1):
+                continue
+            lacking.sort(key=lambda one: -one.amount)
+            said = ngettext(
+                "In {period}, {count} payment totalling ¥{amount} has no receipt, "
+                "unlike {others} of the comparable payments.",
+                "In {period}, {count} payments totalling ¥{amount} have no receipt, "
+                "unlike {others} of the comparable payments.",
+                len(lacking),
+            ).format(
+                period=period.title, count=len(lacking), amount=money(total_of(lacking)), others=len(having)
+            )
+            is_due = any(
+                one.amount >= 10 * self.least or is_business(parties_of(books, one).payee) for one in lacking
+            )
+            yield (self.flag if is_due else self.gap)(
+                [one.row for one in lacking], total_of(lacking), said, subject=period.text
+            )
+
+    def _needs_one(self, books: Books, entry: LedgerEntry) -> bool:
+        if entry.amount < self.least or entry.category in _GIVEN:
+            return False
+        return not (links_of(books)[entry].nature or is_lent(books, entry) or accounted(books, entry))
+
+
+def has_period_receipts(books: Books, entry: LedgerEntry) -> bool:
+    """Return whether receipts are attached to the whole table in which ``entry`` stands."""
+    stem = entry.row.resource.stem
+    return any(
+        line.receipts and (line.item, line.stem) == (LEDGER, stem) for line in books.package.publications
+    )

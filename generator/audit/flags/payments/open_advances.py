@@ -1,0 +1,79 @@
+"""The red flag for an advance or a loan that stays in somebody's hands."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import timedelta
+
+from generator.audit.flags.payments.advances import OWED_TO_US, advances_of
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.links import words_in
+from generator.check.books.meetings import meetings_of
+from generator.check.books.things import things_of
+from generator.check.books.village_books import LEDGER, Books
+from generator.check.figures import money
+from generator.core.language import N_, _
+from generator.core.values.flag import Flag, NotCompared
+from generator.subjects.finance.rows import Row
+
+
+class OpenAdvance(RedFlag):
+    """Money advanced or lent that has not come back."""
+
+    name = "open-advance"
+    kind = N_("Diverting funds")
+    title = N_("An advance or loan remains unsettled")
+    question = N_("Who has this money now, and when will it be returned?")
+    rule = N_(
+        "A loan or advance has not been repaid after {days} days, "
+        "or stays in the table of debts for a whole period. It is not flagged before its due date. If it was "
+        "not booked as a loan, and it has a receipt or has been partly repaid, it is noted but not flagged."
+    )
+    example = N_("An advance of ¥8,500.00 made on 10 February 2026 is still outstanding in June.")
+    why = N_("Diverted money often appears in the books as a loan: the books balance, but the money is gone.")
+    innocent = N_("The advance was soon accounted for, but the ledger does not say which entry settled it.")
+    look_at = N_(
+        "The IOU and who approved it, what the money was used for, "
+        "and any proof that it was repaid or accounted for."
+    )
+    needs = ()
+    also_reads = (LEDGER, "debts")
+
+    days: int = 60
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield a flag for each open advance, with its rows in the ledger and in the debts."""
+        advances = books.once(advances_of)
+        for advance in advances:
+            entry = advance.entry
+            debt = advance.debt
+            due = advance.entry.day + timedelta(self.days)
+            if not advance.left or due > books.as_of or (debt and _is_running(books, debt)):
+                continue
+            said = _("On {day}, ¥{amount} was advanced or lent; ¥{left} is still outstanding in the ledger.")
+            said = said.format(day=entry.day, amount=money(entry.booked), left=money(advance.left))
+            may_be_spent = advance.is_guessed and (
+                advance.returns or entry.row.reversals or entry.row.receipts
+            )
+            if may_be_spent or (debt and not debt.number("期末余额")) or not books.covers(entry.day, due):
+                yield self.gap(advance.rows, advance.left, said)
+            else:
+                yield self.flag(advance.rows, advance.left, said, is_likely=advance.is_guessed)
+        followed = {one.debt for one in advances}
+        for thing in things_of(books).of_item("debts"):
+            row = thing.row
+            left = thing.row.number("期末余额")
+            is_lent = row.text("种类") in OWED_TO_US and words_in(thing.name, "advance")
+            is_stale = row.resource.period == books.resources("debts")[-1].period and row.number("期初余额")
+            if left and is_lent and is_stale and row not in followed and not _is_running(books, row):
+                said = _(
+                    "¥{left} of an advance or loan in the table of debts was still outstanding on {day}."
+                )
+                yield self.flag([row], left, said.format(day=row.resource.period.end, left=money(left)))
+
+
+def _is_running(books: Books, debt: Row) -> bool:
+    """Return whether the records end before the day that was agreed, or to which a meeting deferred it."""
+    deferred = meetings_of(books).decided(things_of(books).of_row(debt)).deferred_to
+    known_to = min(books.as_of, max(books.last_day, debt.resource.period.end))
+    return any(day and day >= known_to for day in (debt.day("约定日"), deferred))

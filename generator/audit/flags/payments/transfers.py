@@ -1,0 +1,84 @@
+"""The red flag for money that is booked as moved between accounts, and so is seen by no other rule."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import timedelta
+from decimal import Decimal
+
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.links import says
+from generator.check.books.named_party import is_go_between
+from generator.check.books.parties import is_ours, parties_of
+from generator.check.books.village_books import LEDGER, Books
+from generator.check.figures import money
+from generator.core.language import N_, _
+from generator.core.values.flag import Flag, NotCompared
+from generator.core.values.table import ZERO
+from generator.subjects.finance.rows import LedgerEntry, Row
+from generator.subjects.finance.unmatched_transfers import (
+    Run,
+    days_of_other_half,
+    inflow,
+    unmatched_runs,
+)
+
+
+class TransferUnmatched(RedFlag):
+    """A transfer left one account and reached none, or the other way round."""
+
+    name = "transfer-unmatched"
+    kind = N_("Diverting funds")
+    title = N_("A transfer between accounts has no matching entry")
+    question = N_("Which account did this money go to or come from?")
+    rule = N_(
+        "Money booked as an internal transfer has no matching amount in another account within {days} days. "
+        "Each year produces one flag. A transfer is noted but not flagged "
+        "if it looks like a fixed-term deposit, or if the ledger for the surrounding days is missing."
+    )
+    example = N_("¥9,000 is drawn from the bank, and only ¥3,000 reaches the cash account.")
+    why = N_(
+        "An internal transfer is neither income nor spending, so the income and spending rules ignore it. "
+        "Booking a payment as a transfer bypasses all of those rules."
+    )
+    innocent = N_(
+        "The money went to an account that is not published (cash, or one that the township keeps); "
+        "the category is wrong; the matching entry was booked late or not at all."
+    )
+    look_at = N_("Check the bank's slip, and the statement of the account that received the money.")
+    needs = (LEDGER,)
+
+    days: int = 7
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield a flag for each year with such transfers; the largest comes first."""
+        near = timedelta(self.days)
+        years = dict[int, list[Run]]()
+        for run in unmatched_runs(books.ledger.transfers, near):
+            if books.covers(*days_of_other_half(run, near)) and not all(
+                _is_deposit(books, one) for one in run
+            ):
+                years.setdefault(run[0].day.year, []).append(run)
+            else:
+                yield self.gap(*_unmatched([run]))
+        for year, runs in years.items():
+            yield self.flag(*_unmatched(runs), subject=str(year))
+
+
+def _unmatched(runs: Sequence[Run]) -> tuple[list[Row], Decimal, str]:
+    """Return rows, amount and message; a run that adds up to nothing left an account and came back later."""
+    nets = [net for run in runs for net in ([inflow(run)] if inflow(run) else (inflow([one]) for one in run))]
+    left = -sum((net for net in nets if net < 0), ZERO)
+    came = sum((net for net in nets if net > 0), ZERO)
+    entries = sorted((one for run in runs for one in run), key=lambda one: -abs(one.amount))
+    said = (
+        _("¥{amount} was transferred out with no matching transfer in. ")
+        if left >= came
+        else _("¥{amount} was transferred in with no matching transfer out. ")
+    )
+    return [one.row for one in entries], max(left, came), said.format(amount=money(max(left, came)))
+
+
+def _is_deposit(books: Books, entry: LedgerEntry) -> bool:
+    party = parties_of(books, entry).payee
+    return says(entry, "fixed_deposit") and (not party or is_go_between(party) or is_ours(books, party))

@@ -1,0 +1,53 @@
+"""Adds to a flag's digest what stands beside its rows: parties, invoices and officers' posts."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterator
+from dataclasses import replace
+
+from generator.audit.flags.evidence.attached_invoices import read_invoices
+from generator.audit.flags.officers.changed_parties import PartyChanged
+from generator.audit.flags.red_flag import RedFlag
+from generator.check.books.officers import ROSTER, officers_named
+from generator.check.books.parties import party_files
+from generator.check.books.village_books import Books
+from generator.core.config.county_config import mask_digits
+from generator.core.values.flag import Flag, FlaggedRow, short_digest
+from generator.core.values.resource import Resource
+
+
+def with_private_facts(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
+    """Return ``flag`` so that its digest changes with these facts too."""
+    rows = []
+    for row in flag.rows:
+        facts = list(_facts(row, red_flag, books)) if row.digest else []
+        rows.append(row._replace(beside=short_digest(*facts)) if facts else row)
+    return replace(flag, rows=tuple(rows))
+
+
+def _facts(row: FlaggedRow, red_flag: RedFlag, books: Books) -> Iterator[str]:
+    resource = next((one for one in books.resources(row.item) if one.stem == row.stem), None)
+    if resource is None or mask_digits(resource.path) != row.file:
+        return
+    # A whole table, or a row that is no longer in it, has no parties.
+    if not (row.line or resource.item.is_document):
+        return
+    index = 0 if resource.item.is_document else bisect_left(resource.table.lines, row.line)
+    fitted = books.once(party_files).get(resource.path)
+    parties = fitted.by_row.get(index, ()) if fitted else ()
+    yield from parties if any(parties) else ()
+    if red_flag.name == PartyChanged.name and fitted:
+        yield from fitted.former.get(index, ())
+    for receipt in row.receipts:
+        for one in books.once(read_invoices).get(receipt, ()):
+            amounts = (f"{amount or 0:.2f}" for amount in (one.total, one.net))
+            yield from (one.number, str(one.day), *amounts, one.buyer, one.seller, *one.doubts)
+    if ROSTER in red_flag.also_reads:
+        named = officers_named(books, "，".join((*_texts(resource, index), *parties)), None)
+        # A list's row has the name already, and there it is salted.
+        yield from sorted({f"{officer.body} {officer.post}" for officer in named})
+
+
+def _texts(resource: Resource, index: int) -> Iterator[str]:
+    return (cells[index] for cells in resource.table.values.values() if isinstance(cells[index], str))

@@ -1,0 +1,167 @@
+"""Reads a county from disk, village by village, and keeps its flags with where each stands."""
+
+from __future__ import annotations
+
+import pickle
+import zlib
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import partial
+from operator import itemgetter
+from typing import Any
+
+from generator.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator.audit.flags.find_flags import (
+    VillageFlags,
+    by_money,
+    by_village,
+    county_flags,
+    missing_log,
+    village_flags,
+)
+from generator.audit.flags.flag_log import FlagStatus, GoneFlag, read_flag_log
+from generator.check.check_village import CheckedVillage
+from generator.check.kept_versions import tables_as_shown
+from generator.check.receipt_checks import read_with_receipts
+from generator.compare.corrections.correction_kinds import CorrectionHistory
+from generator.compare.corrections.published_corrections import read_corrections
+from generator.compare.corrections.register_corrections import corrected_lines, with_register
+from generator.compare.corrections.shown_corrections import with_shown
+from generator.compare.versions.history_cache import PackedHistory
+from generator.compare.versions.kept_histories import packed_histories
+from generator.compare.versions.timeline import NO_TIMELINE, Timeline
+from generator.core.config.county_config import CountyConfig
+from generator.core.system.cache_database import CacheDatabase, memory_database
+from generator.core.system.gc_pause import gc_paused
+from generator.core.system.parallel_map import parallel_map
+from generator.core.values.flag import Flag
+from generator.core.values.per_village import forget_village
+from generator.core.values.village import Village
+from generator.read.folders.find_files import County
+from generator.read.package_reader import PackageReader
+
+
+def read_books(
+    reader: PackageReader, village: Village, config: CountyConfig, as_of: date, timeline: Timeline
+) -> CorrectedBooks:
+    """Return a village's checked records with their corrections."""
+    package, _stored = read_with_receipts(reader, village, config)
+    # No red flag reads the reminders, the calendar or its findings.
+    checked = CheckedVillage(tables_as_shown(package, config, as_of), (), as_of, None)
+    forget_village()
+    return corrected_books(checked, read_corrections(checked, timeline, config), timeline, config)
+
+
+def corrected_books(
+    checked: CheckedVillage, of_files: CorrectionHistory, timeline: Timeline, config: CountyConfig
+) -> CorrectedBooks:
+    """Return the books of a village that is read already; ``of_files`` are the corrections of its files."""
+    found = with_shown(of_files, timeline.logged, checked, config)
+    found = with_register(found, corrected_lines(checked.package, config))
+    return CorrectedBooks(checked, config, found, timeline)
+
+
+@dataclass(slots=True)
+class CountyFlags:
+    """The flags of the chosen ``villages`` (by slug), kept compressed: a city has tens of thousands.
+
+    ``gone`` are the flags with steps that are no longer raised, by slug; ``problems`` are those of the
+    files of steps.
+    """
+
+    config: CountyConfig
+    county: County
+    as_of: date
+    villages: dict[str, Village]
+    gone: list[tuple[str, GoneFlag]] = field(default_factory=list)
+    problems: list[str] = field(default_factory=list)
+    failures: list[str] = field(default_factory=list)
+    _flags: list[tuple[tuple[object, ...], bytes]] = field(default_factory=list)
+    _rest: dict[str, bytes] = field(default_factory=dict)
+
+    def flags(self) -> Iterator[tuple[Flag, FlagStatus]]:
+        """Yield the flags, most money first."""
+        return (_unpacked(packed) for _key, packed in sorted(self._flags, key=itemgetter(0)))
+
+    def unseen(self, slug: str) -> VillageFlags:
+        """Return what was not compared in a village, and what was left out."""
+        rest: VillageFlags = _unpacked(self._rest[slug])
+        return rest
+
+    def add(self, slug: str, own: VillageFlags, others: VillageFlags) -> None:
+        """Keep what a village raised alone, and its part of what the county raised."""
+        log = read_flag_log(self.villages[slug], self.config, self.as_of)
+        flags, gaps = log.sort_out((*own.flags, *own.gaps, *others.flags), own.former)
+        self._flags += ((by_money(flag), _packed((flag, log.status(flag)))) for flag in flags)
+        notes = (*own.not_compared, *others.not_compared, *missing_log(slug, own, self.config))
+        rest = VillageFlags(
+            (), notes, {}, own.left_out, spot_check=own.spot_check, unfit=own.unfit, gaps=tuple(gaps)
+        )
+        self._rest[slug] = _packed(rest)
+        gone = log.gone(flags, is_unsure=bool(own.left_out), standing=own.standing, unfit=own.unfit)
+        self.gone += ((slug, one) for one in gone)
+        self.problems += log.problems
+
+
+def read_flags(
+    config: CountyConfig,
+    county: County,
+    as_of: date,
+    *,
+    slugs: Collection[str] | None = None,
+    workers: int = 1,
+    cache: tuple[CacheDatabase, str] | None = None,
+) -> CountyFlags:
+    """Return the flags of the villages ``slugs``, or of all; the others are read only to be compared with.
+
+    ``cache`` is a copy of the build's histories, and the digest of the configuration. Raises SetupError.
+    """
+    chosen = {village.slug: village for village in county.villages if slugs is None or village.slug in slugs}
+    history_of = packed_histories(
+        config, [one.folder for one in county.villages], *(cache or (memory_database(), ""))
+    )
+    tasks = [(one, history_of(one.folder) if one.slug in chosen else None) for one in county.villages]
+    make_reader = partial(_VillageReader, config, as_of, len(chosen) == 1)
+    result = CountyFlags(config, county, as_of, chosen)
+    packed = {}
+    facts = []
+    found = parallel_map(_VillageReader.read, tasks, workers=workers, make_state=make_reader)
+    for village, (own, shared) in zip(county.villages, found, strict=True):
+        packed[village.slug] = own
+        facts.append(shared)
+        result.failures += shared.failures
+    together = county_flags(facts, config)
+    result.failures += together.failures
+    flags, notes = by_village(together)
+    for slug in chosen:
+        others = VillageFlags(tuple(flags.pop(slug, ())), tuple(notes.pop(slug, ())))
+        result.add(slug, _unpacked(packed.pop(slug)), others)
+    return result
+
+
+class _VillageReader:
+    """Reads villages in one process. Only the report on a single village prints its spot check."""
+
+    def __init__(self, config: CountyConfig, as_of: date, is_single: bool) -> None:
+        self._is_single = is_single
+        self._config, self._as_of = config, as_of
+        self._reader = PackageReader(config)
+
+    def read(self, task: tuple[Village, PackedHistory | None]) -> tuple[bytes, VillageFlags]:
+        """Return a village's own flags, packed, and its facts; without a history only the facts."""
+        village, history = task
+        with gc_paused():
+            timeline = history.part()[1] if history else NO_TIMELINE
+            books = read_books(self._reader, village, self._config, self._as_of, timeline)
+            found = village_flags(books, only_facts=history is None, with_spot_check=self._is_single)
+            del books  # or the garbage collector would visit every cell
+        return _packed(replace(found, facts={})), VillageFlags(facts=found.facts, failures=found.failures)
+
+
+def _packed(value: object) -> bytes:
+    return zlib.compress(pickle.dumps(value), 1)
+
+
+def _unpacked(packed: bytes) -> Any:
+    return pickle.loads(zlib.decompress(packed))  # noqa: S301 (packed by this run, and never stored)

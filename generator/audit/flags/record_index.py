@@ -1,0 +1,87 @@
+"""Lists a village's published records with their cells, for the auditor's search."""
+
+from __future__ import annotations
+
+import json
+import zlib
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from generator.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator.audit.flags.flagged_rows import is_figure
+from generator.check.books.parties import party_files
+from generator.core.language import _
+from generator.core.values.resource import Resource, publishable
+from generator.core.values.spoken_references import row_keys
+from generator.core.values.table import Table
+from generator.read.registers.party_file import NOBODY
+
+
+class IndexedRow(NamedTuple):
+    """A row's filled cells as (heading, text). ``key`` is "" for a row of a document."""
+
+    key: str
+    cells: Sequence[tuple[str, str]]
+
+
+class IndexedRecord(NamedTuple):
+    """A record by its ``path`` within the village's folder. Its ``cells`` are compressed JSON."""
+
+    path: str
+    is_corrected: bool
+    cells: bytes
+
+    def rows_with(self, texts: Sequence[str]) -> Iterator[IndexedRow]:
+        """Yield the rows that contain all of the lower-case ``texts``."""
+        content = zlib.decompress(self.cells).decode()
+        lowered = content.lower()
+        # Most records are ruled out here, without being parsed.
+        if not all(_as_json(text)[1:-1] in lowered for text in texts):
+            return
+        for keys, columns in json.loads(content):
+            for key, *cells in zip(keys, *columns.values(), strict=True):
+                line = "\n".join(cells).lower()
+                if all(text in line for text in texts):
+                    named = zip(columns, cells, strict=True)
+                    yield IndexedRow(key, [(heading, text) for heading, text in named if text])
+
+
+def index_records(books: CorrectedBooks) -> tuple[IndexedRecord, ...]:
+    """Return the records that the site shows. Of a list of persons, only the figures are indexed."""
+    corrected = {correction.path for correction in books.corrections.entries}
+    return tuple(
+        IndexedRecord(
+            resource.path.partition(f"/{books.village.folder}/")[2],
+            resource.path in corrected,
+            zlib.compress(_as_json(_tables(resource, books)).encode(errors="replace"), 1),
+        )
+        for resource in publishable(books.package.resources)
+    )
+
+
+def _tables(
+    resource: Resource, books: CorrectedBooks
+) -> list[tuple[Sequence[str], dict[str, Sequence[str]]]]:
+    """Return the row keys and the columns of each of a record's tables."""
+    if resource.item.is_document:
+        parts = (resource.table, *resource.parts.values())
+        return [([""] * len(part), _columns(part, resource)) for part in parts]
+    table = resource.table
+    columns = _columns(table, resource)
+    if parties := books.once(party_files).get(resource.path):
+        columns[_("Other party (private)")] = [
+            parties.by_row.get(row, NOBODY).payee for row in range(len(table))
+        ]
+    return [(list(row_keys(table, resource.item.schema)), columns)]
+
+
+def _columns(table: Table, resource: Resource) -> dict[str, Sequence[str]]:
+    fields = [field for field in table.schema.fields if not field.privacy and field.role != "receipts"]
+    if resource.item.is_private:
+        fields = list(filter(is_figure, fields))
+    columns = ((field.name, table.texts.get(field.name, ())) for field in fields)
+    return {name: list(texts) for name, texts in columns if any(texts)}
+
+
+def _as_json(value: object) -> str:
+    return json.dumps(value, ensure_ascii=False, separators=(",", ":"))

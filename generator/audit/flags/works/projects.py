@@ -1,0 +1,115 @@
+"""Joins each project with its tenders and its builder."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+
+from generator.check.books.newest_rows import NO_PARTY, newest_rows
+from generator.check.books.sameness import party_groups, same_party
+from generator.check.books.village_books import Books
+from generator.check.phrases.household_names import head_of
+from generator.check.phrases.tender_sides import hints_at_letting, said_to_let
+from generator.check.phrases.wording import (
+    are_alike,
+    are_apart,
+    legal_person,
+    party_of,
+    subject_of,
+)
+from generator.core.values.table import ZERO
+from generator.read.formats.cells.plain_text import plain
+from generator.subjects.finance.rows import Row
+
+_YEAR = timedelta(366)
+
+
+@dataclass(slots=True, eq=False)
+class Project:
+    """A project's newest row and its tenders, oldest first; ``is_likely`` if one is joined by a guess."""
+
+    row: Row
+    tenders: list[Row] = field(default_factory=list)
+    is_likely: bool = False
+
+    @property
+    def name(self) -> str:
+        """Return what the project is called."""
+        return self.row.text("项目")
+
+    @property
+    def builder(self) -> str:
+        """Return who builds it, "" if nobody is named yet."""
+        builder = self.row.text("施工单位")
+        return "" if NO_PARTY.fullmatch(party_of(builder)) else builder
+
+    @property
+    def opened(self) -> date | None:
+        """Return the day on which its offers were opened, or else the work began."""
+        days = (row.day("开标日") for row in (self.row, *self.tenders))
+        return next(filter(None, days), self.row.day("开工日"))
+
+    @property
+    def lots(self) -> list[Row]:
+        """Return its tenders, less those that were held again under the same name."""
+        return list({plain(tender.text("项目")): tender for tender in self.tenders}.values())
+
+
+def projects_of(books: Books) -> Sequence[Project]:
+    """Return the projects, each tender with the only one that fits it best; ask through ``books.once``."""
+    projects = [Project(row) for row in newest_rows(books, "projects")]
+    for tender in (one for one in books.rows("tenders") if not is_letting(one)):
+        signs = [_signs(project, tender) for project in projects]
+        if any(best := max(signs, default=())) and signs.count(best) == 1:
+            project = projects[signs.index(best)]
+            project.tenders.append(tender)
+            project.is_likely |= not any(best[:2])
+    return projects
+
+
+def _signs(project: Project, tender: Row) -> tuple[bool, ...]:
+    """Return whether they share their key, their day and a like name, their name, their builder and price."""
+    row = project.row
+    name = tender.text("项目")
+    key = tender.text("项目号")
+    day = row.day("开标日") or row.day("开工日") or row.resource.period.end
+    is_near = abs(day - tender.resource.period.end) < _YEAR and not are_apart(name, project.name)
+    return (
+        bool(key) and key == row.text("项目号"),
+        is_near and day == tender.day("开标日") and are_alike(name, project.name),
+        is_near and subject_of(name) == subject_of(project.name),
+        is_near
+        and row.number("合同价") == tender.number("中选价")
+        and same_party(project.builder, tender.text("中选单位")),
+    )
+
+
+def firm_name(name: str) -> str:
+    """Return a builder's or bidder's name as it is compared: without its branch and legal form."""
+    return party_of(legal_person(name))
+
+
+def firms_of(builders: Iterable[str]) -> dict[str, str]:
+    """Return for each spelling of a builder the firm that it means, as that was first written."""
+    parties = {builder: head_of(firm_name(builder)).removesuffix("班组") for builder in builders}
+    firms = party_groups(parties.values())
+    return {builder: firms[party] for builder, party in parties.items()}
+
+
+def offers_of(tender: Row) -> list[Row]:
+    """Return the offers that a tender lists."""
+    table = tender.resource.parts.get("报价")
+    return [Row(tender.resource, table, at, "报价") for at in range(len(table))] if table else []
+
+
+def is_letting(tender: Row) -> bool:
+    """Return whether the village lets or sells by a tender, so that its 控制价 is a floor."""
+    if tender.text("项目号"):
+        return False
+    name = tender.text("项目")
+    method = tender.text("评选办法")
+    if (said := said_to_let(name, method)) is not None:
+        return said
+    is_above = (tender.number("中选价") or ZERO) >= (tender.number("控制价") or ZERO)
+    return is_above and (tender.text("方式") == "竞价" or hints_at_letting(name, method))

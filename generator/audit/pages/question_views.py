@@ -1,0 +1,294 @@
+"""Puts one flag into words: as a line of the worklist, and in full with its rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import suppress
+from datetime import date
+
+from generator.audit.flags.flag_log import (
+    FlagState,
+    FlagStatus,
+    GoneFlag,
+    Step,
+    StepKind,
+    file_store,
+)
+from generator.audit.flags.ordered_notes import said_of_gaps
+from generator.audit.flags.unseen_records import months_named
+from generator.audit.pages.page_text import page_text
+from generator.audit.pages.worklist import Question, Worklist
+from generator.audit.pages.worklist_addresses import Addresses
+from generator.audit.pages.worklist_views import (
+    DetailView,
+    EntryView,
+    GapsView,
+    GoneView,
+    Link,
+    ReceiptView,
+    RowView,
+    StepView,
+)
+from generator.core.language.stored_notes import translatable_note
+from generator.core.language.translate import (
+    N_,
+    NP_,
+    _,
+    current_language,
+    desk_term,
+    in_current_language,
+    lazy_messages,
+    ngettext,
+    translate_message,
+    translate_term,
+)
+from generator.core.values.flag import FlaggedRow, in_file_order
+from generator.core.values.period import Period
+from generator.read.registers.receipt_store import look_up
+from generator.render.parts.number_text import amount, capitalised, day
+from generator.render.parts.roles import role_text
+
+_STATE_LABELS = {
+    FlagState.OPEN: N_("Not asked"),
+    FlagState.ASKED: N_("Unanswered"),
+    FlagState.ANSWERED: N_("Answered"),
+    FlagState.CLOSED: N_("closed"),
+    FlagState.UNKNOWN: N_("Question status unknown"),
+}
+_STEP_LABELS = {
+    StepKind.ASK: N_("Asked"),
+    StepKind.REMIND: N_("Reminder sent"),
+    StepKind.ANSWER: NP_("by the village", "Answer"),
+    StepKind.CLOSE: N_("Reason for closing"),
+}
+_ANSWER_DAYS = 15
+_ROWS_IN_LINE = 3
+MOST_ROWS = 60
+
+
+class QuestionViews:
+    """Makes the views of a worklist's questions."""
+
+    def __init__(self, worklist: Worklist, addresses: Addresses) -> None:
+        self._worklist, self._to = worklist, addresses
+        self._entries: dict[str, EntryView] = {}
+
+    def entry(self, question: Question) -> EntryView:
+        """Return a flag's line, which stands in several lists."""
+        name = question.flag.id
+        if name not in self._entries:
+            self._entries[name] = self._entry(question, name)
+        return self._entries[name]
+
+    def _entry(self, question: Question, name: str) -> EntryView:
+        flag = question.flag
+        village = question.village
+        status = question.status
+        rule = self._worklist.rules[flag.name]
+        url = self._to.flag(question)
+        rows = self.rows(question)
+        numbered = _numbered(rows)
+        first = rows[:_ROWS_IN_LINE]
+        links = [
+            Link(self._row_title(question, row), f"{url}#{name}-{number}")
+            for number, row in numbered
+            if row in first
+        ]
+        if len(rows) > _ROWS_IN_LINE:
+            unlisted = len(rows) - _ROWS_IN_LINE
+            more = ngettext("and {count} more row", "and {count} more rows", unlisted).format(count=unlisted)
+            further = next((number for number, row in numbered if row not in first), 1)
+            links.append(Link(more, f"{url}#{name}-{further}"))
+        is_replied = status.state in (FlagState.ANSWERED, FlagState.CLOSED)
+        return EntryView(
+            url=f"{url}#{name}",
+            village=Link(self._worklist.names[village.slug], self._to.village(village.slug)),
+            township=self._worklist.townships.get(village.township, ""),
+            amount=amount(flag.amount) if flag.amount else "",
+            question=translate_message(rule.question),
+            rule=Link(translate_message(rule.title), self._to.rule(flag.name)),
+            message=page_text(flag.message),
+            innocent=translate_message(rule.innocent),
+            rows=links,
+            state=status.state.value,
+            state_title=in_current_language(status.reopening) or state_label(status.state),
+            age=self._age(question),
+            is_overdue=_is_overdue(status.state, status.age(self._worklist.as_of)),
+            note=page_text(status.note),
+            last=self._step(village.slug, status.steps[-1]) if is_replied else None,
+            button=self._to.button(question),
+            lead=next(filter(None, (row.lead for row in rows)), ""),
+            details=tuple(map(page_text, flag.details)),
+        )
+
+    def gaps(self, slug: str, most: int | None = None) -> GapsView:
+        """Return the line of a village's gaps, with at ``most`` so many of them."""
+        gaps = self._worklist.gaps[slug]
+        village = Link(self._worklist.names[slug], self._to.village(slug))
+        entries = [self.entry(gap) for gap in gaps[:most]]
+        return GapsView(village, said_of_gaps([gap.flag for gap in gaps]), entries, len(gaps) - len(entries))
+
+    def _step(self, slug: str, step: Step, *, is_old: bool = False) -> StepView:
+        title = translate_message(_STEP_LABELS[step.kind]) + (_(" (before the change)") if is_old else "")
+        store = file_store(self._worklist.villages[slug], self._worklist.private)
+        stored = (look_up(store, sha256) for sha256 in step.files)
+        files = [self._to.answer_file(slug, one) if one.is_sound else "" for one in stored]
+        return StepView(title, day(step.day), role_text(step.by), step.text, files)
+
+    def rows(self, question: Question) -> list[FlaggedRow]:
+        """Return a flag's rows, less those of villages that the reader may not see."""
+        return [row for row in question.flag.rows if row.village in self._worklist.villages]
+
+    def _row_title(self, question: Question, row: FlaggedRow) -> str:
+        table = in_current_language(row.title)
+        if row.village != question.village.slug:
+            gap = " " if current_language() else ""
+            table = self._worklist.names[row.village] + gap + table
+        return _("{table}, line {line}").format(table=table, line=row.line) if row.line else table
+
+    def _age(self, question: Question) -> str:
+        status, today = question.status, self._worklist.as_of
+        days = status.age(today)
+        if status.state is FlagState.CLOSED:
+            return _("Closed on {day}").format(day=day(status.steps[-1].day))
+        if days is None:
+            since = question.flag.day
+            elapsed = (today - since).days
+            text = (
+                ngettext("Happened {days} day ago", "Happened {days} days ago", elapsed)
+                if question.flag.is_dated
+                else ngettext(
+                    "The records end on {day}, {days} day ago",
+                    "The records end on {day}, {days} days ago",
+                    elapsed,
+                )
+            )
+            return text.format(days=elapsed, day=day(since)) if since < today else ""
+        return _since_asked(status.state, days)
+
+    def detail(self, question: Question, *, is_for_village: bool = False) -> DetailView:
+        """Return a flag in full; the village is shown no more than it needs to answer."""
+        flag = question.flag
+        status = question.status
+        rows = self.rows(question)
+        entry = self.entry(question)
+        name = flag.id
+        return DetailView(
+            anchor=name,
+            reference=_("{id} (digest {digest})").format(id=name, digest=flag.digest),
+            entry=entry._replace(rule=Link(entry.rule.title, ""), note="") if is_for_village else entry,
+            look_at="" if is_for_village else translate_message(self._worklist.rules[flag.name].look_at),
+            rows=[
+                RowView(
+                    f"{name}-{number}",
+                    self._row_title(question, row),
+                    [(desk_term(column), self._cell(row, column, text)) for column, text in row.cells],
+                    "" if is_for_village else row.file,
+                    [self._receipt(question, sha256) for sha256 in row.receipts],
+                    self._to.row(row) if row.is_in_table and not is_for_village else "",
+                )
+                for number, row in _numbered(rows)
+            ],
+            left_out=len(flag.rows) - len(rows[:MOST_ROWS]),
+            steps=[
+                self._step(flag.village, step, is_old=step in status.old_steps)
+                for step in status.all_steps
+                if not is_for_village or step.kind is not StepKind.CLOSE
+            ],
+        )
+
+    def _cell(self, row: FlaggedRow, column: str, text: str) -> str:
+        """Return a date or a standard value in the reader's language, and free text as it was typed."""
+        versions = self._worklist.catalogue.versions.get(row.item, ())
+        fields = [field for item in versions for field in item.all_fields if field.name == column]
+        if any(field.type == "date" for field in fields):
+            # The cell of a deleted row may hold a date that was never valid.
+            with suppress(ValueError):
+                return day(date.fromisoformat(text))
+        return translate_term(text) if any(field.is_standard(text) for field in fields) else text
+
+    def _receipt(self, question: Question, sha256: str) -> ReceiptView:
+        stored = look_up(self._worklist.store, sha256)
+        url = self._to.receipt(question.village.slug, stored) if stored.is_sound else ""
+        return ReceiptView(url, stored.kind == "jpg")
+
+    def gone(self, slug: str, flags: Iterable[GoneFlag]) -> list[GoneView]:
+        """Return flags of a village that are no longer raised."""
+        return [self._gone(slug, gone) for gone in flags]
+
+    def _gone(self, slug: str, gone: GoneFlag) -> GoneView:
+        days = FlagStatus(gone.state, gone.asked_on).age(self._worklist.as_of)
+        matter = in_current_language(translatable_note(gone.matter))
+        with lazy_messages():
+            sentence = gone.sentence
+        return GoneView(
+            gone.id,
+            Link(self._worklist.names[slug], self._to.gone(slug, gone)),
+            page_text(sentence),
+            gone.as_asked.replace(gone.matter, matter),
+            [self._step(slug, step) for step in gone.steps],
+            self._to.gone_button(slug, gone),
+            heading=_("Asked earlier but no longer listed"),
+            state=gone.state.value,
+            state_title=_("closed before, reopened")
+            if gone.state is FlagState.OPEN
+            else state_label(gone.state),
+            age="" if days is None else _since_asked(gone.state, days),
+            is_overdue=_is_overdue(gone.state, days),
+        )
+
+    def gone_for_village(self, slug: str, gone: GoneFlag) -> GoneView:
+        """Return a question whose flag is gone, with no more than the village needs to answer it."""
+        rule = self._worklist.rules.get(gone.rule)
+        return self._gone(slug, gone)._replace(
+            heading=translate_message(rule.question) if rule else _("Asked earlier but no longer listed"),
+            sentence=_(
+                "This matter is no longer listed. The rows concerned may have been changed or deleted, "
+                "or may be unavailable, or there may have been a later refund, entry or meeting. The matter "
+                "is still open. If anything was changed, explain in your answer what was changed and why."
+            ),
+            steps=[self._step(slug, step) for step in gone.steps if step.kind is not StepKind.CLOSE],
+            button=None,
+        )
+
+
+def state_label(state: FlagState) -> str:
+    """Return the name of a state, as a tab or a badge shows it."""
+    return capitalised(translate_message(_STATE_LABELS[state]))
+
+
+def _is_overdue(state: FlagState, days: int | None) -> bool:
+    return state is FlagState.ASKED and (days or 0) > _ANSWER_DAYS
+
+
+def _since_asked(state: FlagState, days: int) -> str:
+    if _is_overdue(state, days):
+        return _("Asked {days} days ago, over the {limit}-day limit").format(days=days, limit=_ANSWER_DAYS)
+    return (
+        ngettext("Asked {days} day ago", "Asked {days} days ago", days).format(days=days)
+        if days
+        else _("Asked today")
+    )
+
+
+def ledger_words(worklist: Worklist, slug: str) -> str:
+    """Return how far the ledger of a village reaches that the red flags have seen."""
+    if slug not in worklist.examined:
+        return _("It could not be checked this time, so no rules were applied to it.")
+    end = worklist.examined[slug].ledger_end
+    if end is None and worklist.villages[slug].kind in ("township", "county"):
+        return _("These records belong to a township or to the county itself.")
+    if end and (gaps := worklist.examined[slug].gaps):
+        return _(
+            "The ledger was checked up to {month}; the ledger for {months} is missing or withheld for now."
+        ).format(month=Period.holding(end, "month").title, months=months_named(gaps))
+    return (
+        _("The ledger was checked up to {month}.").format(month=Period.holding(end, "month").title)
+        if end
+        else _("There is no monthly ledger to check.")
+    )
+
+
+def _numbered(rows: list[FlaggedRow]) -> list[tuple[int, FlaggedRow]]:
+    """Return the rows that a flag shows in full, in their files' order, each with its anchor's number."""
+    return list(enumerate(in_file_order(rows[:MOST_ROWS], lambda row: (row.file, row.line)), 1))

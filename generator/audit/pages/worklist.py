@@ -1,0 +1,198 @@
+"""Gathers the villages' flags, and where each stands, into one list."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from pathlib import Path
+from typing import NamedTuple
+
+from generator.audit.flags.find_flags import (
+    VillageFlags,
+    by_money,
+    by_village,
+    county_flags,
+    missing_log,
+    red_flags_of,
+    village_flags,
+)
+from generator.audit.flags.flag_log import FlagLog, FlagState, FlagStatus, GoneFlag, read_flag_log
+from generator.audit.flags.red_flag import RedFlag
+from generator.audit.flags.spot_check import SpotCheck
+from generator.check.books.village_books import Books
+from generator.core.config.catalogue.schemas import Catalogue
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import _, ngettext
+from generator.core.values.flag import Flag, NotCompared
+from generator.core.values.period import Period
+from generator.core.values.village import Village
+from generator.read.folders.find_files import County
+from generator.read.registers.receipt_store import ReceiptStore, store_of
+from generator.render.parts.pagination import local_titles
+
+
+class ExaminedVillage(NamedTuple):
+    """What the red flags found in one village, what was said about it, and its ledger's last day and gaps."""
+
+    found: VillageFlags
+    log: FlagLog
+    ledger_end: date | None
+    gaps: tuple[Period, ...] = ()
+
+    def summary(self) -> ExaminedVillage:
+        """Return a copy without the sentences that only the village's own page shows.
+
+        The county's pages count the rules that could not be applied, so each such rule keeps one empty note.
+        """
+        notes = dict.fromkeys(NotCompared(note.name, note.village, "") for note in self.found.not_compared)
+        return self._replace(found=replace(self.found, not_compared=tuple(notes), spot_check=SpotCheck()))
+
+    def without_facts(self) -> ExaminedVillage:
+        """Return a copy without the facts, which no page needs once the villages have been compared."""
+        return self._replace(found=replace(self.found, facts={}))
+
+
+def examine(books: Books) -> ExaminedVillage:
+    """Return all that the worklist needs of one village."""
+    ends = (month.end for month in books.months if month.start <= books.as_of)
+    log = read_flag_log(books.village, books.config, books.as_of)
+    return ExaminedVillage(village_flags(books), log, max(ends, default=None), tuple(books.gaps))
+
+
+class Question(NamedTuple):
+    """A flag, its village, and where it stands."""
+
+    flag: Flag
+    village: Village
+    status: FlagStatus
+
+    @property
+    def state(self) -> FlagState:
+        """Return whose turn it is."""
+        return self.status.state
+
+    @property
+    def names_others(self) -> bool:
+        """Return whether one of its rows is another village's."""
+        return self.flag.names_others
+
+
+@dataclass(frozen=True, slots=True)
+class Worklist:
+    """The ``questions`` about ``villages``, most money first. Villages go by slug, townships by folder.
+
+    A village that is not among the ``examined`` could not be read. ``gone`` are flags that have steps and are
+    no longer raised, ``names`` those of all villages of the county, and ``seed`` draws the lots.
+    ``gaps`` count nowhere and rank no village. ``private`` is the private content folder.
+    ``county_notes`` say what was not compared in a village for a reason outside that village.
+    """
+
+    as_of: date
+    seed: str
+    villages: Mapping[str, Village]
+    townships: Mapping[str, str]
+    names: Mapping[str, str]
+    rules: Mapping[str, RedFlag]
+    store: ReceiptStore | None
+    examined: Mapping[str, ExaminedVillage]
+    catalogue: Catalogue
+    notices: list[str] = field(default_factory=list)
+    questions: list[Question] = field(default_factory=list)
+    county_notes: dict[str, Sequence[NotCompared]] = field(default_factory=dict)
+    gone: dict[str, Sequence[GoneFlag]] = field(default_factory=dict)
+    gaps: dict[str, Sequence[Question]] = field(default_factory=dict)
+    private: Path | None = None
+
+    def incomplete_rules(self, slug: str) -> set[str]:
+        """Return the names of the red flags that could not compare everything in an examined village."""
+        notes = (*self.examined[slug].found.not_compared, *self.county_notes[slug])
+        return {note.name for note in notes}
+
+    def unclosed_gone(self, slug: str) -> list[GoneFlag]:
+        """Return the flags of a village that are gone though nobody has closed them."""
+        return [flag for flag in self.gone.get(slug, ()) if not flag.is_closed]
+
+
+def gather_worklist(
+    config: CountyConfig,
+    county: County,
+    examined: Mapping[str, ExaminedVillage],
+    as_of: date,
+    seed: str,
+    *,
+    is_shown: Callable[[Village], bool] = lambda _village: True,
+    together: VillageFlags | None = None,
+) -> Worklist:
+    """Return the worklist of the villages that are shown; ``together`` are the county's flags, if known."""
+    together = together or county_flags((one.found for one in examined.values()), config)
+    villages = {village.slug: village for village in county.villages if is_shown(village)}
+    folders = {village.township for village in villages.values()}
+    worklist = Worklist(
+        as_of,
+        seed,
+        villages,
+        {folder: name for folder, name in local_titles(county.townships).items() if folder in folders},
+        {village.slug: village.name for village in county.villages},
+        red_flags_of(config),
+        store_of(config.settings),
+        {slug: examined[slug] for slug in villages if slug in examined},
+        config.catalogue,
+        private=config.settings.private_content,
+    )
+    flags, notes = by_village(together)
+    for slug, own in worklist.examined.items():
+        raised, gaps = own.log.sort_out(
+            [*own.found.flags, *own.found.gaps, *flags.get(slug, ())], own.found.former
+        )
+        if gaps:
+            worklist.gaps[slug] = [
+                Question(gap, villages[slug], own.log.status(gap)) for gap in sorted(gaps, key=by_money)
+            ]
+        worklist.questions.extend(Question(flag, villages[slug], own.log.status(flag)) for flag in raised)
+        found = own.found
+        worklist.county_notes[slug] = (*notes.get(slug, ()), *missing_log(slug, found, config))
+        if gone := own.log.gone(
+            raised, is_unsure=bool(found.left_out), standing=found.standing, unfit=found.unfit
+        ):
+            worklist.gone[slug] = gone
+    worklist.questions.sort(key=lambda question: by_money(question.flag))
+    return replace(worklist, notices=_notices(worklist, config, together))
+
+
+def _notices(worklist: Worklist, config: CountyConfig, together: VillageFlags) -> list[str]:
+    """Return what makes the whole list incomplete, or a state in it wrong."""
+    examined = worklist.examined.values()
+    notices = []
+    if config.settings.private_content is None:
+        notices.append(
+            _(
+                "The private content folder is not available, so private lists were not compared, "
+                "rules about individuals were not applied, and answers and closures cannot be shown"
+            )
+        )
+    if unread := len(worklist.villages) - len(examined):
+        text = ngettext(
+            "{count} village could not be checked this time, so its questions are not shown here.",
+            "{count} villages could not be checked this time, so their questions are not shown here.",
+            unread,
+        )
+        notices.append(text.format(count=unread))
+    if failures := len(together.failures) + sum(len(one.found.failures) for one in examined):
+        notices.append(
+            ngettext(
+                "There was {count} program error, so some rules were not applied",
+                "There were {count} program errors, so some rules were not applied",
+                failures,
+            ).format(count=failures)
+        )
+    if damaged := [worklist.names[slug] for slug, one in worklist.examined.items() if one.log.problems]:
+        text = ngettext(
+            "Some lines were ignored in the question log of {count} village, {village}. "
+            "Its page explains why.",
+            "Some lines were ignored in the question logs of {count} villages, including {village}. "
+            "Each village's page explains why.",
+            len(damaged),
+        )
+        notices.append(text.format(village=damaged[0], count=len(damaged)))
+    return notices

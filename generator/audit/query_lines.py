@@ -1,0 +1,9 @@
+"""The red flags' amounts, for the queries that an export writes."""
+
+from __future__ import annotations
+
+from generator.audit.flags.payments.round_sums import RoundSum
+from generator.audit.flags.payments.split_spending import SplitSpending
+from generator.render.exports.export_county import QueryLines
+
+QUERY_LINES = QueryLines(SplitSpending.lower_line, RoundSum.least)

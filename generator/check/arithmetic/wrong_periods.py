@@ -1,0 +1,147 @@
+"""Finds ledgers that were saved under the name of another period, or that split one period by date."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Sequence
+from datetime import date
+from decimal import Decimal
+from itertools import chain, count
+from pathlib import PurePosixPath
+
+from generator.check.arithmetic.balances import known_flows
+from generator.check.figures import money
+from generator.core.config.county_config import mask_digits, printable
+from generator.core.language import translate_term
+from generator.core.values.finding import Finding, Place
+from generator.core.values.period import Period, stem_of
+from generator.core.values.resource import Resource
+from generator.core.values.table import ZERO
+from generator.subjects.finance.balances import Flow, unit_of
+
+# A month's ledger may include a few vouchers of the month before, so its dates can span this many days.
+_LONGEST_MONTH = 45
+
+
+def dated_in_another_period(ledger: Resource, ledgers: Sequence[Resource]) -> Iterator[Finding]:
+    """Yield an error if a ledger has entries, and none of its dates is in the period of its file name."""
+    if not _has_no_date_in_period(ledger):
+        return
+    period = ledger.period
+    # A copy of another ledger needs its old rows deleted, and not a new name.
+    if any(finding.code == "row-copied" for finding in ledger.findings):
+        return
+    # A month without entries may consist of an opening balance that is dated in the month before.
+    dates = entry_dates(ledger)
+    if dates:
+        meant = _period_of(dates, ledger)
+        facts = {"period": period.title, "meant": meant.title, "command": _rename(ledger, meant, ledgers)}
+        yield Finding.of("period-dates", Place(ledger.path), **facts)
+
+
+def continues_a_later_period(ledger: Resource, ledgers: Sequence[Resource]) -> Iterator[Finding]:
+    """Yield an error if the earliest ledger opens with the closing balance of a later one.
+
+    This happens in January, when a clerk writes the old year in both the file name and the dates.
+    """
+    if ledger.period != ledgers[0].period:
+        return
+    later = [one for one in ledgers if one.slug == ledger.slug and one.period.start > ledger.period.end]
+    if not later or ledger.is_held_back or _has_no_date_in_period(ledger):
+        return
+    opening, closing = _balances(ledger)
+    # A ledger that was handed in late leads up to the next one, whatever the balance is afterwards.
+    if not opening or _balances(later[0])[0] in (opening, closing):
+        return
+    # An idle book has the same balance in every period.
+    if not entry_dates(ledger):
+        return
+    for other in later:
+        is_continued = any(other.period.leads_to(one.period) for one in later)
+        if not is_continued and _balances(other)[1] == opening:
+            meant = Period.holding(other.period.following.start, ledger.period.kind)
+            yield Finding.of(
+                "period-early",
+                Place(ledger.path),
+                opening=money(opening),
+                unit=translate_term(unit_of(ledger)),
+                later=other.period.title,
+                meant=meant.title,
+                command=_rename(ledger, meant, ledgers),
+            )
+            return
+
+
+def continues_the_same_period(ledger: Resource, ledgers: Sequence[Resource]) -> Iterator[Finding]:
+    """Yield an error if an account opens with its closing balance in an earlier file of the same period.
+
+    This concerns files that could not be read as parts of one book, because they also have separate books of
+    one name. Their balances are added, so the money would count twice.
+    """
+    # ``repeated_files`` reports a book that is twice among the files that are named after books.
+    if ledger.split or ledger.book_set != ledger.slug:
+        return
+    others = [one for one in ledgers if one.slug != ledger.slug and one.period == ledger.period]
+    if not others or ledger.is_held_back:
+        return
+    previous = [one for one in ledgers if one.slug == ledger.slug and one.period.leads_to(ledger.period)]
+    for flow in known_flows(ledger):
+        # Two separate books may have equal balances by chance.
+        if not flow.opening or any(ends_at_opening(one, flow) for one in previous):
+            continue
+        if any(ends_at_opening(one, flow) and precedes(one, ledger) for one in others):
+            unit = translate_term(unit_of(ledger))
+            yield Finding.of("period-split", Place(ledger.path), opening=money(flow.opening), unit=unit)
+
+
+def ends_at_opening(ledger: Resource, later: Flow) -> bool:
+    """Return whether ``ledger`` closes the book of ``later`` with that book's opening balance."""
+    flows = () if ledger.is_held_back else known_flows(ledger)
+    return any((flow.series, flow.closing) == (later.series, later.opening) for flow in flows)
+
+
+def precedes(first: Resource, second: Resource) -> bool:
+    """Return whether both ledgers have entries, and those of ``first`` all come first."""
+    earlier = entry_dates(first)
+    later = entry_dates(second)
+    return bool(earlier and later) and max(earlier) <= min(later)
+
+
+def entry_dates(ledger: Resource) -> list[date]:
+    """Return the sorted dates of the rows that have an amount."""
+    table = ledger.table
+    dates = table.values.get(table.schema.name_of("date") or "", ())
+    amounts = table.keys([table.schema.name_of(role) or "" for role in ("income", "expense")])
+    return sorted(day for day, sides in zip(dates, amounts, strict=False) if day and any(sides))
+
+
+def _has_no_date_in_period(ledger: Resource) -> bool:
+    table = ledger.table
+    written = table.values.get(table.schema.name_of("date") or "", ())[table.undated_openings :]
+    return all(day and not ledger.period.start <= day <= ledger.period.end for day in written)
+
+
+def _balances(ledger: Resource) -> tuple[Decimal, Decimal]:
+    """Return the opening and the closing balance of one file; both are zero if they are unknown."""
+    flows = [] if ledger.is_held_back else known_flows(ledger)
+    return sum((flow.opening for flow in flows), ZERO), sum((flow.closing for flow in flows), ZERO)
+
+
+def _period_of(dates: Sequence[date], ledger: Resource) -> Period:
+    """Return the period that the sorted ``dates`` of a ledger's entries belong to."""
+    if (dates[-1] - dates[0]).days > _LONGEST_MONTH:
+        for kind in filter(ledger.item.takes, ("quarter", "half", "year")):
+            period = Period.holding(dates[0], kind)
+            if dates[-1] <= period.end:
+                return period
+    return Period.holding(dates[len(dates) // 2], ledger.period.kind)
+
+
+def _rename(ledger: Resource, period: Period, ledgers: Sequence[Resource]) -> str:
+    """Return the command that gives a ledger's file an unused name in ``period``."""
+    taken = {one.slug for one in ledgers if one.period == period}
+    slug = next(slug for slug in chain([ledger.slug], map(str, count(2))) if slug not in taken)
+    old = shlex.quote(ledger.path)
+    new = shlex.quote(str(PurePosixPath(ledger.path).with_stem(stem_of(period, slug))))
+    # Git refuses to move a file that has not been added yet.
+    return mask_digits(printable(f"git add {old}; git mv {old} {new}"))

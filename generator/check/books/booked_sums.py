@@ -1,0 +1,295 @@
+"""Matches the amounts that a table states with ledger entries: linked entries first, then unlinked ones."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import timedelta
+from decimal import Decimal
+from functools import cached_property, partial
+from math import inf
+from operator import attrgetter
+
+from generator.check.books.links import links_of, stated_cell
+from generator.check.books.table_sums import DIVIDEND, READERS, RENT, Kind, TableSum, drawn_up
+from generator.check.books.things import UNSPECIFIED, Thing
+from generator.check.books.village_books import Books, months_between
+from generator.check.phrases.wording import are_alike
+from generator.core.values.table import ZERO
+from generator.subjects.finance.rows import LedgerEntry
+
+# For each ledger entry, the part of its amount that has been allocated.
+Shares = dict[LedgerEntry, Decimal]
+# Interest and taxes may be linked to a contract or a loan, but are not part of its amount.
+_BESIDE = ("利息", "税费")
+_MONTH = timedelta(31)
+
+
+@dataclass(slots=True, eq=False)
+class BookedSum:
+    """An amount ``stated`` in a table, the ledger entries allocated to it, and the rest that is ``missing``.
+
+    An entry is ``linked`` by the clerk, ``guessed`` from its description or amount, or ``pooled`` if only its
+    category and date fit. ``surplus`` is linked or guessed money in the same period that exceeds what the
+    table's rows state.
+    """
+
+    stated: TableSum
+    missing: Decimal
+    linked: Shares = field(default_factory=dict)
+    guessed: Shares = field(default_factory=dict)
+    pooled: Shares = field(default_factory=dict)
+    surplus: Shares = field(default_factory=dict)
+
+    @property
+    def entries(self) -> list[LedgerEntry]:
+        """Return the linked, guessed and surplus entries in date order, without the pooled ones."""
+        return sorted({**self.linked, **self.guessed, **self.surplus}, key=attrgetter("day"))
+
+    @property
+    def booked(self) -> Decimal:
+        """Return the total allocated from linked, guessed and surplus entries, without the pooled ones."""
+        return total(self.linked) + total(self.guessed) + total(self.surplus)
+
+    def is_comparable(self, books: Books) -> bool:
+        """Return whether the ledger is available for every month in which the missing money could be."""
+        one = self.stated
+        since = one.since
+        until = max(one.since, one.until)
+        if one.kind is RENT and 12 * (self.booked + total(self.pooled)) >= one.amount:
+            # Rent that is paid in instalments may arrive in any month since the lease began.
+            since = min(since, max(one.start, one.row.day("开始日") or one.start))
+            if self._is_next_part(books):
+                until = max(until, drawn_up(books, one.row))
+        is_broken = bool(books.gaps) and not set(books.gaps).isdisjoint(months_between(one.start, until))
+        return books.covers(since, until) and not is_broken
+
+    def _is_next_part(self, books: Books) -> bool:
+        """Return whether the missing rent is an instalment due around the months that have no ledger yet."""
+        row = self.stated.row
+        days = [entry.day for entry in (*self.entries, *self.pooled) if entry.amount == self.missing]
+        if not days:
+            return False
+        due = max(days) + timedelta(
+            int(365 * self.missing / max(row.number("年租金") or 0, self.stated.amount))
+        )
+        return books.last_day - _MONTH <= due <= drawn_up(books, row) + _MONTH
+
+
+def total(shares: Mapping[LedgerEntry, Decimal]) -> Decimal:
+    """Return the sum of the allocated amounts."""
+    return sum(shares.values(), ZERO)
+
+
+def booked_sums(books: Books, item: str) -> Sequence[BookedSum]:
+    """Return the amounts that an item's tables state, each with the ledger entries allocated to it.
+
+    Within one item, no money in the ledger is allocated twice.
+    """
+    known = books.once(_known)
+    if item not in known:
+        known[item] = _Sharing(books, item, guesses=True).with_pool() if books.resources(item) else []
+    return known[item]
+
+
+def linked_sums(books: Books, item: str) -> Sequence[BookedSum]:
+    """Return the amounts that an item's tables state, each with only the entries that the clerk linked."""
+    return _Sharing(books, item, guesses=False).sums
+
+
+def _known(_books: Books) -> dict[str, Sequence[BookedSum]]:
+    return {}
+
+
+class _Sharing:
+    """Allocates ledger entries to the amounts that one item's tables state, most certain matches first."""
+
+    def __init__(self, books: Books, item: str, *, guesses: bool) -> None:
+        self._books = books
+        self._item = item
+        self._links = links_of(books)
+        self._used: Shares = {}
+        self.sums = [BookedSum(one, max(one.amount - one.elsewhere, ZERO)) for one in READERS[item](books)]
+        of_thing = self._links.entries_of if guesses else books.once(_stated_entries).__getitem__
+        self._own: dict[BookedSum, list[LedgerEntry]] = {}
+        for one in self.sums:
+            entries = dict.fromkeys(entry for thing in one.stated.things for entry in of_thing(thing))
+            own = [entry for entry in entries if self._counts(one.stated.kind, entry)]
+            own = [e for e in own if e.day >= one.stated.start] + [e for e in own if e.day < one.stated.start]
+            # First the entries that are linked to this row alone, then those with several links, then
+            # guesses. Within each group, entries dated before the row's period come last.
+            self._own[one] = sorted(own, key=lambda e: len(self._links[e].stated_things) or inf)
+        for fits in (self._is_all_of, self._is_in_time, self._is_near):
+            for one in self._short:
+                for entry in (entry for entry in self._own[one] if fits(one.stated, entry)):
+                    self._take(one, [entry], one.linked if self._links[entry].stated_things else one.guessed)
+        if not guesses:
+            self._leave_surplus()
+
+    def with_pool(self) -> Sequence[BookedSum]:
+        """Allocate unlinked entries to the amounts that are not yet covered, and return all amounts."""
+        for one in self._short:
+            same = self._books.once(_by_amount).get(one.missing, ())
+            free = (e for e in same if e not in self._used and self._is_free(one.stated, e))
+            fitting = (e for e in free if self._fits(one.stated.kind, e) or e.category in UNSPECIFIED)
+            self._take(one, sorted(fitting, key=lambda e: not self._is_in_time(one.stated, e)), one.guessed)
+        for kind in dict.fromkeys(one.stated.kind for one in self._short):
+            self._draw_on_pool(kind)
+        self._leave_surplus()
+        return self.sums
+
+    def _draw_on_pool(self, kind: Kind) -> None:
+        side = self._books.ledger.incomes if kind.is_income else self._books.ledger.payments
+        pool = [e for e in side if self._fits(kind, e) and self._left(e) > 0 and e not in self._running_costs]
+        short = [one for one in self._short if one.stated.kind == kind]
+        # A row whose shortfall equals the whole table's is probably the unpaid one, so allocate to it last.
+        lacking = sum(one.missing for one in short) - sum(map(self._left, pool))
+        short.sort(key=lambda one: (one.missing == lacking, one.stated.start, one.missing))
+        # Rent that was paid in another year counts for this year only if its link, its period or its exact
+        # amount says so. Its category alone is not enough.
+        for fits in (self._is_in_time,) if kind is RENT else (self._is_in_time, self._is_near):
+            for one in (one for one in short if one.missing):
+                pool = [entry for entry in pool if self._left(entry)]
+                free = (e for e in pool if fits(one.stated, e) and self._is_free(one.stated, e))
+                self._take(one, sorted(free, key=partial(self._remoteness, one)), one.pooled)
+
+    def _remoteness(self, one: BookedSum, entry: LedgerEntry) -> tuple[bool, bool, bool, Decimal]:
+        """Return a sort key that puts the likeliest entries for an amount first, so the clerk sees those."""
+        is_like = are_alike(one.stated.row.role("lead"), entry.summary)
+        return bool(self._links[entry].things), not is_like, entry.amount > one.missing, -entry.amount
+
+    @cached_property
+    def _running_costs(self) -> set[LedgerEntry]:
+        """Return the grant entries that the table of operating funds uses up, so special funds cannot.
+
+        Amounts that both tables list are an exception: they are the same grant, reported twice.
+        """
+        if self._item != "special_funds":
+            return set()
+        ours = {(one.stated.end, one.stated.amount) for one in self.sums}
+        theirs = booked_sums(self._books, "operating_funds")
+        totals = defaultdict[object, Decimal](Decimal)
+        taken: defaultdict[LedgerEntry, Decimal] = defaultdict(Decimal)
+        for one in theirs:
+            totals[one.stated.end] += one.stated.amount
+        for one in theirs:
+            if ours.isdisjoint(
+                (one.stated.end, amount) for amount in (one.stated.amount, totals[one.stated.end])
+            ):
+                for entry, share in (one.guessed | one.pooled).items():
+                    taken[entry] += share
+        return {entry for entry, share in taken.items() if share == entry.amount}
+
+    @property
+    def _short(self) -> list[BookedSum]:
+        return [one for one in self.sums if one.missing]
+
+    def _left(self, entry: LedgerEntry) -> Decimal:
+        return entry.amount - self._used.get(entry, ZERO)
+
+    def _take(self, one: BookedSum, entries: Iterable[LedgerEntry], shares: Shares) -> None:
+        for entry in entries:
+            if share := min(self._left(entry), one.missing):
+                shares[entry] = shares.get(entry, ZERO) + share
+                self._used[entry] = self._used.get(entry, ZERO) + share
+                one.missing -= share
+            if not one.missing:
+                return
+
+    def _leave_surplus(self) -> None:
+        for one in self.sums:
+            for entry in self._own[one]:
+                if self._left(entry) and self._is_in_time(one.stated, entry) and self._is_surplus(one, entry):
+                    one.surplus[entry] = self._left(entry)
+                    self._used[entry] = entry.amount
+
+    def _is_surplus(self, one: BookedSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry's leftover money belongs to ``one`` on better evidence than a name.
+
+        That evidence is a stated link, a fitting category, or an allocated payment of the same amount. Linked
+        interest and taxes never count.
+        """
+        link = self._links[entry]
+        if link.stated_things:
+            return link.category not in _BESIDE
+        return self._fits(one.stated.kind, entry) or entry.amount in (one.linked | one.guessed).values()
+
+    def _counts(self, kind: Kind, entry: LedgerEntry) -> bool:
+        """Return whether a linked entry is money of ``kind``: a contract's deposit is not rent."""
+        nature = entry.row.resource.item.natures.get(entry.category)
+        is_other = entry.category in _BESIDE or (nature is not None and nature not in kind.categories)
+        return entry.is_income == kind.is_income and (kind.repeats or not is_other)
+
+    def _fits(self, kind: Kind, entry: LedgerEntry) -> bool:
+        """Return whether the entry's category, stated or guessed, is one that ``kind`` is booked under.
+
+        An entry whose category is neither stated nor guessable fits every kind.
+        """
+        if not kind.categories or entry.category in kind.categories:
+            return not kind.categories or self._links[entry].nature in (None, *kind.categories)
+        link = self._links[entry]
+        return (link.nature or link.category) in ("", *kind.categories)
+
+    def _is_free(self, stated: TableSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry may be allocated to ``stated``, because no link claims it for another row.
+
+        The entry must also be on the same side (income or expense), and near enough in time. A guessed link
+        counts as such a claim only if the entry is outside the period of ``stated``.
+        """
+        if entry.is_income != stated.kind.is_income or not self._is_near(stated, entry):
+            return False
+        link = self._links[entry]
+        things = link.stated_things if self._is_in_time(stated, entry) else link.things
+        # The table of debts lists money that other tables list too, so an entry that is linked to a debt
+        # remains available to them.
+        others = (one.item for one in things if one.has_side(entry))
+        return not any(item == self._item or not (stated.kind.repeats or item == "debts") for item in others)
+
+    def _is_all_of(self, stated: TableSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry in the right period pays the whole stated amount, or is a refund.
+
+        Refunds are allocated in this first pass too, so that the remaining entries can make up for them.
+        """
+        return (entry.amount == stated.amount or entry.amount < 0) and self._is_in_time(stated, entry)
+
+    def _is_in_time(self, stated: TableSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry belongs to the period of ``stated``.
+
+        For rent and dividends, use the period that the entry says it pays for, if it names one. Otherwise use
+        its date.
+        """
+        period = self._links[entry].period if stated.kind in (RENT, DIVIDEND) else None
+        own = stated.row.resource.period
+        if period is None:
+            return stated.start <= entry.day <= stated.end
+        return period.start <= own.end and own.start <= period.end
+
+    def _is_near(self, stated: TableSum, entry: LedgerEntry) -> bool:
+        if self._is_in_time(stated, entry):
+            return True
+        if rent := stated.row.number("年租金"):
+            if entry.day < stated.start and entry.amount >= 2 * rent:
+                return True
+            # If the row covers one calendar year, exclude rent that the clerk assigned to another period.
+            is_one_year = stated.amount <= rent and (stated.row.day("开始日") or stated.start).month == 1
+            if is_one_year and stated_cell(self._books, entry, "for_period"):
+                return False
+        return stated.is_near(entry.day)
+
+
+def _stated_entries(books: Books) -> defaultdict[Thing, list[LedgerEntry]]:
+    found = defaultdict[Thing, list[LedgerEntry]](list)
+    links = links_of(books)
+    for entry in books.ledger.net_entries:
+        if entry.amount:
+            for thing in links[entry].stated_things:
+                found[thing].append(entry)
+    return found
+
+
+def _by_amount(books: Books) -> Mapping[Decimal, Sequence[LedgerEntry]]:
+    found: dict[Decimal, list[LedgerEntry]] = {}
+    for entry in books.ledger.net_entries:
+        found.setdefault(entry.amount, []).append(entry)
+    return found

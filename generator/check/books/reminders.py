@@ -1,0 +1,149 @@
+"""Warns where the ledger differs from another table, or words.csv may count income as a loan."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Sequence
+from decimal import Decimal
+
+from generator.check.arithmetic.balances import flows_of
+from generator.check.arithmetic.cross_table import covering
+from generator.check.arithmetic.own_words import (
+    category_column,
+    proposal_for,
+    row_sides,
+    set_apart,
+)
+from generator.check.books.booked_sums import BookedSum, booked_sums, linked_sums
+from generator.check.books.table_sums import RENT, drawn_up
+from generator.check.books.village_books import LEDGER, Books
+from generator.check.figures import money
+from generator.core.config.catalogue.chart import meaning_of
+from generator.core.language import translate_term
+from generator.core.values.finding import Finding, Place
+from generator.core.values.resource import Resource
+from generator.core.values.table import ZERO
+from generator.subjects.finance.rows import LedgerEntry, Row
+
+_ITEMS = ("contracts", "projects", "special_funds")
+
+
+def ledger_reminders(books: Books) -> Iterator[Finding]:
+    """Yield warnings where a contract, project or fund states another amount than the ledger has for it.
+
+    One warning points at the table's row and one at the last linked entry, so the clerk sees the difference
+    whichever table is submitted. Guessed links can suppress a warning, but never cause one.
+    """
+    for item in filter(books.resources, _ITEMS if books.resources(LEDGER) else ()):
+        for at, one in enumerate(linked_sums(books, item)):
+            if not one.entries or one.stated.row.number(one.stated.column) is None:
+                continue
+            is_short = (
+                one.missing and one.is_comparable(books) and not _is_made_up(booked_sums(books, item)[at])
+            )
+            if is_short or _is_over(books, one):
+                yield from _reminders(one)
+
+
+def category_reminders(books: Books) -> Iterator[Finding]:
+    """Yield a warning where words.csv makes an entry a loan or the like, but its description disagrees."""
+    columns = ((one.table, one.table.schema.name_of("category") or "") for one in books.resources(LEDGER))
+    if not any(table.has_own_words(name) for table, name in columns):
+        return
+    for entry in books.ledger.entries:
+        if likely := _likelier_category(entry):
+            place = _place(entry.row, entry.row.table.schema.name_of("category"))
+            yield Finding.of("category-unstated", place, category=translate_term(likely), likely=likely)
+
+
+def _likelier_category(entry: LedgerEntry) -> str:
+    item, table = entry.row.resource.item, entry.row.table
+    written = table.texts[table.schema.name_of("category") or ""][entry.row.index]
+    if entry.category not in item.natures or written == entry.category:
+        return ""
+    meaning = meaning_of(written, "income" if entry.is_income else "expense")
+    if meaning is not None and meaning.category == entry.category:
+        return ""
+    likely = proposal_for(item, entry.summary, "income" if entry.is_income else "expense")
+    return "" if likely in set_apart(item) else likely
+
+
+def _is_made_up(one: BookedSum) -> bool:
+    """Return whether unlinked entries, each taken in full, exactly cover what the linked ones do not."""
+    return not one.missing and all(
+        share == entry.amount for entry, share in (one.guessed | one.pooled).items()
+    )
+
+
+def _is_over(books: Books, one: BookedSum) -> bool:
+    """Return whether the entries dated up to the table's preparation add up to more than the row states.
+
+    Extra rent counts only if the row states arrears, because rent may be paid late or in advance.
+    """
+    row = one.stated.row
+    if one.stated.kind is RENT and not row.number("欠收"):
+        return False
+    return sum(share for entry, share in one.surplus.items() if entry.day <= drawn_up(books, row)) > 0
+
+
+def _reminders(one: BookedSum) -> Iterator[Finding]:
+    stated, last = one.stated, one.entries[-1]
+    facts = {
+        "thing": str(stated.things[0].ref),
+        "item": translate_term(stated.row.resource.item.title),
+        "column": stated.column,
+        "stated": money(stated.amount),
+        "booked": money(one.booked),
+    }
+    yield Finding.of("ledger-differs", _place(stated.row, stated.column), **facts)
+    column = last.row.table.schema.name_of("income" if last.is_income else "expense")
+    yield Finding.of("ledger-differs", _place(last.row, column), **facts)
+
+
+def _place(row: Row, column: str | None) -> Place:
+    return Place(row.resource.path, row.line, column)
+
+
+def statement_reminders(books: Books) -> Iterator[Finding]:
+    """Yield a warning where a statement's total income or expense differs from the period's ledgers.
+
+    A total is accepted if it agrees either with or without loans and similar money. Nothing is compared
+    unless the ledgers cover the same period and accounting entities, and none of the files has an error.
+    """
+    package = books.package
+    for statement in package.resources:
+        if not (ledger := statement.item.ledger) or any(one.is_error for one in statement.findings):
+            continue
+        ledgers = covering(package.of_item(ledger.name), statement.period)
+        if not ledgers or any(one.is_held_back for one in ledgers) or not _same_books(statement, ledgers):
+            continue
+        for side, word in zip(("income", "expense"), statement.item.schema.rows.statement[1:3], strict=True):
+            stated, booked = (
+                sum((getattr(flow, side) for one in own for flow in flows_of(one)), ZERO)
+                for own in ([statement], ledgers)
+            )
+            if stated != booked and stated - booked != _under([statement], side, set_apart(ledger)) - _under(
+                ledgers, side, ledger.natures
+            ):
+                facts = {"side": translate_term(word), "stated": money(stated), "booked": money(booked)}
+                yield Finding.of("statement-differs", Place(statement.path), **facts)
+
+
+def _same_books(statement: Resource, ledgers: Sequence[Resource]) -> bool:
+    """Return whether a statement and the ledgers cover the same accounting entities.
+
+    If each covers only one entity and either leaves it unnamed, it is assumed to be the same.
+    """
+    tables = [(one.table, one.table.schema.name_of("entity") or "") for one in (statement, *ledgers)]
+    stated, *booked = (set(table.standard_column(name) if name else ()) for table, name in tables)
+    is_unnamed = any(table.has_default(name) for table, name in tables)
+    return stated == set().union(*booked) or (is_unnamed and len(stated) == len(set().union(*booked)) == 1)
+
+
+def _under(resources: Sequence[Resource], side: str, categories: Container[str]) -> Decimal:
+    """Return the total income or expense, as ``side`` says, of the rows in ``categories``."""
+    total = ZERO
+    for one in resources:
+        amounts = one.table.amounts(one.table.schema.name_of("amount" if one.item.ledger else side) or "")
+        rows = zip(one.table.column(category_column(one.item)[0]), row_sides(one.table), amounts, strict=True)
+        total += sum(amount for category, own, amount in rows if own == side and category in categories)
+    return total

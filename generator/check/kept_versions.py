@@ -1,0 +1,129 @@
+"""Keeps the published version of a record on the site when a newer version has an error."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from datetime import date
+
+from generator.check.arithmetic.cross_table import CrossTotal
+from generator.check.check_village import CheckedVillage, check_tables, with_obligations
+from generator.check.merged_lists import with_merged_lists
+from generator.core.config.county_config import CountyConfig
+from generator.core.git.file_versions import committed_version
+from generator.core.language import _
+from generator.core.values.finding import Finding, Place
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.resource import Package, Resource
+from generator.read.books.unnamed_books import with_books
+from generator.read.folders.period_files import told_apart
+from generator.read.folders.shown_files import ShownFiles
+from generator.read.folders.stored_files import possible_paths
+from generator.read.package_reader import PackageReader
+from generator.read.record_path import parse_record_path
+from generator.read.tables.dropped_texts import drops_a_text
+
+
+def check_as_shown(package: Package, config: CountyConfig, as_of: date) -> CheckedVillage:
+    """Check a village, with the published version in place of each changed file that has an error.
+
+    The findings still describe the current files, so that the clerk can fix them.
+    """
+    return with_obligations(tables_as_shown(package, config, as_of), config, as_of)
+
+
+def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Package:
+    """Run ``check_tables``, and replace each changed file that has an error with its published version.
+
+    Lists of persons follow their commitments. See ``_chosen`` for when a published version cannot be used.
+    """
+    package, checked = with_merged_lists(package, config, as_of)
+    if not any(one.is_held_back and not one.item.is_private for one in checked.resources):
+        return checked
+    shown = ShownFiles(config.root / LOG)
+    files = {
+        one.path: replace(one, was_shown=shown.last(one) == one.sha256 and not shown.is_remapped(one))
+        for one in package.resources
+    }
+    changed = {
+        path
+        for path, one in files.items()
+        if (shown.last(one) and not one.was_shown) or shown.online_path(one.unique_path) != one.unique_path
+    }
+    reader = PackageReader(config)
+
+    def check(versions: Mapping[str, Resource]) -> dict[str, Resource]:
+        resources = tuple(told_apart(with_books(list(versions.values()))))
+        found = check_tables(replace(package, resources=resources), config, as_of)
+        # The published version may have another path than today's file, if the file format has changed.
+        files_of = {one.path: path for path, one in versions.items()}
+        return {files_of[one.path]: one for one in found.resources}
+
+    judged = check(files)
+    while stopped := _first_stopped(one for path, one in judged.items() if path in changed):
+        changed -= {one.path for one in stopped}
+        earlier = {one.path: old for one in stopped if (old := _shown_version(one, shown, reader, config))}
+        tried = check(files | earlier)
+        for one in stopped:
+            path, old = one.path, tried[one.path]
+            if not old.is_withheld and _errors(one) <= _errors(old):
+                # The published version has the same errors, so the change did not cause them. Accept it.
+                files[path] = replace(files[path], was_shown=True)
+            elif shown.online(shown.online_path(one.unique_path)):
+                files[path] = _chosen(files[path], one, earlier.get(path), old)
+        judged = check(files)
+    return replace(package, resources=tuple(judged.values()))
+
+
+def _chosen(file: Resource, checked: Resource, old: Resource | None, old_checked: Resource) -> Resource:
+    """Return the published version ``old`` to show in place of a ``file`` that has errors.
+
+    If ``old`` is unavailable, fails today's checks, or contains text that the change removes (perhaps a
+    name), return ``file`` with a finding that explains why the record is taken off the site.
+    """
+    if old is None:
+        why = _("this clone does not contain it (the clone is shallow, or personal data was purged)")
+    elif old_checked.is_withheld:
+        why = _("it also fails the current checks")
+    elif not _is_oversized(file) and drops_a_text(old, file.committed or b""):
+        why = _("this change also alters a text or receipt, perhaps to remove a name")
+    else:
+        return replace(old, waiting=checked.findings)
+    return replace(file, findings=(*file.findings, Finding.of("shown-withdrawn", Place(file.path), why=why)))
+
+
+def _is_oversized(file: Resource) -> bool:
+    """Return whether the file was too large to be read, so that its empty content is not a deletion."""
+    return any(finding.code == "file-too-large" for finding in file.findings)
+
+
+def _first_stopped(resources: Iterable[Resource]) -> list[Resource]:
+    """Return the earliest held-back public table of each item, since it may cause the later errors.
+
+    For the same reason, tables that sum up other items are returned only if no other table is held back.
+    """
+    held = [one for one in resources if one.is_withheld and not one.item.is_private]
+    sources = [one for one in held if not one.item.has_check(CrossTotal)]
+    return list({one.item.name: one for one in reversed(sources or held)}.values())
+
+
+def _shown_version(
+    resource: Resource, shown: ShownFiles, reader: PackageReader, config: CountyConfig
+) -> Resource | None:
+    """Return the last published version; None if git lacks it, as after personal data was erased."""
+    folder = config.settings.content
+    if (online := shown.online_path(resource.unique_path)) != resource.unique_path:
+        resource = replace(resource, path=online)
+    below = resource.path.removeprefix(f"{config.display_path(folder)}/")
+    content = committed_version(folder, below, shown.last(resource), possible_paths)
+    if content is None:
+        return None
+    # Imported late, because few villages have a record that is held back.
+    from generator.read.mapping_versions import as_published, mappings_of
+
+    subject = as_published(parse_record_path(resource.path, config), resource.unique_path)
+    return replace(reader.read_version(resource, content, mappings_of(subject)), was_shown=True)
+
+
+def _errors(resource: Resource) -> set[str]:
+    return {finding.message for finding in resource.findings if finding.is_error}

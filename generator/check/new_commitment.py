@@ -1,0 +1,18 @@
+"""Makes the commitment to a list of persons, with the doubts about its totals that must outlast its rows."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from generator.check.arithmetic.stray_totals import doubts_about_totals
+from generator.check.row_rules import Repeated
+from generator.core.values.list_commitment import ListCommitment, commitment_of
+from generator.core.values.resource import Resource
+
+
+def new_commitment(resource: Resource, salt: str) -> ListCommitment:
+    """Return the commitment to a readable list. It has the kinds of warning, but not their rows."""
+    warnings = doubts_about_totals(resource)
+    if any(rule.warns_about(resource) for rule in resource.item.rules(Repeated)):
+        warnings = ("repeated", *warnings)
+    return replace(commitment_of(resource.table, salt), warnings=warnings)

@@ -1,0 +1,163 @@
+"""Finds what a merge request or a push brings: the findings that the county has with it, and not without."""
+
+from __future__ import annotations
+
+import os
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from datetime import date
+from functools import cache
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import NamedTuple
+
+from generator.check.reports.county_check import ReadRecords, check_county
+from generator.check.reports.finding_text import by_file
+from generator.check.reports.frictionless_check import validate_county
+from generator.check.reports.source_lines import SourceLines
+from generator.check.succession import successions
+from generator.core.config.county_config import load_config, mask_digits
+from generator.core.git.checkouts import worktree
+from generator.core.git.queries import commit_of
+from generator.core.git.repository import Repository
+from generator.core.git.run_git import git_output, git_text, run_git, try_git
+from generator.core.system.relative_paths import is_below
+from generator.core.values.finding import Finding, HaltError, Place, SetupError, Severity
+from generator.core.values.publication_log import SET_UP, SET_UP_PATHS
+from generator.core.values.reading import Reading
+from generator.read.folders.find_files import walk_county
+
+_MERGE = ("-c", "user.name=cunwu", "-c", "user.email=role@desk.invalid", "merge", "--no-commit", "--ff")
+
+
+class Proposal(NamedTuple):
+    """The commit ``head`` of the county at ``root``, merged into ``base`` in the scratch folder ``merged``.
+
+    Unless ``is_related``, ``base`` is only the parent of ``head``, or None.
+    """
+
+    root: Path
+    merged: Path
+    base: str | None
+    head: str
+    changed: list[str]
+    is_related: bool
+
+
+class Brought(NamedTuple):
+    """The findings that a proposal adds, and the readings that were asked for."""
+
+    findings: list[Finding]
+    readings: tuple[Reading, ...] = ()
+
+
+@contextmanager
+def proposal_of(root: Path, base: str, head: str) -> Iterator[Proposal]:
+    """Yield the result of merging ``head`` into ``base``. A base of zeros stands for a new branch."""
+    new = Repository(root).tip(head or "HEAD")
+    # A forced push has replaced its base, and answers for its last commit.
+    is_related = bool(git_output(root, "merge-base", "--end-of-options", base, new))
+    old = commit_of(root, base if is_related else f"{new}^") if base.strip("0") else None
+    with _checkout(root, old or new) as after:
+        if old and try_git(after, *_MERGE, new).returncode:
+            # The host tells of the conflict; until it is settled, the branch is judged alone.
+            run_git(after, "reset", "--hard", new)
+            old = git_text(root, "merge-base", old, new)
+        yield Proposal(root, after, old, new, changed_paths(after, old) if old else [], is_related)
+
+
+def brought_findings(
+    proposal: Proposal, *, day: date, workers: int, read: ReadRecords | None = None
+) -> Brought:
+    """Return the findings that a proposal adds to those of its base; without a base, all.
+
+    An error that a changed file had before is a warning. Only commits are read, so no lists or receipts.
+    """
+    changed = proposal.changed
+
+    def check(county: Path, read: ReadRecords | None = None) -> Brought:
+        result = check_county(county, as_of=day, workers=workers, below=below, read=read)
+        result.findings.add(validate_county(county, changed))
+        return Brought([one for one in result.findings if one.code != "receipt-missing"], result.readings)
+
+    if proposal.base and not changed:
+        return Brought([])
+    try:
+        below = affected_paths(proposal.merged, changed)
+        found, readings = check(proposal.merged, read)
+    except HaltError:
+        raise
+    except SetupError as error:
+        place = Place(error.file or SET_UP, error.line, error.key or None)
+        return Brought([Finding.of("setup-broken", place, problem=error.problem)])
+    if found:
+        sources = SourceLines(load_config(proposal.merged))
+        found = [one for file, own in by_file(found) for one in sources.in_own_words(file, own)]
+    if not proposal.base or not found:
+        return Brought(found, readings)
+    with _checkout(proposal.root, proposal.base) as before:
+        try:
+            found = _not_among(found, check(before).findings, proposal.merged, before, changed)
+        except SetupError:  # whoever mends the settings did not cause the errors that they hid
+            found = [finding for finding in found if finding.place.file in changed]
+    return Brought(found, readings)
+
+
+def changed_paths(root: Path, revisions: str) -> list[str]:
+    """Return the files of the county that ``git diff`` names for ``revisions``."""
+    options = ("--name-only", "--relative", "--no-renames", "-z", "--end-of-options")
+    return os.fsdecode(run_git(root, "diff", *options, revisions, "--")).split("\0")[:-1]
+
+
+def affected_paths(root: Path, changed: Sequence[str]) -> list[str]:
+    """Return the folders and files in which the ``changed`` files can cause a finding; none means all."""
+    if any(
+        is_below(one, SET_UP_PATHS) or one.endswith(("/village.yaml", "/township.yaml")) for one in changed
+    ):
+        return []
+    config = load_config(root)
+    villages = walk_county(config).villages
+    content = config.settings.content
+    folders: list[str] = []
+    for group in (*([one] for one in villages), *([*gone, *heirs] for gone, heirs in successions(villages))):
+        names = [config.display_path(content / village.folder) for village in group]
+        if any(is_below(path, names) for path in changed):
+            folders += names
+    return folders + [mask_digits(path) for path in changed if not is_below(path, folders)]
+
+
+@contextmanager
+def _checkout(root: Path, commit: str) -> Iterator[Path]:
+    prefix = git_text(root, "rev-parse", "--show-prefix")
+    with TemporaryDirectory(prefix="cunwu-") as folder, worktree(root, commit, Path(folder, "county")) as top:
+        yield (top / prefix).resolve()
+
+
+def _not_among(
+    found: list[Finding], known: list[Finding], after: Path, before: Path, changed: Sequence[str]
+) -> list[Finding]:
+    """Return what is left of ``found`` when each ``known`` finding has cancelled one.
+
+    Lines move, and messages quote other lines: so it is the same finding if its message or its row is.
+    """
+    lines = cache(lambda path: dict(enumerate(path.read_bytes().splitlines(), 1)) if path.is_file() else {})
+
+    def marks(finding: Finding, county: Path) -> set[object]:
+        return {finding.message, lines(county / finding.place.file).get(finding.place.line or 0)} - {None}
+
+    earlier = defaultdict(list)
+    for one in known:
+        earlier[one.place.file, one.place.column, one.code, one.severity].append(marks(one, before))
+    brought = []
+    for one in found:
+        own = marks(one, after)
+        others = earlier[one.place.file, one.place.column, one.code, one.severity]
+        if same := next((other for other in others if other & own), None):
+            others.remove(same)
+            if one.is_error and one.place.file in changed:
+                brought.append(replace(one, severity=Severity.WARNING))
+        else:
+            brought.append(one)
+    return brought

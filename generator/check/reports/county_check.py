@@ -1,0 +1,257 @@
+"""Collects all findings of a county without rendering or writing anything."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import partial
+from pathlib import Path
+from typing import Generic, TypeVar
+
+from generator.check.check_village import CheckedVillage, check_village
+from generator.check.kept_versions import check_as_shown
+from generator.check.receipt_checks import read_with_receipts
+from generator.check.registry import (
+    REPORT_CHECKS,
+    SUCCESSION_CHECKS,
+    findings_of,
+    require_valid_checks,
+)
+from generator.check.reports.finding_store import FindingDicts, FindingStore
+from generator.check.reports.sub_accounts import sub_account_findings
+from generator.check.succession import successions
+from generator.core.config.county_config import CountyConfig, load_config, mask_digits
+from generator.core.system.parallel_map import parallel_map
+from generator.core.system.relative_paths import is_below
+from generator.core.values.finding import Finding
+from generator.core.values.per_village import forget_village
+from generator.core.values.reading import Reading
+from generator.core.values.resource import Package, Resource
+from generator.core.values.village import Township, Village
+from generator.privacy.leaks import Leak
+from generator.privacy.scan.privacy_gate import PrivacyGate, finding_of
+from generator.privacy.scan.private_folders import require_private_root, require_receipt_store
+from generator.read.folders.find_files import County, list_files, walk_county
+from generator.read.folders.own_addresses import require_free_addresses
+from generator.read.formats.cells.text_file import ROW_LIMIT
+from generator.read.package_reader import PackageReader
+
+_Findings = TypeVar("_Findings", FindingStore, FindingDicts)
+_ABOUT_PEOPLE = ("header-personal", "private-person-list", "private-unread-file")
+# Returns the readings of a village's records. The code of the pages does that, and is in a higher layer.
+ReadRecords = Callable[[CheckedVillage], list[Reading]]
+
+
+@dataclass(frozen=True, slots=True)
+class CheckJob:
+    """The inputs shared by all villages of one check; can be pickled for a worker process."""
+
+    config: CountyConfig
+    townships: tuple[Township, ...]
+    as_of: date
+    # Only findings in files below these paths are wanted; () means all.
+    below: Sequence[str] = ()
+    read: ReadRecords | None = None
+    scans_long_tables: bool = True
+
+
+class CheckWorker:
+    """The reader and the privacy gate of one worker process."""
+
+    def __init__(self, job: CheckJob) -> None:
+        self.config = job.config
+        self.as_of = job.as_of
+        self.below = job.below
+        self.read = job.read
+        self.scans_long_tables = job.scans_long_tables
+        self.package_reader = PackageReader(job.config)
+        self.gate = PrivacyGate(job.config, job.townships, job.as_of)
+
+
+@dataclass(frozen=True, slots=True)
+class CheckResult(Generic[_Findings]):
+    """The findings in order of file and line, and the numbers of villages and rows checked."""
+
+    findings: _Findings
+    villages: int
+    rows: int
+    readings: tuple[Reading, ...] = ()
+
+
+def check_county(
+    root: Path,
+    *,
+    as_of: date,
+    workers: int,
+    below: Sequence[str] = (),
+    progress: Callable[[int, int], None] = lambda done, total: None,
+    loaded: tuple[CountyConfig, County | None] | None = None,
+    checked: Callable[[int, int], None] = lambda done, total: None,
+    read: ReadRecords | None = None,
+    scans_long_tables: bool = True,
+) -> CheckResult[FindingStore]:
+    """Return the findings of the county at ``root``; with ``below``, only those below these paths.
+
+    ``progress(done, total)`` reports on receipts that have not been scanned before, ``checked`` on villages.
+    ``loaded`` holds the county's configuration and villages, if the caller has them already.
+    A caller that fails on every error, and passes no record on, can turn off ``scans_long_tables``. A table
+    that is refused for having too many rows is then reported as not scanned.
+    """
+    config, county = loaded or (load_config(root), None)
+    require_valid_checks(config.catalogue)
+    require_private_root(config)
+    require_receipt_store(config)
+    if county is None:
+        county = walk_county(config)
+    roots = _content_roots(config)
+    villages = [village for village in county.villages if not below or _touches(village, roots, below)]
+    job = CheckJob(
+        config, county.townships, as_of, below=below, read=read, scans_long_tables=scans_long_tables
+    )
+    leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
+    succession = _succession_findings(county, villages, job)
+    findings = _store((*county.findings, *leaks, *succession), below)
+    rows = 0
+    readings: list[Reading] = []
+    results = parallel_map(scan_and_check, villages, workers=workers, make_state=partial(CheckWorker, job))
+    for done, result in enumerate(results, 1):
+        checked(done, len(villages))
+        findings.merge(result.findings)
+        rows += result.rows
+        readings += result.readings
+    if refused := _hook_findings(findings, job):
+        findings.add(refused)
+        readings.clear()
+    return CheckResult(findings, len(villages), rows, tuple(readings))
+
+
+def _hook_findings(found: FindingStore, job: CheckJob) -> list[Finding]:
+    """Return why the commit hook would refuse the files that were named, unless ``found`` says so."""
+    files = [path for path in job.below if (job.config.root / path).is_file()]
+    if not files:
+        return []
+    reported = {finding.place.file for finding in found if finding.code in _ABOUT_PEOPLE}
+    if not job.scans_long_tables:
+        reported |= _long_tables(found)
+    gate = PrivacyGate(job.config, job.townships, job.as_of)
+    leaks = gate.leaks_of_named([path for path in files if path not in reported])
+    known = {(finding.code, finding.place) for finding in found}
+    errors = (finding_of(leak) for leak in leaks if leak.is_error)
+    return [error for error in errors if (error.code, error.place) not in known]
+
+
+def _leaks_outside_villages(
+    county: County, job: CheckJob, below: Sequence[str], progress: Callable[[int, int], None]
+) -> list[Leak]:
+    """Return the leaks in the configuration, in stray files and on receipts, unless ``below`` omits them."""
+    if below:
+        folders = [
+            f"{content_root}{village.folder}"
+            for content_root in _content_roots(job.config)
+            for village in county.villages
+        ]
+        if all(is_below(path, folders) for path in below):
+            return []
+    require_free_addresses(job.config, county)
+    gate = PrivacyGate(job.config, county.townships, job.as_of)
+    receipts = () if below else gate.leaks_of_receipts(county.villages, progress)
+    return [*gate.leaks_of_setup(), *gate.leaks_beside(county), *gate.loose_lists(), *receipts]
+
+
+def _succession_findings(
+    county: County, villages_to_check: Sequence[Village], job: CheckJob
+) -> Iterator[Finding]:
+    """Yield findings on the balances transferred in mergers and splits that involve ``villages_to_check``."""
+    slugs = {village.slug for village in villages_to_check}
+    for dissolved, successors in successions(county.villages):
+        if slugs.isdisjoint(village.slug for village in (*dissolved, *successors)):
+            continue
+        worker = CheckWorker(job)
+        closed = [_package(village, worker) for village in dissolved]
+        heirs = [_package(village, worker) for village in successors]
+        yield from findings_of(SUCCESSION_CHECKS, closed, heirs)
+        forget_village()
+
+
+def _package(village: Village, worker: CheckWorker) -> Package:
+    package, _stored = read_with_receipts(worker.package_reader, village, worker.config)
+    return check_village(package, worker.config, worker.as_of).package
+
+
+@dataclass(frozen=True, slots=True)
+class VillageRecords:
+    """A village's resources with all that ``check`` finds in each, and the findings on files not read."""
+
+    resources: tuple[Resource, ...]
+    unread: tuple[Finding, ...]
+
+
+def checked_records(county: County, village: Village, job: CheckJob, worker: CheckWorker) -> VillageRecords:
+    """Return the records of one village, checked as ``check_county`` checks them."""
+    listing = list_files(village, job.config)
+    package, _stored = read_with_receipts(worker.package_reader, village, job.config, listing)
+    checked = check_village(package, job.config, job.as_of).package
+    forget_village()
+    leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
+    by_path: dict[str, list[Finding]] = {}
+    for finding in (*_succession_findings(county, [village], job), *checked.findings, *leaks):
+        by_path.setdefault(finding.place.file, []).append(finding)
+    read = {package.publications_path, *(resource.path for resource in package.resources)}
+    return VillageRecords(
+        tuple(replace(r, findings=(*r.findings, *by_path.get(r.path, ()))) for r in checked.resources),
+        tuple(finding for finding in package.findings if finding.place.file not in read),
+    )
+
+
+def scan_and_check(worker: CheckWorker, village: Village) -> CheckResult[FindingStore]:
+    """Return the findings of one village and, if it passes the privacy scan, the job's readings."""
+    listing = list_files(village, worker.config)
+    package, _stored = read_with_receipts(worker.package_reader, village, worker.config, listing)
+    checked_village = check_as_shown(package, worker.config, worker.as_of)
+    rows = sum(
+        len(resource.table) + sum(map(len, resource.parts.values()))
+        for resource in checked_village.package.resources
+    )
+    long_tables = () if worker.scans_long_tables else _long_tables(checked_village.findings)
+    leaks = list(map(finding_of, worker.gate.leaks_of_records(village, listing, long_tables)))
+    leaks += map(finding_of, worker.gate.unshown_people(checked_village.findings))
+    readings = []
+    if worker.read and not any(leak.is_error for leak in leaks):
+        readings = worker.read(checked_village)
+    forget_village()
+    report_only = findings_of(REPORT_CHECKS, checked_village.package)
+    report_only += sub_account_findings(checked_village.package)
+    findings = _store((*checked_village.findings, *report_only, *leaks), worker.below)
+    return CheckResult(findings, 1, rows, tuple(readings))
+
+
+def _long_tables(findings: Iterable[Finding]) -> set[str]:
+    """Return the files that are refused for exceeding ``ROW_LIMIT``, rather than a tally's lower limit."""
+    places = [finding.place for finding in findings if finding.code == "rows-too-many"]
+    return {place.file for place in places if (place.line or 0) > ROW_LIMIT}
+
+
+def _store(findings: Iterable[Finding], below: Sequence[str]) -> FindingStore:
+    store = FindingStore()
+    store.add(
+        finding for finding in findings if not below or is_below(mask_digits(finding.place.file), below)
+    )
+    return store
+
+
+def _content_roots(config: CountyConfig) -> list[str]:
+    """Return the path prefixes of the content roots that lie inside the county's folder."""
+    roots = filter(None, (config.settings.content, config.settings.private_content))
+    paths = [root.relative_to(config.root) for root in roots if root.is_relative_to(config.root)]
+    return ["".join(f"{part}/" for part in path.parts) for path in paths]
+
+
+def _touches(village: Village, roots: Sequence[str], below: Sequence[str]) -> bool:
+    """Return whether any file of the village can lie below one of the paths, in either root."""
+    village_paths = [f"{content_root}{village.folder}" for content_root in roots]
+    return any(
+        is_below(village_path, below) or is_below(path, [village_path])
+        for village_path in village_paths
+        for path in below
+    )

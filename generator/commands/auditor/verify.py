@@ -1,0 +1,136 @@
+"""cunwu verify: check that a published site, its log and the repository agree.
+
+The log is the hash-chained list of all releases. A list is a list of persons, which is deleted after its
+display period; its commitment is the salted hash that stays. A purge rewrites the git history to remove
+leaked personal data.
+"""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import click
+
+from generator.check.reports.finding_json import printed_finding
+from generator.check.reports.finding_text import line_with_file
+from generator.commands.common_options import effective_date, root_option
+from generator.commands.terminal import detail, say
+from generator.core.language import N_, _, for_user, ngettext
+from generator.core.system.verbose import is_verbose
+from generator.publish.http_client import is_web_address
+from generator.publish.verify.verify_county import (
+    Verification,
+    VerifyOptions,
+    verify_county,
+)
+
+_MAX_LISTED = 50
+
+
+@click.command()
+@click.argument("site", required=False)
+@root_option
+@click.option(
+    "--log",
+    "older",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help=N_("An earlier copy of the publication log; verify that the current log continues it"),
+)
+@click.option(
+    "--head", default="", help=N_("The log checksum printed on a poster; the first 8 characters are enough")
+)
+@click.option(
+    "--tsa-ca",
+    "authority",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help=N_(
+        "Root certificate (PEM) of the timestamp authority, used to verify the timestamps of log entries"
+    ),
+)
+@click.option(
+    "--no-history",
+    "skips_history",
+    is_flag=True,
+    help=N_("Skip verifying the git history (use this if you do not have the repository)"),
+)
+@click.option(
+    "--no-lists",
+    "skips_lists",
+    is_flag=True,
+    help=N_("Do not compare the rows of lists with their commitments"),
+)
+@click.option(
+    "--all",
+    "reads_all",
+    is_flag=True,
+    help=N_(
+        "Read every file again. "
+        "By default, local files that are unchanged since the last check are skipped, and the output says so"
+    ),
+)
+@click.option(
+    "--format",
+    "form",
+    type=click.Choice(["text", "json"]),
+    default="text",
+    help=N_("The format of the report"),
+)
+def verify(
+    site: str | None,
+    root: Path,
+    older: Path | None,
+    head: str,
+    authority: Path | None,
+    skips_history: bool,
+    reads_all: bool,
+    form: str,
+    skips_lists: bool = False,
+) -> None:
+    """Check SITE, a folder or an address (without it the log alone); exit 1 on any mismatch."""
+    if site is not None and not is_web_address(site) and not Path(site).is_dir():
+        raise click.UsageError(_("{path} not found").format(path=site))
+    notes_head = is_verbose() or form == "json"
+    options = VerifyOptions(site, older, head, authority, skips_history, skips_lists, reads_all, notes_head)
+    result = verify_county(root, options, effective_date(None, None))
+    print_verification(result, form)
+    if any(finding.is_error for finding in result.findings):
+        raise SystemExit(1)
+
+
+def print_verification(result: Verification, form: str = "text") -> None:
+    """Print what was checked, the mismatches and the verdict."""
+    findings = result.findings
+    notes = [*result.notes, *result.skipped]
+    if form == "json":
+        report = {
+            "told": list(map(for_user, notes)),
+            "findings": [printed_finding(finding) for finding in findings],
+        }
+        say(json.dumps(report, ensure_ascii=False, indent=1))
+        return
+    for line in notes:
+        detail(line)
+    errors = sum(finding.is_error for finding in findings)
+    for finding in sorted(findings, key=lambda finding: not finding.is_error)[:_MAX_LISTED]:
+        say(line_with_file(finding))
+    if len(findings) > _MAX_LISTED:
+        say(
+            _("{count} more not listed; list them all with --format json").format(
+                count=len(findings) - _MAX_LISTED
+            )
+        )
+    if len(findings) > errors:
+        say(
+            ngettext(
+                "{count} warning (warnings do not affect the result)",
+                "{count} warnings (warnings do not affect the result)",
+                len(findings) - errors,
+            ).format(count=len(findings) - errors)
+        )
+    if errors:
+        say(ngettext("{count} mismatch", "{count} mismatches", errors).format(count=errors), "red")
+    else:
+        detail(
+            _("Everything that was checked this time matches") if result.skipped else _("Everything matches")
+        )

@@ -1,0 +1,202 @@
+"""cunwu new: creates an empty data file for one village, item and period."""
+
+from __future__ import annotations
+
+import csv
+import io
+import os
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+import click
+
+from generator.commands.arguments import (
+    require_applicable,
+    resolve_item,
+    resolve_stem,
+    resolve_village,
+)
+from generator.commands.common_options import root_option
+from generator.commands.terminal import say
+from generator.compare.changes.rows.running_numbers import has_running_number
+from generator.core.config.catalogue.describe_field import english_form_comment, form_comment
+from generator.core.config.county_config import load_config
+from generator.core.language import N_, _, for_user, translate_term
+from generator.core.language.languages import ASKED, ENGLISH
+from generator.core.system.atomic_write import write_atomic
+from generator.core.system.server_user import require_owner
+from generator.core.values.english_names import english_columns, english_names
+from generator.core.values.item import DisclosureItem, Field, TableSchema
+from generator.core.values.period import Period
+from generator.read.folders.find_files import list_files, walk_county
+from generator.read.folders.source_file import SourceFile
+from generator.read.folders.standing_files import stored_file
+from generator.read.folders.stored_files import format_of
+from generator.read.formats.cells.header_names import Vocabulary, digits_asked
+from generator.read.formats.cells.text_file import TextProblem
+from generator.read.formats.csv_text import format_csv
+from generator.read.grids.accounts.account_columns import heading_of_accounts
+from generator.read.grids.heading.split_tables import row_texts
+from generator.read.tables.committed_grid import committed_tables
+from generator.read.tables.csv_file import table_text
+
+_LEDGER_ROLES = ("date", "lead", "income", "expense")
+
+
+class FormWords(NamedTuple):
+    """How a form in one language writes its title, the names of its columns and lists, and its comments."""
+
+    title: Callable[[DisclosureItem], str]
+    columns: Callable[[TableSchema], dict[str, str]]
+    lists: Callable[[Iterable[str]], dict[str, str]]
+    comment: Callable[[Field], str]
+
+
+def _title(item: DisclosureItem) -> str:
+    return _("# {title}: {question}").format(title=item.title, question=item.question)
+
+
+def _english_title(item: DisclosureItem) -> str:
+    return f"# {for_user(translate_term(item.title))}: {for_user(translate_term(item.question))}"
+
+
+CHINESE_FORM = FormWords(
+    _title,
+    lambda schema: {field.name: field.name for field in schema.fields},
+    lambda names: {name: name for name in names},
+    form_comment,
+)
+ENGLISH_FORM = FormWords(_english_title, english_columns, english_names, english_form_comment)
+
+
+@click.command()
+@click.argument("village")
+@click.argument("item")
+@click.argument("period")
+@click.option("--full", is_flag=True, help=N_("Include every column and field, not only the common ones"))
+@root_option
+def new(village: str, item: str, period: str, root: Path, full: bool = False) -> None:
+    """Write a table's header, or a document's outline, at the record's path."""
+    require_owner(root)
+    config = load_config(root)
+    found_village = resolve_village(walk_county(config), village)
+    parsed_period, _slug = resolve_stem(period)
+    version = resolve_item(config.catalogue, item, parsed_period)
+    require_applicable(version, found_village, parsed_period)
+    base = config.settings.private_content if version.is_private else config.settings.content
+    if base is None:
+        raise click.UsageError(
+            _(
+                "“{item}” lists people; first ask the administrator to connect this computer "
+                "to the private repository (private_content)"
+            ).format(item=version.title)
+        )
+    path = stored_file(base / found_village.folder / version.name, period, *version.formats)
+    if path.exists():
+        raise click.UsageError(_("{path} already exists").format(path=path))
+    words = ENGLISH_FORM if os.environ.get(ASKED) == ENGLISH else CHINESE_FORM
+    if full:
+        form = blank_form(version, words)
+    else:
+        form = short_form(version, list_files(found_village, config).files, words)
+    if version.is_ledger:
+        form += _closing_row(form, version.schema, parsed_period)
+    write_atomic(path, form.encode())
+    say(_("Created {path}; fill it in, then run cunwu check").format(path=path))
+    if version.is_ledger:
+        say(
+            _(
+                "Enter the actual closing balance (passbook and cash) in the last row, so that missing "
+                "or mistyped entries can be detected. If there is no balance column, use the income column"
+            )
+        )
+
+
+def _closing_row(header: str, schema: TableSchema, period: Period) -> str:
+    """Return a row for the closing balance, with its amount left empty; "" if there is a balance column."""
+    fields = map(Vocabulary(schema).field_called, next(csv.reader(io.StringIO(header))))
+    roles = [field.role if field else "" for field in fields]
+    if "balance" in roles or "lead" not in roles:
+        return ""
+    chinese_label = "月末结余" if period.kind == "month" else "期末结余"
+    cells = {"date": period.end.isoformat(), "lead": "Closing balance" if header.isascii() else chinese_label}
+    return format_csv([[cells.get(role, "") for role in roles]])
+
+
+def blank_form(item: DisclosureItem, words: FormWords = CHINESE_FORM) -> str:
+    """Return the header of a table, or the outline of a document with examples as comments."""
+    if not item.is_document:
+        return format_csv([_names(item.schema.columns_of(()), item.schema, words)])
+    lines = [words.title(item), *_blanks(item.schema.fields, item.schema, words)]
+    for name, schema in item.parts.items():
+        lines += _blank_list(words.lists(item.parts)[name], _blanks(schema.fields, schema, words))
+    return "\n".join(lines) + "\n"
+
+
+def short_form(
+    item: DisclosureItem, files: Iterable[SourceFile] = (), words: FormWords = CHINESE_FORM
+) -> str:
+    """Return a blank form of what only its author knows; ``files`` are the village's."""
+    schema = item.schema
+    if item.is_document:
+        return "\n".join(_short_outline(item, words)) + "\n" if schema.short.ask else blank_form(item, words)
+    if schema.rows.statement:
+        # Only the totals of a statement are derived, so its form needs the column of amounts.
+        return blank_form(item, words)
+    keys = map(schema.field_named, schema.primary_key if has_running_number(schema, item) else ())
+    # A number such as 2026-01 names its row in other papers.
+    counted = [key.name for key in keys if key.is_numeric or digits_asked(key)]
+    fields = [field for field in schema.columns_of(()) if not field.is_derived and field.name not in counted]
+    if not item.is_ledger:
+        return format_csv([_names(fields, schema, words)])
+    least = [f for f in fields if f.role in _LEDGER_ROLES or (f.is_required and not f.default)]
+    ledgers = [file for file in files if file.item == item.name and format_of(file.name) in item.formats]
+    latest = _heading(max(ledgers, key=lambda file: f"{file.stem}."), schema) if ledgers else []
+    return format_csv([latest if len(latest) > len(least) else _names(least, schema, words)])
+
+
+def _heading(file: SourceFile, schema: TableSchema) -> list[str]:
+    """Return the headings of a table as its clerk wrote them, without that of attached receipts."""
+    content = file.read()
+    text = table_text(content) if isinstance(content, bytes) else ""
+    vocabulary = Vocabulary(schema)
+    try:
+        grid, tables = committed_tables(text, vocabulary)
+    except TextProblem:
+        return []
+    if heading := heading_of_accounts(grid, vocabulary):
+        return list(heading.texts)
+    labels = row_texts(grid, tables[0].heading.row)
+    return [label.strip() for label in labels if vocabulary.field_called(label) in schema.filled_in]
+
+
+def _short_outline(item: DisclosureItem, words: FormWords) -> Iterator[str]:
+    list_names = words.lists(item.parts)
+    yield words.title(item)
+    for name, schema in {"": item.schema, **item.parts}.items():
+        fields = list(map(schema.field_named, schema.short.ask))
+        if not name or schema.short.in_head:
+            yield from _blanks(fields, schema, words)
+        elif schema.short.ask == (schema.name_of("text"),):
+            yield from (f"{list_names[name]}:", f"  - {_empty_value(fields[0], words)}")
+        elif fields:
+            yield from _blank_list(list_names[name], _blanks(fields, schema, words))
+
+
+def _names(fields: Iterable[Field], schema: TableSchema, words: FormWords) -> list[str]:
+    names = words.columns(schema)
+    return [names[field.name] for field in fields]
+
+
+def _blank_list(name: str, blanks: Sequence[str]) -> list[str]:
+    return [f"{name}:", f"  - {blanks[0]}", *(f"    {blank}" for blank in blanks[1:])]
+
+
+def _blanks(fields: Sequence[Field], schema: TableSchema, words: FormWords) -> list[str]:
+    named = zip(_names(fields, schema, words), fields, strict=True)
+    return [f"{name}: {_empty_value(field, words)}" for name, field in named]
+
+
+def _empty_value(field: Field, words: FormWords) -> str:
+    return f'""  {words.comment(field)}'.rstrip()

@@ -1,0 +1,164 @@
+"""Command-line options that several subcommands share."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Iterable
+from datetime import UTC, date, datetime
+from pathlib import Path
+from typing import Any
+
+import click
+
+from generator.commands.terminal import QUIET, draw_progress, warn, write
+from generator.core.config.settings import Settings
+from generator.core.config.staff_language import county_around
+from generator.core.language import N_, _, for_user, in_user_language
+from generator.core.system.atomic_write import replacing, write_all
+from generator.core.values.publication_log import CHINA
+from generator.privacy.printed_paths import without_personal_paths
+
+_MANY_PICTURES = 50
+
+
+def county_here() -> Path:
+    """Return the way to the county around the current folder; outside any, "."."""
+    return Path(os.path.relpath(county_around(Path.cwd()) or "."))
+
+
+def typed_path(name: str | Path, root: Path) -> Path:
+    """Return a path as it is meant: from where the user stands in the county, or as reports print it."""
+    here = Path.cwd()
+    paths = [base / name for base in ((here, root) if here.is_relative_to(root) else (root, here))]
+    return next(filter(Path.exists, paths), paths[0]).resolve()
+
+
+root_option = click.option(
+    "--root",
+    type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
+    default=county_here,
+    help=N_("The county's working folder; defaults to the county that contains the current folder"),
+)
+
+workers_option = click.option(
+    "--workers",
+    type=click.IntRange(1),
+    default=None,
+    help=N_("Number of worker processes; defaults to the number of processor cores"),
+)
+output_option = click.option(
+    "--output",
+    type=click.Path(dir_okay=False, path_type=Path),
+    default=None,
+    help=N_("Write to this file instead of standard output"),
+)
+
+
+def write_report(text: str, output: Path | None) -> None:
+    """Write ``text`` as it is, to the file that was asked for, or to the screen."""
+    write_parts([text], output)
+
+
+def write_report_parts(parts: Iterable[str], output: Path | None) -> None:
+    """Write a report in the user's language, part by part: it need not be in memory at once."""
+    with in_user_language():  # a generator lays its parts out only now
+        write_parts(map(for_user, parts), output)
+
+
+def write_parts(parts: Iterable[str], output: Path | None) -> None:
+    """Write texts as they are, except for personal data in the paths that they quote."""
+    parts = map(without_personal_paths, parts)
+    if output is None:
+        for part in parts:
+            write(part)
+        return
+    output.parent.mkdir(parents=True, exist_ok=True)
+    path = output.resolve()
+    if path.exists() and not path.is_file():  # a pipe, or the screen by its name
+        with path.open("w", encoding="utf-8", newline="\n") as stream:
+            stream.writelines(parts)
+        return
+    # On a full disk the former report stays.
+    with replacing(str(path), str(path.with_name(f".{path.name}.{os.getpid()}"))) as file:
+        for part in parts:
+            write_all(file, part.encode())
+
+
+def show_progress(done: int, total: int, name: str) -> None:
+    """Say on standard error how much of something long is done; a terminal shows it in one line."""
+    if sys.stderr.isatty():
+        draw_progress(done, total, name)
+    elif done % 50 == 0 or (done == total and not os.environ.get(QUIET)):
+        warn(f"{done}/{total}")
+
+
+def show_pictures_read(done: int, total: int) -> None:
+    """Show the progress of reading pictures; outside a terminal only when there are many."""
+    if sys.stderr.isatty() or total >= _MANY_PICTURES:
+        show_progress(done, total, _("pictures"))
+
+
+def settings_without_lists(root: Path) -> Settings:
+    """Return the settings of a county that may lack its lists of persons, and say so where it does."""
+    from generator.core.config.settings import load_settings
+
+    settings = load_settings(root)
+    if settings.lacks_lists:
+        warn(_("The private repository is not available, so lists of people were not checked"))
+    return settings
+
+
+class DateParam(click.ParamType[date]):
+    """A date written 2026-10-20."""
+
+    name = "date"
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> date:
+        """Return the date, or fail as click does."""
+        if isinstance(value, date):
+            return value
+        try:
+            return datetime.strptime(value, "%Y-%m-%d").date()
+        except ValueError:
+            self.fail(_("Write dates like 2026-01-31"), param, ctx)
+
+
+as_of_option = click.option(
+    "--as-of",
+    type=DateParam(),
+    help=N_(
+        "The date against which deadlines are checked; defaults to today (in a demo, to as_of in county.yaml)"
+    ),
+)
+
+
+def effective_date(as_of: date | None, pinned: date | None) -> date:
+    """Return the day against which deadlines are checked: the option, else county.yaml's, else today."""
+    return as_of or pinned or china_date(datetime.now(UTC))
+
+
+def day_of_lists(settings: Settings) -> date:
+    """Return the day that decides whether a list has expired: only a demonstration may pin it."""
+    return effective_date(None, settings.as_of)
+
+
+def report_pinned_day(asked: date | None, settings: Settings) -> None:
+    """Warn that ``as_of`` in county.yaml is ignored for the site, unless the county is a demonstration."""
+    if asked is None and settings.check_as_of != settings.as_of:
+        warn(
+            _(
+                "Note: as_of in county.yaml has no effect on the site, which is built for today; "
+                "delete that line unless this is a demo"
+            )
+        )
+
+
+def china_date(moment: datetime) -> date:
+    """Return the day on a villager's calendar at ``moment``: a server elsewhere must not judge by its own."""
+    return moment.astimezone(CHINA).date()
+
+
+def china_now() -> datetime:
+    """Return the present time in China, whatever zone the machine is set to."""
+    return datetime.now(CHINA)

@@ -1,0 +1,72 @@
+"""cunwu items: lists every disclosure item with its checks and institutions.
+
+An item is one thing that a village must disclose. An institution is a numbered rule of village governance
+that items serve. The register is publications.csv, whose schema is listed with the items.
+"""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import click
+
+from generator.commands.common_options import root_option
+from generator.commands.terminal import say
+from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.language import N_, _, ngettext, pgettext, translate_term
+from generator.core.values.item import DisclosureItem
+
+
+@click.command()
+@root_option
+@click.option(
+    "--format",
+    "form",
+    type=click.Choice(["text", "json"]),
+    default="text",
+    help=N_("The format of the report"),
+)
+def items(root: Path, form: str) -> None:
+    """List the catalogue, newest version of each item."""
+    config = load_config(root)
+    all_items = (*config.catalogue.latest(), config.catalogue.register)
+    entries = [item_facts(item, config) for item in sorted(all_items, key=lambda item: item.name)]
+    if form == "json":
+        say(json.dumps(entries, ensure_ascii=False, indent=1))
+        return
+    for entry in entries:
+        rows = _(", ").join(map(str, entry["institutions"]))
+        extra = _(", covers governance practice no. {rows}").format(rows=rows) if rows else ""
+        if entry["name"] == config.catalogue.register.name:
+            extra += _("; the register, not counted as an item")
+        words = entry["category"] + pgettext("clauses", ", ") + entry["cadence"] + extra
+        say(
+            entry["name"]
+            + "  "
+            + _("{place} ({words})").format(place=translate_term(entry["title"]), words=words)
+        )
+    say(
+        ngettext("{count} item in total", "{count} items in total", len(config.catalogue.latest())).format(
+            count=len(config.catalogue.latest())
+        )
+    )
+
+
+# This module kept its 0.1 name, so no former name is mapped for it: programs pass the config as ``promises``.
+def item_facts(item: DisclosureItem, config: CountyConfig) -> dict[str, Any]:
+    """Return an item's description as plain values; ``due`` is the profile's rule, or ""."""
+    rule = config.profile.rule_for(item.name, item.cadence)
+    return {
+        "name": item.name,
+        "title": item.title,
+        "category": item.category,
+        "layout": item.layout,
+        "cadence": item.cadence,
+        "due": f"+{rule.days_after_end}d ({rule.basis})" if rule is not None else "",
+        "basis": {kind: list(keys) for kind, keys in item.basis.items() if keys},
+        "privacy": {field.name: field.privacy for field in item.schema.fields if field.privacy},
+        "checks": list(item.check_names),
+        "institutions": [entry.row for entry in config.institutions if item.name in entry.items],
+    }

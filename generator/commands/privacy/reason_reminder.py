@@ -1,0 +1,76 @@
+"""Reminds the author of a commit that changes a published record to give the reason."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from generator.commands.terminal import warn
+from generator.core.config.staff_language import county_around
+from generator.core.git.run_git import try_git
+from generator.core.language import _, join_texts
+
+if TYPE_CHECKING:
+    from generator.read.folders.shown_files import ShownFiles
+
+_MOST_NAMED = 5
+_READING_FILES = ("/words.csv", "/mappings.yaml")
+
+
+def remind_of_reason(top: Path, message: Path) -> None:
+    """Print a reminder if the commit that is staged in ``top`` needs a reason, and ``message`` has none."""
+    options = ("--cached", "--name-status", "--no-renames", "-z")
+    listed = try_git(top, "diff", *options, "--", ":(exclude)*.jsonl", in_hook=True).stdout
+    fields = iter(os.fsdecode(listed).split("\0")[:-1])
+    files = zip(fields, fields, strict=True)
+    # A new file corrects nothing, unless it says how the others are read.
+    paths = [top / name for status, name in files if status != "A" or name.endswith(_READING_FILES)]
+    root = next(filter(None, map(county_around, paths)), None)
+    if root is None or not root.is_relative_to(top):
+        return
+    # Most commits only add files, and must not wait for these imports.
+    from generator.core.config.county_config import mask_digits
+    from generator.core.git.commit_text import decode_git_text
+    from generator.core.git.trailers import read_trailers
+    from generator.core.values.publication_log import NAME as LOG
+    from generator.read.folders.shown_files import ShownFiles
+
+    if read_trailers(decode_git_text(message.read_bytes())).reason:
+        return
+    shown = ShownFiles(root / LOG)
+    names = (path.relative_to(root).as_posix() for path in paths if path.is_relative_to(root))
+    if not any(_may_be_online(name, shown) for name in names):
+        return
+    # The reasons for what a merge brings are in the merged commits.
+    if try_git(top, "rev-parse", "--verify", "--quiet", "MERGE_HEAD").stdout:
+        return
+    from generator.commands.common_options import effective_date
+    from generator.publish.builder.config_cache import load_county
+    from generator.publish.review.staged_corrections import unexplained_corrections
+
+    config, county = load_county(root)
+    corrected = list(unexplained_corrections(config, county, effective_date(None, config.settings.as_of)))
+    if corrected:
+        named = [mask_digits(path) for path in corrected[:_MOST_NAMED]]
+        if rest := corrected[_MOST_NAMED:]:
+            named.append(_("and {count} more").format(count=len(rest)))
+        reminder = _(
+            "This commit changes what was published in {files}, and gives no reason. Before you push or "
+            "publish, run git commit --amend and add the line “Correction-Reason: …”, "
+            "which villagers will see"
+        )
+        warn(reminder.format(files=join_texts(", ", named)))
+
+
+def _may_be_online(path: str, shown: ShownFiles) -> bool:
+    """Return whether a file affects the site. Its rows may have been published in another file."""
+    from generator.core.values.period import read_stem
+    from generator.read.folders.stored_files import record_stem
+
+    online = shown.online_in(path.rpartition("/")[0])
+    if path.endswith(_READING_FILES):
+        return bool(online)
+    stem = record_stem(path)
+    others = filter(None, map(record_stem, online))
+    return bool(stem) and any(read_stem(stem)[0].overlaps(read_stem(other)[0]) for other in others)

@@ -1,0 +1,50 @@
+"""Finds the files that add money to a period whose ledger already existed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from generator.compare.changes.books.book_rows import BookName, read_books
+from generator.compare.changes.meanings import BookAdded
+from generator.compare.changes.record_change import RecordChange
+from generator.compare.changes.village_state import RecordVersion, VillageState
+from generator.core.values.table import ZERO
+from generator.read.formats.cells.units import money_factor
+from generator.subjects.finance.balances import unit_of
+
+
+def with_added_books(change: RecordChange, before: VillageState, after: VillageState) -> RecordChange:
+    """Return the change of a new ledger file, with its books if it alters a period's published figures."""
+    version = change.after
+    assert version is not None
+    earlier = before.of_item(change.subject.name)
+    remaining = {one.period for one in after.of_item(change.subject.name) if one is not version}
+    if not any(one.period.overlaps(version.period) and one.period in remaining for one in earlier):
+        return change
+    edited = (one for one in before.records.values() if one.subject.name == change.subject.name)
+    if any(one.period.overlaps(version.period) and before.resource(one) is None for one in edited):
+        # The new file may only have the rows of a version that cannot be read.
+        return change
+    resource = after.resource(version)
+    if resource is None or not (factor := money_factor(unit_of(resource))):
+        return change
+    known = set(_previous_books(version, earlier, before))
+    meanings = []
+    for name, book in read_books({change.key: resource}).items():
+        money_in = factor * sum((row.net for row in book.entries if row.net > 0), ZERO)
+        money_out = factor * sum((-row.net for row in book.entries if row.net < 0), ZERO)
+        # The balance of a book that continues from the period before was already published.
+        amount = money_in + money_out if name in known else factor * book.worth
+        closing = None if book.closing is None else factor * book.closing
+        if amount:
+            meanings.append(BookAdded(tuple(book.name), amount, money_in, money_out, closing))
+    return replace(change, meanings=tuple(meanings))
+
+
+def _previous_books(
+    added: RecordVersion, earlier: list[RecordVersion], before: VillageState
+) -> Iterator[BookName]:
+    for version in earlier:
+        if version.period.leads_to(added.period) and (resource := before.resource(version)):
+            yield from read_books({"": resource})

@@ -1,0 +1,124 @@
+"""Follows rows from one record to another, except the entries of a ledger within one period."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Generic, NamedTuple, TypeVar
+
+from generator.compare.changes.record_change import ChangeKind, RecordChange, edits_digest
+from generator.compare.changes.rows.file_diff import FileChanges
+from generator.compare.changes.rows.masked_words import words_masked_between
+from generator.compare.changes.rows.refiled_rows import (
+    RowPool,
+    kept_rows,
+    may_share_rows,
+    row_count,
+    without_refiled,
+)
+from generator.core.values.item import DisclosureItem
+
+_Key = TypeVar("_Key")
+
+
+class FollowedRows(NamedTuple, Generic[_Key]):
+    """The records that resemble a withdrawn one. They have ``refiled`` of its rows, and lack the ``rest``."""
+
+    successors: list[_Key]
+    rest: FileChanges
+    refiled: int
+    masked: frozenset[str]
+
+
+def follow_rows(
+    withdrawn: FileChanges, item: DisclosureItem, candidates: Mapping[_Key, RowPool]
+) -> FollowedRows[_Key]:
+    """Return what became of a withdrawn record's rows, given the new rows of each candidate."""
+    old = RowPool.of_withdrawn(withdrawn, item)
+    successors = [key for key, pool in candidates.items() if old.resembles(pool)]
+    pools = [candidates[key] for key in successors]
+    rest = without_refiled(withdrawn, item, pools)
+    refiled = row_count(withdrawn) - row_count(rest)
+    return FollowedRows(successors, rest, refiled, words_masked_between(old.values, _values(pools)))
+
+
+def between_files_of_a_period(changes: Sequence[RecordChange]) -> Iterator[RecordChange]:
+    """Yield the changes of the tables between which rows moved within a period, without those rows."""
+    periods: dict[tuple[str, str], list[RecordChange]] = {}
+    for change in changes:
+        item = change.subject.item
+        if item and _is_divisible(item) and change.kind is not ChangeKind.MOVED and not change.is_by_book:
+            periods.setdefault((item.name, change.subject.period.text), []).append(change)
+    for files in periods.values():
+        item = files[0].subject.item
+        if len(files) < 2 or item is None:
+            continue
+        added = {one.key: RowPool.of_new_rows(one.rows, item) for one in files}
+        removed = {one.key: RowPool.of_withdrawn(one.rows, item) for one in files}
+        for change in files:
+            arrived = [pool for key, pool in added.items() if key != change.key]
+            departed = [pool for key, pool in removed.items() if key != change.key]
+            rest = without_refiled(change.rows, item, arrived)
+            rest = without_refiled(rest, item, departed, "added")
+            moved = row_count(change.rows) - row_count(rest)
+            if not moved:
+                continue
+            others = tuple(one.subject for one in files if one is not change and one.after)
+            yield replace(
+                change,
+                kind=change.kind if rest else ChangeKind.REARRANGED,
+                rows=rest,
+                kept_rows=kept_rows(
+                    change.rows, rest, (one.rows for one in files if one is not change), item
+                ),
+                successors=() if change.after else others,
+                refiled=0 if change.after else moved,
+                masked=words_masked_between(removed[change.key].values, _values(arrived)),
+                file_digest=edits_digest(change.rows),
+            )
+
+
+def _values(pools: Iterable[RowPool]) -> set[tuple[str, str]]:
+    return {value for pool in pools for value in pool.values}
+
+
+def _is_divisible(item: DisclosureItem) -> bool:
+    """Return whether an item's rows mean the same in any file of their period."""
+    return not (item.is_document or item.is_private or item.is_ledger or item.schemes)
+
+
+def with_successors(changes: Sequence[RecordChange]) -> Iterator[RecordChange]:
+    """Yield each withdrawal with the records that took its place, and without the rows that they have."""
+    withdrawals = [change for change in changes if change.kind is ChangeKind.REMOVED and not change.refiled]
+    # Withdrawals share the pools, so that one new row cannot account for two withdrawn rows.
+    pools = {
+        change.key: RowPool.of_new_rows(change.rows, change.subject.item)
+        for change in (changes if withdrawals else ())
+        if change.subject.item and change.after
+    }
+    for change in withdrawals:
+        item = change.subject.item
+        candidates = [one for one in changes if one.key in pools and may_share_rows(item, one.subject.item)]
+        if item is None or not candidates:
+            continue
+        keys, rest, refiled, masked = follow_rows(
+            change.rows, item, {one.key: pools[one.key] for one in candidates}
+        )
+        successors = [one for one in candidates if one.key in keys]
+        if not successors:
+            continue
+        is_same = not rest and item.is_document and _is_same_document(change, successors, refiled)
+        yield replace(
+            change,
+            kind=ChangeKind.REARRANGED if is_same else change.kind,
+            rows=rest,
+            successors=tuple(one.subject for one in successors),
+            refiled=refiled,
+            masked=masked,
+        )
+
+
+def _is_same_document(withdrawn: RecordChange, successors: Sequence[RecordChange], refiled: int) -> bool:
+    """Return whether the successors have the same item and period, and nothing but the refiled rows."""
+    filings = {(one.subject.name, one.subject.period) for one in (withdrawn, *successors)}
+    return len(filings) == 1 and sum(row_count(one.rows) for one in successors) == refiled

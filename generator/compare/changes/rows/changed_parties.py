@@ -1,0 +1,27 @@
+"""Distinguishes replacing a contractor or other counterparty from fixing a typo in its name."""
+
+from __future__ import annotations
+
+from generator.check.books.newest_rows import NO_PARTY
+from generator.check.books.sameness import Sameness, sameness
+from generator.check.phrases.wording import party_of
+from generator.compare.changes.rows.masked_words import MASK
+from generator.compare.changes.rows.table_diff import CellChange
+
+# The columns that name a counterparty: builder, winning bidder, contractor, donor and so on. They are
+# recognised by heading, because giving them a role in the schemas would be logged as a correction in every
+# county.
+PARTIES = frozenset(("施工单位", "中选单位", "承包方", "承接单位", "承接机构", "执行单位", "捐赠方", "对方"))
+_OWN = ("自建", "村集体", "村委会")
+
+
+def is_other_party(cell: CellChange) -> bool:
+    """Return whether a counterparty was replaced or removed; fixing or masking its name does not count.
+
+    Nor does filling in a cell that named no party before, or changing a cell that is hidden.
+    """
+    if cell.column not in PARTIES or not cell.before or cell.is_hidden:
+        return False
+    was_open = cell.before not in _OWN and NO_PARTY.fullmatch(party_of(cell.before))
+    is_masked = len(MASK.findall(cell.after)) > len(MASK.findall(cell.before))
+    return not (was_open or is_masked) and sameness(cell.before, cell.after) == Sameness.OTHER

@@ -1,0 +1,198 @@
+"""Matches the rows of two versions by their content, for tables whose rows may have been renumbered."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise
+
+from generator.compare.changes.rows.running_numbers import read_running_number, step_between
+from generator.compare.changes.rows.text_table import Row
+from generator.core.values.item import TableSchema
+from generator.read.formats.cells.units import money_factor
+
+# Unrelated rows often have equal values in columns with these roles, so a match there proves little.
+_GROUPING_ROLES = ("entity", "account", "category")
+# Two rows count as unrelated only if at least this many cells differ, such as date, description and amount.
+# Fewer differences could all be corrections of one row.
+_CELLS_OF_ANOTHER_ROW = 3
+
+
+def pair_rows(
+    old: Mapping[int, Row],
+    new: Mapping[int, Row],
+    names: Sequence[str],
+    schema: TableSchema,
+    numbers: Sequence[str],
+) -> dict[int, int]:
+    """Map the index of each row in ``new`` to the index of the same row, edited or not, in ``old``.
+
+    ``old`` and ``new`` hold only the rows that may differ, and ``names`` are their columns. ``numbers`` are
+    the row numbers of the whole later version.
+
+    The most certain matches are made first. Among equal rows, those with the same number are paired. If the
+    whole table was replaced, no rows are paired.
+    """
+    pairing = _NumberedPairing(old, new, names, schema)
+    said = pairing.said
+    day = pairing.in_role("date")
+    lead = pairing.in_role("lead")
+    voucher = pairing.in_role("voucher")
+    pairing.pair_alike(said + voucher)
+    if voucher and lead:
+        pairing.pair_edited(day + lead, [pairing.key, *voucher], said)
+    for columns in (said, lead and day + lead):
+        pairing.pair_alike(columns)
+    if not (pairing.old and pairing.new):
+        return pairing.pairs
+    # A gap in the row numbers suggests that a row was deleted. A similar row elsewhere is then a new row
+    # rather than an edit, so match loosely only if there are no gaps.
+    is_gapless = all(step_between(*two) in (1, None) for two in pairwise(numbers))
+    if is_gapless:
+        for edited in filter(None, (lead, day)):
+            pairing.pair_alike([at for at in said if at not in edited], among=pairing.with_money())
+    pairing.pair_in_place(numbers, len(new) - len(old) if is_gapless else 0)
+    pairs = [(old[former], new[index]) for index, former in pairing.pairs.items()]
+    return {} if len(new) == len(numbers) and pairing.is_by_chance(pairs) else pairing.pairs
+
+
+def _cells(row: Row, columns: Sequence[int]) -> Row:
+    return tuple(row[at] for at in columns)
+
+
+class Pairing:
+    """The state of matching rows. ``pairs`` maps new indexes to old; ``old`` and ``new`` are unmatched."""
+
+    def __init__(self, old: Mapping[int, Row], new: Mapping[int, Row]) -> None:
+        self.old = dict(old)
+        self.new = dict(new)
+        self.pairs: dict[int, int] = {}
+
+    def pair(self, candidates: Iterable[tuple[int, int]]) -> None:
+        """Accept each (new index, old index) candidate whose rows are both still unmatched."""
+        for index, former in candidates:
+            if index in self.new and former in self.old:
+                self.pairs[index] = former
+                del self.new[index], self.old[former]
+
+    def groups(self, columns: Sequence[int]) -> Iterable[tuple[list[int], list[int]]]:
+        """Return the unmatched (old, new) row indexes, grouped by their values in ``columns``."""
+        groups: dict[Row, tuple[list[int], list[int]]] = {}
+        for side, rows in enumerate((self.old, self.new)):
+            for index, row in rows.items():
+                groups.setdefault(_cells(row, columns), ([], []))[side].append(index)
+        return groups.values()
+
+    def pair_equal(self, columns: Sequence[int], among: Container[int] | None = None) -> None:
+        """Pair, in order, the rows that are equal in ``columns``. ``among`` restricts the new rows."""
+        for before, after in self.groups(columns):
+            self.pair(zip((at for at in after if among is None or at in among), before, strict=False))
+
+    def pair_edited(self, matter: Sequence[int], label: Sequence[int], said: Sequence[int]) -> None:
+        """Pair similar rows that were edited in place, before matching by content can confuse them.
+
+        A corrected amount may happen to equal the old amount of a similar row, or two amounts may have been
+        swapped. So rows that are equal in the columns ``matter`` are paired in order if their ``label``
+        columns are unchanged, and at least one of them has an old row's content. The exception is a group in
+        which most, but not all, of the content (the columns ``said``) reappears, which suggests that the rows
+        have shifted.
+        """
+        for before, after in self.groups(matter):
+            old = [self.old[at] for at in before]
+            new = [self.new[at] for at in after]
+            known = {_cells(row, said) for row in old}
+            moved = sum(_cells(row, said) in known for row in new)
+            has_same_labels = [_cells(row, label) for row in old] == [_cells(row, label) for row in new]
+            if moved and (2 * moved <= len(after) or moved == len(after)) and has_same_labels:
+                self.pair(zip(after, before, strict=True))
+
+
+class _NumberedPairing(Pairing):
+    """Matches the rows of a table that has sequential row numbers, in the column ``key``."""
+
+    def __init__(
+        self, old: Mapping[int, Row], new: Mapping[int, Row], names: Sequence[str], schema: TableSchema
+    ) -> None:
+        super().__init__(old, new)
+        self.key = names.index(schema.primary_key[0])
+        self._old_numbers = {index: row[self.key] for index, row in old.items()}
+        self._fields = {names.index(field.name): field for field in schema.fields if field.name in names}
+        derived = (at for at, field in self._fields.items() if field.is_derived or field.role == "balance")
+        following = {self.key, *derived, *self.in_role("voucher")}
+        self.said = [at for at in range(len(names)) if at not in following]
+        stated = {at: field for at, field in self._fields.items() if at in self.said}
+        self._money = [at for at, field in stated.items() if money_factor(field.unit)]
+        self._distinctive = [
+            at
+            for at, one in stated.items()
+            if one.role not in _GROUPING_ROLES and "enum" not in one.constraints
+        ]
+
+    def in_role(self, role: str) -> list[int]:
+        return [at for at, field in self._fields.items() if field.role == role]
+
+    def with_money(self) -> set[int]:
+        """Return the indexes of the unmatched new rows that have a non-zero amount."""
+        return {index for index, row in self.new.items() if self._has_money(row)}
+
+    def _has_money(self, row: Row) -> bool:
+        return any(row[at] not in ("", "0") for at in self._money)
+
+    def _shared(self, one: Row, other: Row) -> list[int]:
+        return [at for at in self._distinctive if one[at] == other[at] and one[at] not in ("", "0")]
+
+    def _are_unrelated(self, one: Row, other: Row) -> bool:
+        differing = sum(one[at] != other[at] for at in self._distinctive)
+        return differing >= _CELLS_OF_ANOTHER_ROW and not self._shared(one, other)
+
+    def is_by_chance(self, pairs: Sequence[tuple[Row, Row]]) -> bool:
+        """Return whether the ``pairs`` are coincidences, meaning that the whole table was replaced.
+
+        That is so if no entry is unchanged and few pairs share more than a date. Any two ledgers of the same
+        month have an opening balance, and some dates and descriptions in common.
+        """
+        entries = [(old, new) for old, new in pairs if self._has_money(new) or not self.in_role("balance")]
+        if any(_cells(old, self.said) == _cells(new, self.said) for old, new in entries):
+            return False
+        alike = sum(self._shared(old, new) != self.in_role("date") for old, new in entries)
+        # The opening balance rows of several accounts count as one row.
+        further_openings = max(0, len(pairs) - len(entries) - 1)
+        return min(len(self.old), len(self.new)) - further_openings > 2 * alike
+
+    def pair_alike(self, columns: list[int], among: Container[int] | None = None) -> None:
+        """Pair the rows that are equal in ``columns``: first those with the same number, then in order."""
+        if not columns:
+            return
+        for compared in ([self.key, *columns], columns):
+            self.pair_equal(compared, among)
+
+    def pair_in_place(self, numbers: Sequence[str], last_step: int) -> None:
+        """Pair the rows whose numbers shifted by as much as a neighbour's, the most similar rows first.
+
+        ``last_step`` is the shift at the end of the table. Rows with clearly unrelated content are not
+        paired.
+        """
+        formers = {read_running_number(row[self.key]) or row[self.key]: at for at, row in self.old.items()}
+        candidates = []
+        for index, step in self._steps_nearby(numbers, last_step):
+            number = read_running_number(numbers[index])
+            former = formers.get(number.plus(-step) if number else numbers[index])
+            if former is not None and not self._are_unrelated(self.old[former], self.new[index]):
+                differing = sum(self.old[former][at] != self.new[index][at] for at in self.said)
+                candidates.append((differing, abs(step), index, former))
+        self.pair((index, former) for _differing, _step, index, former in sorted(candidates))
+
+    def _steps_nearby(self, numbers: Sequence[str], last_step: int) -> Iterator[tuple[int, int]]:
+        """Yield (index, shift) twice for each unmatched new row.
+
+        The shifts are the changes in row number of the nearest matched row above it and the nearest below it.
+        """
+        ends = ((range(len(numbers)), 0), (reversed(range(len(numbers))), last_step))
+        for indexes, at_end in ends:
+            step = at_end
+            for index in indexes:
+                if index in self.new:
+                    yield index, step
+                elif index in self.pairs:
+                    step = step_between(self._old_numbers[self.pairs[index]], numbers[index]) or 0
+                else:
+                    step = 0

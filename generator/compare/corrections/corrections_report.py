@@ -1,0 +1,273 @@
+"""Formats a county's corrections in a date range as text, HTML, CSV and JSON."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from generator.check.reports.report_html import render_report
+from generator.compare.changes.decisions import Decision
+from generator.compare.corrections.correction_phrases import reason_line
+from generator.compare.corrections.county_corrections import CountyCorrections, Section
+from generator.compare.corrections.worded_corrections import (
+    WordedCorrection,
+    is_money_unknown,
+    joined_entries,
+    worded_entries,
+)
+from generator.core.language import _, ngettext, pgettext
+from generator.core.language.report_lines import report_text
+from generator.read.formats.cells.damaged_text import spreadsheet_text
+from generator.read.formats.csv_text import format_csv
+
+
+def corrections_text(found: CountyCorrections) -> str:
+    """Return the report as plain text for the terminal."""
+    lines = [_title(found), *_summary(found)]
+    entries = list(joined_entries(found))
+    headings = _headings(entries)
+    for number, entry in enumerate(entries, start=1):
+        if number in headings:
+            lines += ["", headings[number]]
+        kind = _(" ({place})").format(place=entry.kind)
+        lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}{kind}"]
+        details = (*entry.rows, reason_line(entry.why), _origin_text(entry), *_timing_notes(entry))
+        lines += [f"   {line}" for line in details if line]
+    if found.new:
+        lines += ["", _new_heading(found)]
+        lines += [f"   {record.day}  {record.village.name} {record.title}" for record in found.new]
+    return report_text(lines)
+
+
+def corrections_csv(found: CountyCorrections) -> str:
+    """Return the report for a spreadsheet: a line for each correction, then one for each new record."""
+    rows: list[list[str]] = []
+    rows.append(
+        [
+            *(
+                _("Category"),
+                _("Amount (yuan)"),
+                _("Village"),
+                _("Content"),
+                pgettext("date", "Changed"),
+                _("Kind"),
+                _("Role"),
+                _("Review"),
+            ),
+            *(
+                _("Reason"),
+                _("Submit"),
+                _("First publication"),
+                _("Published and changed within the period"),
+                _("What changed"),
+                _("File"),
+                _("Pushed or signed by"),
+            ),
+        ]
+    )
+    for entry in worded_entries(found):
+        cells = (
+            entry.village,
+            entry.title,
+            entry.day,
+            entry.kind,
+            entry.role,
+            entry.reviewed,
+            entry.reason and entry.why,
+        )
+        more = (
+            entry.commit,
+            entry.published,
+            _("Yes") if entry.is_new else "",
+            "\n".join(entry.rows),
+            entry.path,
+            entry.author,
+        )
+        rows.append(
+            [
+                _category(entry),
+                "" if entry.is_unknown else f"{entry.money:.2f}",
+                *map(spreadsheet_text, (*cells, *more)),
+            ]
+        )
+    for record in found.new:
+        new_record = (record.village.name, record.title, *[""] * 6, str(record.day), "", "", record.path, "")
+        rows.append([_("Newly published"), "", *map(spreadsheet_text, new_record)])
+    # Without a byte order mark, spreadsheet programs assume the Chinese legacy encoding GBK.
+    return "\ufeff" + format_csv(rows, "\r\n")
+
+
+def corrections_json(found: CountyCorrections) -> str:
+    """Return the report as JSON."""
+    corrections = [
+        {
+            **{"village": entry.village, "title": entry.title, "file": entry.path, "kind": entry.kind},
+            **{"money": f"{entry.money:.2f}", "day": entry.day, "role": entry.role},
+            **{"reviewed": entry.reviewed, "reason": entry.reason and entry.why, "commit": entry.commit},
+            **{"published": entry.published, "new": entry.is_new, "changes": list(entry.rows)},
+            **{"author": entry.author, "claimed_day": entry.claimed, "is_money_known": not entry.is_unknown},
+            "is_published": not entry.is_waiting,
+            "has_uncounted_figures": entry.has_more,
+            "decision": entry.decision,
+            "is_progress": entry.section == Section.PROGRESS,
+        }
+        for entry in worded_entries(found)
+    ]
+    new = [
+        {
+            "village": record.village.name,
+            "title": record.title,
+            "file": record.path,
+            "published": record.day.isoformat(),
+        }
+        for record in found.new
+    ]
+    span = {"first": found.first.isoformat(), "last": found.last.isoformat()}
+    report = {**span, "money": f"{found.money:.2f}", "corrections": corrections, "new": new}
+    return json.dumps(report, ensure_ascii=False, indent=1) + "\n"
+
+
+def corrections_html(found: CountyCorrections) -> str:
+    """Return the report as a self-contained HTML page for printing, with room for signatures."""
+    entries = list(joined_entries(found))
+    return render_report(
+        "corrections.html.j2",
+        _title(found),
+        _summary(found),
+        entries=[(entry, _amount(entry), _timing_notes(entry), _origin_text(entry)) for entry in entries],
+        headings=_headings(entries),
+        new=found.new,
+        new_heading=_new_heading(found),
+    )
+
+
+def _headings(entries: Sequence[WordedCorrection]) -> dict[int, str]:
+    """Return each section's heading by the number of its first entry. Amounts that come first need none."""
+    titles = {
+        Section.DECISIONS: _("Changes to election results and rules"),
+        Section.AMOUNTS: _("Other corrections"),
+        Section.PROGRESS: _("Progress updates, which are not corrections"),
+    }
+    sections = pairwise((Section.AMOUNTS, *(entry.section for entry in entries)))
+    return {number: titles[own] for number, (previous, own) in enumerate(sections, 1) if own != previous}
+
+
+def _category(entry: WordedCorrection) -> str:
+    if entry.is_waiting:
+        return pgettext("site", "Not yet published")
+    return _("Update") if entry.section == Section.PROGRESS else _("Corrections")
+
+
+def _title(found: CountyCorrections) -> str:
+    return _("{county}: corrections after publication, {first} to {last}").format(
+        county=found.county, first=found.first, last=found.last
+    )
+
+
+def _summary(found: CountyCorrections) -> Iterator[str]:
+    published = found.published
+    unpublished = sum(entry.correction.is_waiting for entry in found.corrections)
+    updates = len(found.corrections) - len(published) - unpublished
+    if published:
+        yield ngettext(
+            "{count} correction involving {amount} yuan",
+            "{count} corrections involving {amount} yuan, largest first",
+            len(published),
+        ).format(count=len(published), amount=f"{found.money:,.2f}")
+        if decisions := sum(entry.section == Section.DECISIONS for entry in published):
+            yield ngettext(
+                "{count} of them changes an election result or a rule, and is listed first",
+                "{count} of them change election results or rules, and are listed first",
+                decisions,
+            ).format(count=decisions)
+        new_and_corrected = sum(map(found.is_new, published))
+        if new_and_corrected:
+            yield ngettext(
+                "{count} of them was both published and corrected within this period",
+                "{count} of them were both published and corrected within this period",
+                new_and_corrected,
+            ).format(count=new_and_corrected)
+        if former := sum(entry.money for entry in published if entry.correction.has_successor):
+            yield _(
+                "{amount} yuan of the total are former amounts in replaced records, "
+                "not differences between old and new"
+            ).format(amount=f"{former:,.2f}")
+        unknown = sum(is_money_unknown(entry) for entry in published if entry.section == Section.AMOUNTS)
+        if unknown:
+            yield ngettext(
+                "{count} of them has an unknown amount and is not counted",
+                "{count} of them have unknown amounts and are not counted",
+                unknown,
+            ).format(count=unknown)
+        unexplained = sum(entry.correction.is_unexplained for entry in published)
+        if unexplained:
+            yield _("{count} of them without a reason").format(count=unexplained)
+    else:
+        yield _("No corrections so far") if updates else _("No published record was changed in this period")
+    if updates:
+        yield ngettext(
+            "There is also {count} progress update, which is not a correction",
+            "There are also {count} progress updates, which are not corrections",
+            updates,
+        ).format(count=updates)
+    if unpublished:
+        yield ngettext(
+            "{count} unpublished change is not counted",
+            "{count} unpublished changes are not counted",
+            unpublished,
+        ).format(count=unpublished)
+    if found.new:
+        yield ngettext(
+            "{count} record was published for the first time and is listed at the end",
+            "{count} records were published for the first time and are listed at the end",
+            len(found.new),
+        ).format(count=len(found.new))
+    if found.is_shallow:
+        yield _(
+            "Note: this clone has only the most recent history (shallow clone); "
+            "earlier versions cannot be seen"
+        )
+
+
+def _new_heading(found: CountyCorrections) -> str:
+    return pgettext("records", "{count} newly published").format(count=len(found.new))
+
+
+def _amount(entry: WordedCorrection) -> str:
+    """Return the amount that a correction changed as text, or what stands in its place."""
+    if entry.decision and not entry.money:
+        titles = {
+            Decision.ELECTION: _("Election result changed"),
+            Decision.TALLY: _("Election counts changed"),
+            Decision.RULE: _("Rule changed"),
+        }
+        return titles[entry.decision]
+    if entry.section == Section.PROGRESS:
+        return _("Update")
+    if entry.is_unknown:
+        return _("amount unknown")
+    if entry.has_successor and entry.money:
+        return _("Formerly {amount} yuan").format(amount=f"{entry.money:,.2f}")
+    if entry.has_more:
+        return _("{amount} yuan, plus an unknown amount").format(amount=f"{entry.money:,.2f}")
+    return _("¥{amount}").format(amount=f"{entry.money:,.2f}") if entry.money else _("no money involved")
+
+
+def _origin_text(entry: WordedCorrection) -> str:
+    """Return when, by whom and in which commit a correction was made."""
+    commits = _(", ").join(entry.commits) or entry.commit
+    commit = _("Commit {commit}").format(commit=commits) if entry.commit else ""
+    reviewed = _("reviewed by {role}").format(role=entry.reviewed) if entry.reviewed else ""
+    claimed = entry.claimed if entry.claimed != entry.day else ""
+    claims = " · ".join(part for part in (claimed, entry.role, reviewed) if part)
+    if claims and entry.commit:
+        claims = _("according to the commit: {claims}").format(claims=claims)
+    return " · ".join(part for part in (entry.day, entry.author, claims, commit) if part)
+
+
+def _timing_notes(entry: WordedCorrection) -> Iterator[str]:
+    if entry.is_waiting:
+        yield pgettext("site", "Not yet published")
+    elif entry.is_new:
+        yield _("Published {day}, changed again within the same period").format(day=entry.published)

@@ -1,0 +1,88 @@
+"""Finds the published periods whose balance changed because an earlier period was corrected or withdrawn."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from generator.compare.changes.rows.file_diff import effects_in
+from generator.compare.corrections.correction_kinds import Correction
+from generator.compare.corrections.followers import line_of
+from generator.compare.versions.logged_lines import served_versions
+from generator.compare.versions.public_versions import record_of
+from generator.core.values.period import Period
+from generator.core.values.resource import Package, Resource
+
+
+class BalanceCause(NamedTuple):
+    """A ``period`` whose correction changed a later balance. ``record`` is None if it was withdrawn."""
+
+    period: Period
+    record: Resource | None
+
+
+def followed_balances(
+    package: Package, corrections: Sequence[Correction], logged: str
+) -> dict[str, list[BalanceCause]]:
+    """Map each record's path to the records whose corrections changed its published balance, by period."""
+    causes = [one for one in corrections if one.follows or any(e.closing for e in effects_in(one.changes))]
+    withdrawals = [one for one in corrections if one.is_plain_withdrawal and _had_entries(one)]
+    if not causes and not withdrawals:
+        return {}
+    first_lines = {record: versions[0].line for record, versions in served_versions(logged).items()}
+    by_path = {one.path: one for one in package.resources}
+    followed: dict[str, dict[Period, Resource]] = {}
+    for cause in causes:
+        if cause.follows:
+            ledgers = (by_path[path] for path in cause.follows if path in by_path)
+            followed.setdefault(cause.path, {}).update({one.period: one for one in ledgers})
+            continue
+        if (source := by_path.get(cause.path)) is None:
+            continue
+        line = line_of(cause)
+        written = dict(cause.followers)
+        for later in package.of_item(source.item.name):
+            if not _continues_book(later, source) or later.period <= source.period:
+                continue
+            if later.path in written:
+                line = written[later.path]
+            elif not later.continues:
+                break
+            if later.path in written or first_lines.get(record_of(later.unique_path), line) < line:
+                followed.setdefault(later.path, {})[source.period] = source
+    found = {
+        path: [BalanceCause(period, sources[period]) for period in sorted(sources)]
+        for path, sources in followed.items()
+    }
+    for withdrawal in withdrawals:
+        cause_of_later = BalanceCause(withdrawal.subject.period, None)
+        line = line_of(withdrawal)
+        for later in _computed_without(withdrawal, package):
+            was_published = first_lines.get(record_of(later.unique_path), line) < line
+            if was_published and cause_of_later not in found.get(later.path, ()):
+                found.setdefault(later.path, []).append(cause_of_later)
+    return found
+
+
+def _continues_book(later: Resource, source: Resource) -> bool:
+    if not (later.split or source.split):
+        return later.slug == source.slug
+    columns = source.table.schema.ledger_columns.book
+    return later.book_set == source.book_set and not set(later.table.keys(columns)).isdisjoint(
+        source.table.keys(columns)
+    )
+
+
+def _had_entries(withdrawal: Correction) -> bool:
+    item = withdrawal.subject.item
+    return item is not None and item.is_ledger and any(one.entered.removed for one in withdrawal.gone.tables)
+
+
+def _computed_without(withdrawal: Correction, package: Package) -> Iterator[Resource]:
+    """Yield the later files of a withdrawn ledger's book whose balances are now computed without it."""
+    subject = withdrawal.subject
+    for later in package.of_item(subject.name):
+        if later.slug == subject.slug and later.period > subject.period:
+            if not later.continues:
+                return
+            yield later

@@ -1,0 +1,56 @@
+"""Marks the changes of a statement that only repeat corrections of the ledgers which it sums up."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from generator.check.arithmetic.cross_table import CrossTotal
+from generator.compare.changes.rows.table_diff import TableDiff
+from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
+from generator.compare.corrections.followers import line_of
+from generator.compare.corrections.shown_amounts import ShownAmounts
+
+# A set of cells, each given as column name and line number.
+_Cells = set[tuple[str, int]]
+
+
+def with_followed_sums(corrections: Sequence[Correction], amounts: ShownAmounts) -> Iterator[Correction]:
+    """Yield ``corrections``, setting ``follows`` on those that only update a statement's ledger totals.
+
+    That is the case if every changed cell agreed with the ledgers both before and after the change.
+    """
+    for one in corrections:
+        item = one.subject.item
+        before = one.before
+        after = one.after
+        sources = {rule.item for rule in item.rules(CrossTotal)} if item else ()
+        if (
+            not (item and sources and before and after and one.changes.tables)
+            or one.kind != CorrectionKind.CHANGED
+        ):
+            yield one
+            continue
+        causes = tuple(
+            cause.path
+            for cause in corrections
+            if cause.subject.name in sources
+            and cause.subject.period.start <= one.subject.period.end
+            and before.line < line_of(cause) <= line_of(one)
+        )
+        cells = [amounts.following_cells(item, version) for version in (before, after) if causes]
+        follows = cells and all(_changes_only(table.difference, *cells) for table in one.changes.tables)
+        yield replace(one, follows=causes) if follows else one
+
+
+def _changes_only(difference: TableDiff, old: _Cells, new: _Cells) -> bool:
+    return (
+        not difference.columns.is_changed
+        and {row.line for row in difference.removed} <= {line for _column, line in old}
+        and {row.line for row in difference.added} <= {line for _column, line in new}
+        and all(
+            (cell.column, row.before.line) in old and (cell.column, row.after.line) in new
+            for row in difference.changed
+            for cell in row.cells
+        )
+    )

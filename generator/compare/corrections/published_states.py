@@ -1,0 +1,379 @@
+"""Completes the states of a village before and after a publication, from the log and from git.
+
+The steps of the edited files are known already. This module adds the new files, the unchanged files that are
+read differently, and words.csv. Log entry 0 stands for the next publication.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import cached_property, partial
+from math import inf
+
+from generator.check.check_village import CheckedVillage
+from generator.compare.changes.record_change import Cause, RecordChange
+from generator.compare.changes.rows.file_diff import FileChanges
+from generator.compare.changes.village_state import RecordVersion, VersionReader, VillageState
+from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
+from generator.compare.corrections.file_steps import (
+    Moment,
+    PublishedFile,
+    Step,
+    commit_step,
+    committed_record,
+    published_record,
+    with_shape,
+)
+from generator.compare.corrections.logged_readings import LoggedReadings
+from generator.compare.corrections.logged_schemas import LoggedSchemas
+from generator.compare.corrections.withdrawals import FIRST_WITH_FORMER_ROWS
+from generator.compare.versions.public_versions import (
+    PublicContents,
+    PublicVersion,
+    record_of,
+    supporting_versions,
+)
+from generator.compare.versions.published_bytes import PublishedBytes
+from generator.compare.versions.timeline import FileVersion, in_sequence, unmerged
+from generator.core.config.county_config import CountyConfig
+from generator.core.config.engine_version import is_older
+from generator.core.values.period import Period, read_stem
+from generator.core.values.resource import MAPPING_FILE, WORDS, Resource, WordLine
+from generator.core.values.shown_records import book_digest
+from generator.read.folders.stored_files import book_in_name, possible_paths, record_stem
+from generator.read.mapping_versions import with_mapping_file
+from generator.read.record_path import parse_record_path
+
+
+class PublishedStates:
+    """``public`` has the published versions by record name, and ``file_of`` returns a record's file."""
+
+    def __init__(
+        self,
+        village: CheckedVillage,
+        config: CountyConfig,
+        contents: PublishedBytes,
+        public: Mapping[str, Sequence[PublicVersion]],
+        file_of: Callable[[str], PublishedFile | None],
+        present: Mapping[str, Resource],
+    ) -> None:
+        self._package = village.package
+        self._as_of = village.as_of
+        self._config = config
+        self._contents = contents
+        self._timeline = contents.timeline
+        self._read = contents.read_blob
+        self._public = public
+        self._file_of = file_of
+        self._present = present
+        self._readings = LoggedReadings(self._timeline.logged)
+        self.schemas = LoggedSchemas(config, self._timeline)
+        self._reader = VersionReader(config, village.package.village)
+        self._words: dict[str, Sequence[WordLine] | None] = {"": ()}
+        self._digests: dict[str, str] = {}
+        self.folder = village.package.village.folder
+
+    def moments(self) -> Iterator[tuple[Moment, str]]:
+        """Yield the publications that may have changed a published figure without editing its file."""
+        for line in {*self._rereads, *self._late_files}:
+            yield line, self.folder
+
+    def reports_books(self, moment: Moment) -> bool:
+        """Return whether a book that joined a published period counts. An upgrade adds no such correction."""
+        return isinstance(moment, int) and (not moment or self._readings.logs_names(moment))
+
+    def further_steps(self, moment: Moment, steps: Sequence[Step]) -> Iterator[Step]:
+        """Yield the steps of the new and of the unchanged files that may be part of a change."""
+        known = {step.file.path for step in steps}
+        if isinstance(moment, str):
+            further = self._committed_arrivals(moment, steps)
+        else:
+            further = self._published_steps(moment, steps)
+        return (step for step in further if step.file.path not in known)
+
+    def completed(
+        self, moment: Moment, before: VillageState, after: VillageState
+    ) -> tuple[VillageState, VillageState]:
+        """Return both states with a reader, their words, and the village's other records."""
+        others = partial(self._others, moment, {*before.records, *after.records})
+        old_words: Sequence[WordLine] | None = ()
+        new_words: Sequence[WordLine] | None = ()
+        day = self._as_of
+        if isinstance(moment, int):
+            old_words = self._words_at((moment or inf) - 1)
+            new_words = self._words_at(moment) if moment else self._package.words
+            if moment:
+                line = self._readings.lines[moment]
+                day = line.as_of
+                if is_older(line.engine, FIRST_WITH_FORMER_ROWS):
+                    return before, after
+        return (
+            VillageState(before.records, self._reader, old_words, others, day),
+            VillageState(after.records, self._reader, new_words, others, day),
+        )
+
+    def with_sources(self, file: PublishedFile) -> PublishedFile:
+        """Return ``file`` with the means to find the content, name and schema of each published version."""
+        return replace(file, find=self._contents.read, name_of=self._stored_name, schemas=self.schemas)
+
+    def _stored_name(self, version: PublicVersion, line: float) -> str:
+        """Return the real path of a published version, which the log does not have."""
+        committed = self._by_logged_name.get(record_of(version.path), ())
+        if not any(book_in_name(one.path) for one in committed):
+            return version.path
+        candidates = list(committed)
+        if len({one.path for one in committed}) > 1:
+            digest = self._contents.erased.get(version.digest, version.digest)
+            candidates = [one for one in committed if self._digest(one.blob) == digest] or candidates
+        logged = self._readings.named(record_of(version.path), line)
+        named = (one for one in candidates if book_digest(book_in_name(one.path)) == logged)
+        return next(named, candidates[0]).path
+
+    def causing_versions(self, line: int, step: Step, change: RecordChange) -> Iterator[FileVersion]:
+        """Yield the commits that changed a record through its name, a mapping or words.csv."""
+        if Cause.FILE_NAME in change.causes and step.new is not None and step.new.named_book:
+            versions = step.file.versions
+            names = [book_in_name(version.path) for version in versions]
+            renamed = [
+                version
+                for version, name, former in zip(versions, names, [None, *names], strict=False)
+                if name == step.new.named_book != former and version.since <= step.correction.day
+            ]
+            yield from renamed[-1:]
+        if Cause.WORDS in change.causes and (change.meanings or step.correction.is_reread):
+            edits = self._edits_of(WORDS, line)
+            yield from [version for version in edits if version.reason] or edits[-1:]
+        if Cause.MAPPING in change.causes and step.old is not None and step.new is not None:
+            mapping = step.old.mapping
+            for version in self._edits_of(MAPPING_FILE, line):
+                content = self._read(version.blob) if version.blob else None
+                subject = with_mapping_file(step.file.subject, content, version.commit.id)
+                digest = RecordVersion(subject, partial(getattr, step.new, "content")).mapping
+                if digest != mapping:
+                    yield version
+                mapping = digest
+
+    def _published_steps(self, line: int, steps: Sequence[Step]) -> Iterator[Step]:
+        for record in self._rereads.get(line, ()):
+            file = self._file(record)
+            version = _version_at(file, line) if file else None
+            if file is None or version is None or not version.digest or version.line == line != 0:
+                continue
+            step = self._step(file, version, line, published_record(file, version, (line or inf) - 1))
+            yield replace(step, correction=replace(step.correction, before=version, is_reread=True))
+        late = self._late_files.get(line, ())
+        for record in self._arrivals.get(line, ()):
+            file = self._file(record) if record in late or _may_take_rows(record, steps) else None
+            if file is not None and file.subject.item is not None:
+                yield self._step(file, file.public[0], line, None)
+
+    def _step(
+        self, file: PublishedFile, version: PublicVersion, line: int, old: RecordVersion | None
+    ) -> Step:
+        day = self._readings.day_of(line, self._as_of)
+        is_back = bool(line) and self._readings.lines[line].is_back
+        after = replace(version, line=line, day=day, is_back=is_back)
+        kind = CorrectionKind.CHANGED
+        correction = Correction(
+            file.path, file.subject, day, "", "", "", "", kind, FileChanges(), day, after=after
+        )
+        versions: Sequence[FileVersion] = ()
+        if old is None:
+            chain = tuple(unmerged(file.versions))
+            contents = PublicContents(chain, file.content, self._read, self._contents.erased)
+            last = contents.places_of([version])[0]
+            own = (one for one in chain[: 0 if last is None else last + 1] if one.blob)
+            # A new file may have taken over the history of the file that it was split from.
+            versions = [
+                one for one in own if record_of(version.path) in map(record_of, possible_paths(one.path))
+            ]
+        return Step(line, file, correction, old, published_record(file, version, line), versions)
+
+    def _committed_arrivals(self, commit: str, steps: Sequence[Step]) -> Iterator[Step]:
+        for path, version in self._first_versions.get(commit, ()):
+            if _may_take_rows(record_of(path), steps):
+                file = PublishedFile(path, parse_record_path(path, self._config), (version,), None)
+                file = with_shape(file, self._read)
+                new = committed_record(file.subject, version, self._read)
+                if file.subject.item is not None:
+                    yield commit_step(file, version, CorrectionKind.CHANGED, None, new)
+
+    def _others(self, moment: Moment, listed: set[str], item: str) -> list[RecordVersion]:
+        found = []
+        if isinstance(moment, str):
+            day = self._commit_days[moment]
+            for path, versions in self._timeline.by_path.items():
+                earlier = [one for one in versions if one.since <= day]
+                is_other = record_of(path).startswith(f"{item}/") and path not in listed
+                if is_other and earlier and earlier[-1].commit.id != moment:
+                    found.append(
+                        committed_record(parse_record_path(path, self._config), earlier[-1], self._read)
+                    )
+        else:
+            for record, public in self._public.items():
+                is_earlier = record.startswith(f"{item}/") and public[0].line < (moment or inf)
+                file = self._file(record) if is_earlier else None
+                if file and file.path not in listed and (version := _version_at(file, moment)):
+                    found.append(published_record(file, version, moment))
+        return [one for one in found if one is not None and one.subject.item is not None]
+
+    def _file(self, record: str) -> PublishedFile | None:
+        file = self._file_of(record)
+        if file is None:
+            return None
+        return with_shape(self.with_sources(file), self._read)
+
+    def _words_at(self, line: float) -> Sequence[WordLine] | None:
+        version = next((one for one in reversed(self._supporting[WORDS]) if one.line <= line), None)
+        if version is None:
+            return ()
+        if version.digest not in self._words:
+            # Imported late, because most villages have no words.csv.
+            from generator.read.registers.village_words import resolved_words
+
+            content = self._contents.read(version)
+            self._words[version.digest] = (
+                None if content is None else resolved_words(content, self._config.catalogue)
+            )
+        return self._words[version.digest]
+
+    def _edits_of(self, name: str, line: int) -> list[FileVersion]:
+        """Return the commits to words.csv or mappings.yaml that log entry ``line`` published."""
+        folder = self._config.display_path(self._config.settings.content / self.folder)
+        chain = list(unmerged(self._timeline.by_path.get(f"{folder}/{name}", ())))
+        public = self._supporting[name]
+        places = PublicContents(chain, None, self._read, self._contents.erased).places_of(public)
+        first = -1
+        last = -1 if line else len(chain)
+        for version, place in zip(public, places, strict=True):
+            if place is not None and version.line < (line or inf):
+                first = place
+            elif place is not None and version.line == line:
+                last = place
+        return chain[first + 1 : last + 1]
+
+    def _digest(self, blob: str) -> str:
+        if blob not in self._digests:
+            self._digests[blob] = hashlib.sha256(self._read(blob) or b"").hexdigest()
+        return self._digests[blob]
+
+    @cached_property
+    def _supporting(self) -> dict[str, list[PublicVersion]]:
+        return {name: supporting_versions(self._timeline.logged, name) for name in (WORDS, MAPPING_FILE)}
+
+    @cached_property
+    def _rereads(self) -> dict[int, list[str]]:
+        """Return by log entry the records that have another schema, mapping, name or words."""
+        rereads = dict(self._readings.rereads)
+        if not self._public:
+            return rereads
+        has_new_words = self._words_at(inf) != self._package.words
+        upcoming = [
+            record
+            for record, resource in self._present.items()
+            if record in self._public
+            and not (resource.item.is_private or resource.is_withheld)
+            and (has_new_words or self._readings.differs(record, resource))
+        ]
+        if upcoming:
+            rereads[0] = upcoming
+        for line in self.schemas.edits():
+            rereads[line] = list(dict.fromkeys((*rereads.get(line, ()), *self._redefined(line))))
+        return rereads
+
+    def _redefined(self, line: int) -> Iterator[str]:
+        """Yield the published records whose pages log entry ``line`` changed, and that got other columns."""
+        shown = self._readings.lines[line].shown if line else self._present
+        for record in sorted(self._public.keys() & shown.keys()):
+            file = self._file(record)
+            if file is not None and self.schemas.is_edited(file.subject, line):
+                yield record
+
+    @cached_property
+    def _arrivals(self) -> dict[int, list[str]]:
+        """Return by log entry the records that it published for the first time."""
+        arrivals: dict[int, list[str]] = {}
+        for record, versions in self._public.items():
+            arrivals.setdefault(versions[0].line, []).append(record)
+        if self._public:
+            unpublished = self._present.keys() - self._public.keys()
+            arrivals[0] = sorted(record for record in unpublished if not self._present[record].is_held_back)
+        return arrivals
+
+    @cached_property
+    def _late_files(self) -> dict[int, list[str]]:
+        """Return by log entry the new ledger files whose period had a file before."""
+        ledgers = {name for name, items in self._config.catalogue.versions.items() if items[-1].is_ledger}
+        late: dict[int, list[str]] = {}
+        covered: set[tuple[str, int, int]] = set()
+        for line in sorted(self._arrivals, key=lambda line: line or inf):
+            months = {
+                record: _months_of(record)
+                for record in self._arrivals[line]
+                if record.partition("/")[0] in ledgers
+            }
+            records = [record for record, own in months.items() if not covered.isdisjoint(own)]
+            if records and self.reports_books(line):
+                late[line] = records
+            covered.update(*months.values())
+        return late
+
+    @cached_property
+    def _by_logged_name(self) -> dict[str, list[FileVersion]]:
+        """Return the committed versions by each name that the log may have for them."""
+        by_name: dict[str, list[FileVersion]] = {}
+        for versions in self._timeline.by_path.values():
+            for version in versions:
+                for path in possible_paths(version.path) if version.blob else ():
+                    by_name.setdefault(record_of(path), []).append(version)
+        return by_name
+
+    @cached_property
+    def _first_versions(self) -> dict[str, list[tuple[str, FileVersion]]]:
+        first: dict[str, list[tuple[str, FileVersion]]] = {}
+        for path, versions in self._timeline.by_path.items():
+            own = next((one for one in in_sequence(versions) if one.blob and one.path.endswith(path)), None)
+            if own is not None:
+                first.setdefault(own.commit.id, []).append((path, own))
+        return first
+
+    @cached_property
+    def _commit_days(self) -> dict[str, date]:
+        chains = self._timeline.by_path.values()
+        return {one.commit.id: one.since for chain in chains for one in (*chain, *in_sequence(chain))}
+
+
+def _version_at(file: PublishedFile, line: int) -> PublicVersion | None:
+    """Return the last version that the log has, up to entry ``line``."""
+    return next((one for one in reversed(file.public) if 0 < one.line <= (line or inf)), None)
+
+
+def _period_of(record: str) -> Period | None:
+    stem = record_stem(record)
+    return read_stem(stem)[0] if stem else None
+
+
+def _months_of(record: str) -> list[tuple[str, int, int]]:
+    period = _period_of(record)
+    if period is None:
+        return []
+    item = record.partition("/")[0]
+    return [(item, period.start.year, month) for month in range(period.start.month, period.end.month + 1)]
+
+
+def _may_take_rows(record: str, steps: Sequence[Step]) -> bool:
+    """Return whether a new record may have rows of, or take the place of, one of the edited records."""
+    period = _period_of(record)
+    for step in steps:
+        subject = step.file.subject
+        if period is None or subject.item is None:
+            continue
+        if step.new is None:
+            return True
+        is_related = subject.item.cadence == "standing" or subject.period.overlaps(period)
+        if is_related and record.startswith(f"{subject.name}/"):
+            return True
+    return False

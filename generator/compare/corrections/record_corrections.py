@@ -1,0 +1,222 @@
+"""Compares a village at each publication with the one before, and dates and explains what changed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from math import inf
+
+from generator.compare.changes.compare_village import compare_village
+from generator.compare.changes.meanings import TotalsChanged
+from generator.compare.changes.record_change import Cause, ChangeKind, RecordChange, edits_digest
+from generator.compare.changes.rows.file_diff import (
+    FileChanges,
+)
+from generator.compare.changes.rows.manual_changes import amount_changes
+from generator.compare.changes.village_state import VillageState
+from generator.compare.corrections.correction_kinds import (
+    ERASED_CHANGE,
+    GONE_UNREAD,
+    LOST,
+    NO_CORRECTIONS,
+    Correction,
+    CorrectionHistory,
+    CorrectionKind,
+    Withdrawal,
+    kind_titles,
+)
+from generator.compare.corrections.file_steps import (
+    Moment,
+    PublishedFile,
+    Step,
+    steps_of,
+    with_shape,
+)
+from generator.compare.corrections.followers import without_followers
+from generator.compare.corrections.published_states import PublishedStates
+from generator.compare.corrections.stated_reasons import Read, with_commits
+from generator.compare.versions.timeline import FileVersion, unmerged
+
+__all__ = [
+    "LOST",
+    "NO_CORRECTIONS",
+    "Correction",
+    "CorrectionHistory",
+    "PublishedFile",
+    "corrections_of",
+    "kind_titles",
+]
+
+
+def corrections_of(
+    published: Iterable[PublishedFile],
+    read: Read,
+    erased: Mapping[str, str] | None = None,
+    purges: Sequence[int] = (),
+    states: PublishedStates | None = None,
+) -> tuple[Correction, ...]:
+    """Return the corrections of one village's files, newest first, followed by those that are ``is_reread``.
+
+    A difference between two publications is a correction, whatever date its commit claims. Before the log
+    began, commits up to the posting date are ignored; if the git history starts after that date, the first
+    version counts as published. Periods that only carry a corrected balance forward are left out.
+
+    ``erased`` maps the SHA-256 of each purged version to its new one. ``purges`` are the log entry numbers of
+    the purges, with 0 for one that is not published yet. ``states`` supplies the rest of the village.
+    """
+    moments: dict[tuple[Moment, str], list[Step]] = {}
+    for file in published:
+        for step in steps_of(with_shape(file, read), read, erased or {}, purges):
+            moments.setdefault((step.moment, step.file.subject.village), []).append(step)
+    for key in states.moments() if states else ():
+        moments.setdefault(key, [])
+    found: list[Correction] = []
+    refiled: set[str] = set()
+    for moment, village in sorted(moments, key=lambda key: _order(key[0], moments[key])):
+        # A file whose rows had moved to another file was not withdrawn, and returns as a new one.
+        steps = [
+            replace(one, old=None) if one.file.path in refiled else one for one in moments[moment, village]
+        ]
+        refiled.difference_update(step.file.path for step in steps)
+        own_states = states if states and states.folder == village else None
+        for step, correction in _Moment(moment, steps, own_states, read).corrections():
+            found.append(correction)
+            if correction.is_rearranged and step.new is None:
+                refiled.add(correction.path)
+    rereads = tuple(one for one in found if one.is_reread)
+    return without_followers(one for one in reversed(found) if not one.is_reread) + rereads
+
+
+def _order(moment: Moment, steps: Sequence[Step]) -> tuple[float, date]:
+    if isinstance(moment, str):
+        return 0, steps[0].correction.since
+    return moment or inf, date.min
+
+
+class _Moment:
+    """Turns what one publication or commit changed in one village into corrections."""
+
+    def __init__(
+        self, moment: Moment, steps: Sequence[Step], states: PublishedStates | None, read: Read
+    ) -> None:
+        self._moment = moment
+        self._states = states
+        self._read = read
+        further = states.further_steps(moment, steps) if states else ()
+        self._steps = {step.file.path: step for step in (*steps, *further)}
+
+    def corrections(self) -> Iterator[tuple[Step, Correction]]:
+        """Yield each step that changed something, with its correction."""
+        before = VillageState({path: step.old for path, step in self._steps.items() if step.old})
+        after = VillageState({path: step.new for path, step in self._steps.items() if step.new})
+        if self._states is not None:
+            before, after = self._states.completed(self._moment, before, after)
+        result = compare_village(before, after)
+        for index, change in enumerate(result.unmasked):
+            step = self._steps[change.key]
+            correction: Correction | None
+            if step.correction.is_reread and Cause.FILE_NAME not in change.causes:
+                correction = _reread(step, result.counted[index])
+            else:
+                correction = self._correction(step, change)
+            if correction is not None:
+                yield step, self._with_reasons(correction, step, change)
+
+    def _correction(self, step: Step, change: RecordChange) -> Correction | None:
+        correction = replace(
+            step.correction,
+            is_redefined=change.is_redefined,
+            meanings=change.meanings,
+            withheld=change.withheld,
+            file_digest=change.file_digest,
+            sources=change.sources,
+            is_reread=False,
+        )
+        if (
+            change.successors
+            and step.new is None
+            and not (change.subject.item and change.subject.item.is_private)
+        ):
+            withdrawal = Withdrawal(False, change.successors, change.refiled, change.masked)
+            correction = replace(correction, withdrawal=withdrawal)
+        is_same_filing = change.kind is ChangeKind.FORMATTING and correction.kind == CorrectionKind.MOVED
+        if change.kind is ChangeKind.REARRANGED or is_same_filing:
+            return replace(correction, kind=CorrectionKind.CHANGED, is_rearranged=True)
+        if change.kind is ChangeKind.REMOVED:
+            is_lost = step.old is not None and step.old.content is None
+            return replace(correction, gone=GONE_UNREAD if is_lost else change.rows)
+        changes = FileChanges() if change.kind is ChangeKind.ADDED else change.rows
+        if step.problem is not None:
+            changes = replace(changes, refusal=changes.refusal or step.problem)
+        if step.is_erased and not changes:
+            changes = ERASED_CHANGE
+        if step.old is None and change.sources:
+            source = self._steps[change.sources[0]].correction
+            kind = CorrectionKind.MOVED if change.kind is ChangeKind.MOVED else CorrectionKind.CHANGED
+            correction = replace(correction, kind=kind, before=source.before)
+        elif correction.kind == CorrectionKind.RESTORED:
+            return replace(correction, changes=_after_removal(changes))
+        elif change.kind is ChangeKind.ADDED and not (
+            self._states and self._states.reports_books(self._moment)
+        ):
+            return None
+        if correction.kind == CorrectionKind.CHANGED and not (changes or correction.meanings):
+            return None
+        is_back = correction.after is not None and correction.after.is_back
+        return replace(
+            correction, changes=changes, kind=CorrectionKind.PUT_BACK if is_back else correction.kind
+        )
+
+    def _with_reasons(self, correction: Correction, step: Step, change: RecordChange) -> Correction:
+        """Return a correction with the roles, reasons and reviewers of the commits that made it."""
+        if isinstance(self._moment, str):
+            return of_commit(correction, step.versions[0], self._read)
+        if correction.after is not None and correction.after.is_back:
+            return correction
+        # No cell shows these causes, so their commits cannot be traced from the rows.
+        causes = list(step.renames)
+        if self._states is not None:
+            causes += self._states.causing_versions(self._moment, step, change)
+        if any(not isinstance(meaning, TotalsChanged) for meaning in change.meanings) and change.rows:
+            causes += (version for version in step.versions if version.reason)
+        if not any(version.reason for version in (*step.versions, *causes)):
+            of_sources = (version for key in change.sources for version in self._steps[key].versions)
+            causes += (version for version in of_sources if version.reason)
+        versions = (*self._earlier_edits(step, change), *step.versions)
+        return with_commits(correction, versions, self._read, step.earlier, causes)
+
+    def _earlier_edits(self, step: Step, change: RecordChange) -> Iterator[FileVersion]:
+        """Yield the commits that may have edited a record's rows while they were still in another file."""
+        own = {version.commit.id for version in step.versions}
+        for key in change.sources if change.rows or change.meanings else ():
+            yield from (one for one in self._steps[key].versions if one.blob and one.commit.id not in own)
+
+
+def _reread(step: Step, change: RecordChange) -> Correction:
+    return replace(
+        step.correction,
+        changes=change.rows,
+        is_redefined=change.is_redefined,
+        meanings=change.meanings,
+        withheld=change.withheld,
+        logged_money=change.amount,
+        # The file is unchanged, so the answers to its red flags depend on no row.
+        file_digest=edits_digest(FileChanges()),
+    )
+
+
+def of_commit(correction: Correction, version: FileVersion, read: Read) -> Correction:
+    """Return ``correction`` with the role, the reason and the reviewer of one commit."""
+    stated = with_commits(correction, tuple(unmerged([version])), read)
+    return replace(stated, commits=(version.commit.id,), claimed=None)
+
+
+def _after_removal(changes: FileChanges) -> FileChanges:
+    """Return ``changes`` without the old rows of a replaced table: its removal already reported them."""
+    for table in changes.tables:
+        if table.is_replaced:
+            manual = replace(table.entered, removed=())
+            moves = tuple(amount_changes(manual, table.difference, table.schema))
+            return replace(changes, tables=(replace(table, entered=replace(manual, moves=moves)),))
+    return changes

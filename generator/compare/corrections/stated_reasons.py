@@ -1,0 +1,237 @@
+"""Gives a correction the reasons, roles and reviews of the commits that made it.
+
+Readers see only the combined diff of all commits between two publications. Each cell of that diff is traced
+to the commit that wrote it. So a commit that only saved the file again, or made a typo that was fixed before
+publication, needs no reason.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from typing import NamedTuple
+
+from generator.compare.changes.rows.file_diff import (
+    MISSING,
+    FileChanges,
+    TableChange,
+    Tables,
+    compare_read,
+    tables_by_part,
+)
+from generator.compare.changes.rows.manual_changes import with_typed_openings
+from generator.compare.changes.rows.table_diff import CellChange
+from generator.compare.changes.rows.text_table import CompareProblem, are_readable, normalise_number
+from generator.compare.corrections.correction_kinds import (
+    Correction,
+    CorrectionKind,
+    Edit,
+    RowPlace,
+    row_place,
+)
+from generator.compare.versions.timeline import FileVersion
+from generator.core.language import _
+from generator.read.formats.decode_text import decode_or_none
+from generator.read.mapping_versions import (
+    as_committed,
+)
+from generator.read.record_path import RecordPath
+
+Read = Callable[[str], bytes | None]
+
+
+class _Cell(NamedTuple):
+    """A value written to a cell. The row is identified by ``name``, since row numbers differ by branch."""
+
+    part: str
+    name: str
+    column: str
+    value: str
+
+
+_Writers = dict[_Cell, FileVersion]
+# A placeholder for a change that belongs to no single cell, such as a removed column. Its commit always
+# counts as contributing to the correction.
+_WHOLE = _Cell("", "", "", "")
+_NUMBER = r"-?\d+(?:\.\d+)?"
+
+
+def with_commits(
+    correction: Correction,
+    versions: Sequence[FileVersion],
+    read: Read,
+    earlier: Sequence[FileVersion] = (),
+    renames: Sequence[FileVersion] = (),
+) -> Correction:
+    """Return ``correction`` with the roles, reasons and reviewers of the ``versions`` that contributed.
+
+    The correction counts as reviewed only if each of those versions was. ``earlier`` are the file's older
+    versions, whose values a merge may bring in. ``renames`` gave the file its new name; they contribute
+    even if they changed no cell.
+    """
+    versions = versions or renames
+    if not versions:
+        return correction
+    outdated: set[FileVersion] = set()
+    if correction.kind == CorrectionKind.REMOVED:
+        versions = versions[-1:]
+    elif len(versions) > 1 or versions[0].joins_branches:
+        edits, makers, outdated = _traced(correction, versions, read, earlier)
+        if correction.kind == CorrectionKind.RESTORED:
+            makers = list(dict.fromkeys((*makers, versions[-1])))
+        correction = replace(correction, edits=edits)
+        versions = makers or versions
+    versions = list(dict.fromkeys((*versions, *renames)))
+    outdated.difference_update(renames)
+    reviewers = dict.fromkeys(version.trailers.reviewed for version in versions)
+    roles = tuple(dict.fromkeys(version.role for version in versions))
+    return replace(
+        correction,
+        role=_(", ").join(roles),
+        roles=roles,
+        reason=_("; ").join(
+            dict.fromkeys(one.reason for one in versions if one.reason and one not in outdated)
+        ),
+        reviewed=_(", ").join(reviewers) if all(reviewers) else "",
+        commit=versions[-1].authored.short,
+        claimed=versions[-1].authored.day,
+        authored=tuple(dict.fromkeys(version.authored.id for version in versions)),
+        commits=tuple(dict.fromkeys(version.commit.id for version in versions)),
+    )
+
+
+def _traced(
+    correction: Correction, versions: Sequence[FileVersion], read: Read, earlier: Sequence[FileVersion]
+) -> tuple[tuple[Edit, ...], list[FileVersion], set[FileVersion]]:
+    """Return the edit behind each changed cell, the contributing versions, and those with a stale reason."""
+    merge = next((version for version in reversed(versions) if version.joins_branches), None)
+    writers, touched = _writers(versions, correction.subject, read)
+    known = _writers(earlier, correction.subject, read)[0] | writers if merge else writers
+    # Also match cells without their row's name, because a later commit may have renamed the row.
+    by_value = {cell._replace(name=""): version for cell, version in writers.items()}
+    edits = []
+    places = {_WHOLE}
+    makers = set()
+    silent = set()
+    for row, column, cell, _mended in _written(correction.changes):
+        places.add(cell._replace(value=""))
+        if version := known.get(cell) or by_value.get(cell._replace(name="")) or merge:
+            edits.append(Edit(row, column, version.commit.id, version.reason))
+            makers.add(version)
+            if not version.reason:
+                silent.add(cell._replace(value=""))
+    # If a commit without a reason overwrote a value, the reason for the old value must not appear to explain
+    # the new one.
+    explained = places - silent
+    explaining = makers | {version for version, place in touched if place in explained}
+    makers |= {version for version, place in touched if place in places}
+    return (
+        tuple(edits),
+        [version for version in (*earlier, *versions) if edits and version in makers],
+        makers - explaining,
+    )
+
+
+def _writers(
+    versions: Sequence[FileVersion], subject: RecordPath, read: Read
+) -> tuple[_Writers, list[tuple[FileVersion, _Cell]]]:
+    """Return the version that wrote each value, and (version, cell) for every newly written value.
+
+    A commit without a reason that only repairs an unreadable cell or line completes the earlier change. The
+    value is then credited to the earlier commit, if that one has a reason.
+    """
+    writers: _Writers = {}
+    touched: list[tuple[FileVersion, _Cell]] = []
+    before: Tables = {}
+    is_broken = False
+    # A document with a punctuation mistake may still parse, but into the wrong cells. So a commit may be a
+    # repair even though the previous version was readable.
+    is_document = subject.item is not None and subject.item.is_document
+    # The last version that has a reason, with the lines that it wrote.
+    explained: tuple[FileVersion | None, set[str]] = None, set()
+    for version in (one for one in versions if not one.joins_branches):
+        commit = (version.source or version.commit).id
+        name = f"{commit}^:{version.path}"
+        old = read(name) if name.isprintable() else None
+        new = read(version.blob) if version.blob else None
+        parent = tables_by_part(old, as_committed(subject, f"{commit}^"))
+        if parent and not isinstance(parent, CompareProblem) and not is_broken:
+            before = parent
+        after = tables_by_part(new, as_committed(subject, commit))
+        changes = compare_read(before, after, subject) if after else MISSING
+        rewritten = explained[1] if is_broken else explained[1] - _lines(new)
+        touched += _under_new_names(touched, changes)
+        cells = list(_written(changes))
+        for _row, _column, cell, mended in cells:
+            if cell not in writers:
+                touched.append((version, cell._replace(value="")))
+            is_mend = (is_broken or is_document) and _stands_in(cell.value, rewritten)
+            rivals = (writers.get(cell), version, mended and writers.get(mended), is_mend and explained[0])
+            writers[cell] = next((one for one in rivals if one and one.reason), version)
+        if (version.reason and not cells) or any(one.difference.columns.removed for one in changes.tables):
+            touched.append((version, _WHOLE))
+        is_broken = changes.refusal is not None
+        if version.reason:
+            explained = version, _lines(new) - _lines(old)
+    return writers, touched
+
+
+def _under_new_names(
+    touched: Iterable[tuple[FileVersion, _Cell]], changes: FileChanges
+) -> list[tuple[FileVersion, _Cell]]:
+    """Return copies of the ``touched`` cells whose rows ``changes`` renames, with the new row names."""
+    names = {
+        table.name_of(row.before): table.name_of(row.after)
+        for table in changes.tables
+        for row in table.entered.changed
+    }
+    return [
+        (version, cell._replace(name=names[cell.name]))
+        for version, cell in touched
+        if names.get(cell.name, cell.name) != cell.name
+    ]
+
+
+def _lines(content: bytes | None) -> set[str]:
+    return set((decode_or_none(content or b"") or "").splitlines())
+
+
+def _stands_in(value: str, lines: Iterable[str]) -> bool:
+    """Return whether one of ``lines`` has ``value``, and not as a part of a longer number."""
+    text = "\n".join(lines)
+    if re.fullmatch(_NUMBER, value):
+        return value in map(normalise_number, re.findall(_NUMBER, text))
+    return bool(text) and value in text
+
+
+def _written(changes: FileChanges) -> Iterator[tuple[RowPlace, str, _Cell, _Cell | None]]:
+    """Yield (row, column, new value, repaired value) for each edit made by hand.
+
+    The repaired value is the cell's old value if that could not be parsed, and otherwise None.
+    """
+    for table in changes.tables:
+        schema, difference = table.schema, table.difference
+        openings = {effect.series for effect in table.entered.effects if effect.opening}
+        following = {*difference.key, schema.name_of("balance"), schema.name_of("voucher")}
+        for kind, row, changed in with_typed_openings(table.entered, difference, openings).by_line():
+            place = row_place(table, kind, row)
+            name = table.name_of(row) or " ".join(difference.key_of(row))
+            if kind == "removed":
+                yield place, "", _Cell(table.part, name, "", ""), None
+                continue
+            for cell in changed or (one for one in difference.cells_of(row) if one.column not in following):
+                written = _Cell(table.part, name, cell.column, normalise_number(cell.after))
+                mended = None if _was_readable(cell, table) else written._replace(value=cell.before)
+                yield place, cell.column if changed else "", written, mended
+
+
+def _was_readable(cell: CellChange, table: TableChange) -> bool:
+    field = next((one for one in table.schema.fields if one.name == cell.column), None)
+    if field is not None and field.type == "date":
+        try:
+            date.fromisoformat(cell.before)
+        except ValueError:
+            return False
+    return field is None or not field.is_numeric or are_readable(cell.before)

@@ -1,0 +1,320 @@
+"""Gathers the versions of the rows that a person asks for, as plain values without personal data."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import date
+from itertools import combinations
+from typing import TypedDict
+
+from generator.check.check_village import CheckedVillage
+from generator.compare.changes.rows.file_diff import compare_versions
+from generator.compare.changes.rows.redaction import HIDDEN, redact_text
+from generator.compare.corrections.correction_kinds import Correction
+from generator.compare.corrections.correction_phrases import author_text
+from generator.compare.corrections.moved_tables import with_moved_tables
+from generator.compare.corrections.published_corrections import read_histories
+from generator.compare.diff.book_titles import title_with_book
+from generator.compare.diff.diff_phrases import refusal_text
+from generator.compare.row_history.asked_rows import (
+    UnknownRowError,
+    Words,
+    asked_village,
+    longest_named,
+    row_names,
+    table_names,
+)
+from generator.compare.row_history.committed_changes import committed_changes
+from generator.compare.row_history.record_log import ChangeDict, record_changes
+from generator.compare.row_history.row_lives import RowLife, cells_by_column, follow_records, row_identity
+from generator.compare.versions.kept_histories import KeptHistories
+from generator.compare.versions.timeline import Timeline, VillageHistory
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import _, translate_message
+from generator.core.system.cache_database import CacheDatabase
+from generator.core.values.resource import Package, without_lists
+from generator.core.values.spoken_references import is_sayable
+from generator.core.values.village import Village
+from generator.privacy.detectors.detect_personal_data import office_lines
+from generator.privacy.detectors.masking import without_any_name
+from generator.privacy.detectors.named_facts import TITLE, names_and_facts
+from generator.privacy.detectors.personal_details import detail_hits
+from generator.read.folders.find_files import County
+from generator.read.folders.standing_files import logged_path
+from generator.read.folders.stored_files import canonical_path, record_key
+from generator.read.package_reader import PackageReader
+from generator.read.record_path import RecordPath, parse_record_path
+
+
+class VersionDict(TypedDict):
+    """One version of a row; docs/reference/corrections.md explains the keys."""
+
+    kind: str
+    cells: dict[str, list[str]]
+    day: str
+    published: str
+    role: str
+    reviewed: str
+    author: str
+    reason: str
+    commit: str
+
+
+class RowDict(TypedDict):
+    """One row with its versions, oldest first."""
+
+    file: str
+    title: str
+    part: str
+    row: str
+    label: str
+    is_deleted: bool
+    versions: list[VersionDict]
+
+
+class RowLog(list[RowDict]):
+    """Rows with their versions; ``notes`` explain which parts of the history are missing.
+
+    ``changes`` have the amounts and the changes of meaning, which belong to a record and not to one row.
+    """
+
+    changes: tuple[ChangeDict, ...] = ()
+    notes: tuple[str, ...] = ()
+
+
+def asked_row_log(
+    text: str, config: CountyConfig, county: County, cache: tuple[CacheDatabase, str] | None
+) -> RowLog:
+    """Return the row that ``text`` names, or the changed rows of its tables; raises UnknownRowError.
+
+    ``cache`` is a copy of the build's histories and their key.
+    """
+    village, words = asked_village(text, county, config.display_path(config.settings.content))
+    if cache is None:
+        history = read_histories(config, [village.folder])[village.folder]
+    else:
+        history = KeptHistories(*cache).of(village.folder, [one.folder for one in county.villages], config)
+    package = PackageReader(config, reads_tables=False).read_package(village)
+    timeline = with_moved_tables(history[1], package, config)[0]
+    records = _all_records(package, timeline, config)
+    asked, row = _asked_records(words, records, package)
+    # The item's other records explain changed opening balances, and may have had the same rows.
+    items = {one.name for one in asked}
+    paths = {one.path for one in asked}
+    read = [record for record in records if record.name in items]
+    edited = {record.path for record in read if len(timeline.of(record.path)) > 1}
+    wanted = edited | (paths if row else _in_shared_periods(read))
+    made = committed_changes(read, CheckedVillage(package, (), date.max, None), timeline, config, wanted)
+    changes: dict[str, list[Correction]] = {}
+    for correction in made:
+        changes.setdefault(correction.path, []).append(correction)
+    lives = [life for life in follow_records(made) if _record_of(life).path in paths]
+    lives.sort(key=lambda life: canonical_path(_record_of(life).path))
+    notes = [*_notes(asked, changes, history)]
+    lives = _named(lives, row, package) if row else [life for life in lives if _is_changed(life, changes)]
+    if row and not lives:
+        raise _unknown_row(row, asked, village, notes)
+    offices = office_lines([contact.phone for contact in village.contacts])
+    cut = _shallow_roots(timeline)
+    log = RowLog(row_dict(life, village, offices, cut) for life in lives)
+    log.notes = tuple(notes)
+    if row:
+        paths = {_record_of(life).path for life in lives}
+    of_records = record_changes([one for one in made if one.path in paths], village)
+    log.changes = tuple(one for one in of_records if one["meanings"] or not row)
+    return log
+
+
+def _record_of(life: RowLife) -> RecordPath:
+    assert life.subject is not None
+    return life.subject
+
+
+def _in_shared_periods(records: Sequence[RecordPath]) -> set[str]:
+    """Return the ledger files that may have been added to a period which already had one."""
+    ledgers = [one for one in records if one.item is not None and one.item.is_ledger]
+    pairs = (pair for pair in combinations(ledgers, 2) if pair[0].period.overlaps(pair[1].period))
+    return {one.path for pair in pairs for one in pair}
+
+
+def _all_records(package: Package, timeline: Timeline, config: CountyConfig) -> list[RecordPath]:
+    """Return the records that a village has now or ever committed, sorted by path."""
+    files = (*timeline.by_path, *(r.path for r in without_lists(package.resources)))
+    kept = {record_key(logged_path(config.root, path)): path for path in files}.values()
+    # A deleted book may have had the name in the log that another file has now.
+    followed = {id(timeline.of(path)) for path in kept}
+    deleted = (path for path, own in timeline.by_path.items() if not own[-1].blob and id(own) not in followed)
+    paths = sorted((*kept, *deleted), key=canonical_path)
+    records = [subject for path in paths if (subject := parse_record_path(path, config)).item is not None]
+    contents = {resource.path: resource.committed for resource in package.resources}
+    return [one.holding(contents.get(one.path)) for one in records]
+
+
+def _asked_records(
+    words: Words, records: list[RecordPath], package: Package
+) -> tuple[list[RecordPath], Words]:
+    """Return the records named at the start of ``words`` (all, if none is), and the remaining words."""
+    asked, row = longest_named(words, ((name, one) for one in records for name in table_names(one)))
+    if words and not asked:
+        asked, row = longest_named(words, _document_names(package, records))
+    return asked or records, row
+
+
+def _unknown_row(
+    row: Words, asked: Sequence[RecordPath], village: Village, notes: Sequence[str]
+) -> UnknownRowError:
+    """Return the error that explains why the ``asked`` records have no row of that name."""
+    if all(one.item is not None and one.item.is_private for one in asked):
+        return UnknownRowError(
+            _("Lists of people have no row history; omit the row to see how the count and totals changed")
+        )
+    where = village.name + " " + asked[0].title if len(asked) == 1 else village.name
+    missing = _("The history of {where} has no “{row}”").format(where=where, row=redact_text("".join(row)))
+    return UnknownRowError(_("; ").join((missing, *notes)))
+
+
+def _shallow_roots(timeline: Timeline) -> set[str]:
+    """Return the ids of the oldest commits of a shallow clone, which only seem to have added every row."""
+    if not timeline.is_shallow:
+        return set()
+    first = (versions[0].commit for versions in timeline.by_path.values())
+    return {commit.id for commit in first if not commit.parents}
+
+
+def _document_names(package: Package, records: Iterable[RecordPath]) -> Iterator[tuple[str, RecordPath]]:
+    """Yield (title, record) for each document, without the village's name at the start of the title."""
+    contents = {resource.path: resource.committed for resource in package.resources}
+    for subject in (one for one in records if one.item is not None and one.item.is_document):
+        for table in compare_versions(None, contents.get(subject.path), subject).tables[:1]:
+            for name, text, *_more in (row.cells for row in table.difference.added):
+                if name == subject.schema.name_of("lead"):
+                    yield text.removeprefix(package.village.name), subject
+
+
+def _notes(
+    asked: Iterable[RecordPath], changes: dict[str, list[Correction]], history: VillageHistory
+) -> Iterator[str]:
+    commits, timeline = history
+    if timeline.is_shallow:
+        yield _("This clone is shallow, so earlier versions are missing; run git fetch --unshallow first")
+    for subject in asked:
+        if subject.path in commits.changed or not timeline.of(subject.path):
+            yield _("{title} has uncommitted content, which is not shown").format(title=subject.title)
+        for change in changes.get(subject.path, ()):
+            if (refusal := change.changes.refusal) is not None:
+                yield _(
+                    "The version of {title} in commit {commit} cannot be compared by row "
+                    "and was skipped: {reason}"
+                ).format(
+                    title=subject.title,
+                    commit=change.commit,
+                    reason=refusal_text(refusal, change.changes.unread),
+                )
+
+
+def _is_changed(life: RowLife, changes: dict[str, list[Correction]]) -> bool:
+    """Return whether a row was added, edited or removed after its table was first committed.
+
+    Renumbering does not count.
+    """
+    first = next(change for change in changes[life.versions[0].made.path] if change.changes.tables)
+
+    def is_first(made: Correction) -> bool:
+        return made.is_rearranged or (made.commits == first.commits and not made.file_digest)
+
+    return any(version.kind != "renumbered" and not is_first(version.made) for version in life.versions)
+
+
+def _named(lives: Sequence[RowLife], row: Words, package: Package) -> list[RowLife]:
+    """Return the rows whose latest name is ``row``, or else the rows that once had that name.
+
+    If there are none and ``row`` has no number, rows whose name contains it match. Deleted rows come last.
+    """
+    positions = _positions(lives, package)
+    found = [life for life in lives if row in row_names(life, life.last, positions.get(life, ""))]
+    found = found or [
+        life
+        for life in lives
+        for version in life.versions
+        if life not in positions
+        and row in row_names(life, {cell.column: cell.before or cell.after for cell in version.cells})
+    ]
+    if not found and not any(word.isdigit() for word in row):
+        # Fall back to a substring search, because people often remember one word of a description. Numbers
+        # must match exactly.
+        said = "".join(row)
+        found = [life for life in lives if any(said in "".join(name) for name in row_names(life, life.last))]
+    return sorted(dict.fromkeys(found), key=lambda life: life.is_deleted)
+
+
+def _positions(lives: Iterable[RowLife], package: Package) -> dict[RowLife, str]:
+    """Return each row's position from the top, for tables whose pages number rows instead of using keys."""
+    standing: dict[str, list[RowLife]] = {}
+    for life in lives:
+        subject = _record_of(life)
+        if not life.is_deleted and subject.schema is life.schema:
+            standing.setdefault(subject.path, []).append(life)
+    positions: dict[RowLife, str] = {}
+    for resource in package.resources:
+        own = standing.get(resource.path, [])
+        if not all(len(life.key) == 1 and is_sayable(life.key[0]) for life in own):
+            for table in compare_versions(None, resource.committed, _record_of(own[0])).tables:
+                places = {
+                    row_identity("", table.schema, cells_by_column(table, row)): str(place)
+                    for place, row in enumerate(table.difference.added, 1)
+                }
+                positions |= {life: places.get(row_identity("", life.schema, life.last), "") for life in own}
+    return positions
+
+
+def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[str]) -> RowDict:
+    """Return a row's versions without personal data; ``cut`` are the oldest commits of a shallow clone."""
+    subject = _record_of(life)
+    shown = _redactor(life, offices)
+    versions: list[VersionDict] = []
+    for version, following in zip(life.versions, (*life.versions[1:], None), strict=True):
+        made = version.made
+        commit = next(reversed(made.authored), "")
+        is_cut = not cut.isdisjoint(made.commits)
+        is_public = made.after is not None and (following is None or following.made.after != made.after)
+        reason = without_any_name(made.reason) if subject.item and subject.item.is_private else made.reason
+        versions.append(
+            {
+                "kind": "earliest" if is_cut else version.kind,
+                "cells": {
+                    one.column: [shown(one.before, one.column), shown(one.after, one.column)]
+                    for one in version.cells
+                },
+                "day": made.day.isoformat(),
+                "published": made.after.day.isoformat() if made.after and is_public and not is_cut else "",
+                "role": "" if is_cut else shown(made.role, ""),
+                "reviewed": "" if is_cut else shown(made.reviewed, ""),
+                "author": author_text(made) if is_public and not is_cut else "",
+                "reason": "" if is_cut else shown(reason, ""),
+                "commit": commit,
+            }
+        )
+    lead = life.schema.name_of("lead") or ""
+    return {
+        "file": subject.path,
+        "title": village.name + " " + title_with_book(subject),
+        "part": life.part,
+        "row": " ".join(map(shown, life.key, life.schema.primary_key)),
+        "label": "" if lead in life.schema.primary_key else shown(life.last.get(lead, ""), lead),
+        "is_deleted": life.is_deleted,
+        "versions": versions,
+    }
+
+
+def _redactor(life: RowLife, offices: frozenset[str]) -> Callable[[str, str], str]:
+    """Return a function that hides text which reveals personal data, alone or beside another row version."""
+    texts = {("", version.made.reason) for version in life.versions}
+    texts |= {(c.column, t) for version in life.versions for c in version.cells for t in (c.before, c.after)}
+    tables = (table for version in life.versions for table in version.made.changes.tables)
+    texts |= {(TITLE, title) for table in tables for title in table.titles}
+    hidden = names_and_facts(texts)
+    cells = list(texts)
+    hidden |= {cells[index][1] for index, _hit in detail_hits(cells)}
+    return lambda text, column: (
+        translate_message(HIDDEN) if text in hidden else redact_text(text, column, offices)
+    )

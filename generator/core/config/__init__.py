@@ -1,0 +1,1 @@
+"""Loads a county's configuration: schemas, statutes, due dates, settings, people and translations."""

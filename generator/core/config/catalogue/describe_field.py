@@ -1,0 +1,92 @@
+"""Describes, for clerks, what to write in a column."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator.core.language import N_, _, translate_message, translate_term
+from generator.core.values.english_names import offered_choice
+from generator.core.values.item import Field, TableSchema
+from generator.core.values.receipt import ROLE
+
+# The beginnings of a blank form's comments, which a clerk may leave in the filled form.
+REQUIRED = N_("Required")
+ALLOWED = N_("Only {allowed} allowed")
+EXAMPLE = N_("For example {example}")
+# The same in English. Files keep these comments, so they must not change with the translations.
+_ENGLISH_REQUIRED = "required"
+_ENGLISH_ALLOWED = "one of: "
+_ENGLISH_EXAMPLE = "for example: "
+
+
+def form_comment(field: Field) -> str:
+    """Return the comment that a blank form has beside a field, or ""."""
+    notes = [translate_message(REQUIRED)] if field.is_required else []
+    if field.takes_any_word:
+        notes.append(translate_message(EXAMPLE).format(example=_(", ").join(field.constraints["enum"])))
+    elif "enum" in field.constraints:
+        notes.append(translate_message(ALLOWED).format(allowed=_(", ").join(field.constraints["enum"])))
+    elif field.example:
+        notes.append(translate_message(EXAMPLE).format(example=field.example))
+    return f"# {'，'.join(notes)}" if notes else ""
+
+
+def english_form_comment(field: Field) -> str:
+    """Return the comment that an English form has beside a field, or "". Chinese examples are left out."""
+    notes = [_ENGLISH_REQUIRED] if field.is_required else []
+    choices = " | ".join(map(offered_choice, field.constraints.get("enum", ())))
+    if choices:
+        notes.append((_ENGLISH_EXAMPLE if field.takes_any_word else _ENGLISH_ALLOWED) + choices)
+    elif field.example and field.example.isascii():
+        notes.append(_ENGLISH_EXAMPLE + field.example)
+    return f"# {'; '.join(notes)}" if notes else ""
+
+
+def is_form_comment(text: str) -> bool:
+    """Return whether a comment comes from a blank form."""
+    starts = [translate_message(word).partition("{")[0] for word in (REQUIRED, ALLOWED, EXAMPLE)]
+    starts += [_ENGLISH_REQUIRED, _ENGLISH_ALLOWED, _ENGLISH_EXAMPLE]
+    return text.startswith(tuple(f"# {start}" for start in starts))
+
+
+def kind_of(field: Field) -> str:
+    """Return the name of a column's data type, with its unit."""
+    kinds = {
+        "string": _("text"),
+        "number": _("a number"),
+        "integer": _("a whole number"),
+        "date": _("a date (2026-03-05)"),
+        "boolean": _("yes or no"),
+    }
+    return kinds[field.type] + (
+        _(", in {unit}").format(unit=translate_term(field.unit)) if field.unit else ""
+    )
+
+
+def rules_of(field: Field, schema: TableSchema) -> Iterator[str]:
+    """Yield the rules that the cells of a column keep to."""
+    constraints = field.constraints
+    if field.is_required:
+        yield _("Required")
+    if field.is_optional:
+        yield _("this column may be left out")
+    if field.role == ROLE:
+        yield _("attach with cunwu attach, do not write by hand")
+    if constraints.get("unique") or schema.primary_key == (field.name,):
+        yield _("no repeats")
+    if field.takes_any_word:
+        yield _("Any term that the village uses; common ones are: {words}").format(
+            words=_(", ").join(map(translate_term, constraints["enum"]))
+        )
+    elif "enum" in constraints:
+        yield _("Only these are allowed: {allowed}").format(
+            allowed=_(", ").join(map(translate_term, constraints["enum"]))
+        )
+    if "minimum" in constraints:
+        yield _("not less than {minimum}").format(minimum=constraints["minimum"])
+    if "maximum" in constraints:
+        yield _("not more than {maximum}").format(maximum=constraints["maximum"])
+    if "maxLength" in constraints:
+        yield _("at most {limit} characters").format(limit=constraints["maxLength"])
+    if field.finest is not None:
+        yield _("smallest unit {step}").format(step=field.step)

@@ -1,0 +1,617 @@
+"""Loads each schemas/<item>.yaml into a DisclosureItem."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from functools import lru_cache
+from itertools import pairwise
+from pathlib import Path
+from typing import Any
+
+from generator import SHIPPED_FOLDER
+from generator.core.config.catalogue.answer_rules import load_answers, load_in_force
+from generator.core.config.catalogue.constraints import (
+    CONSTRAINTS,
+    FIELD_TYPES,
+    own_constraints,
+    read_choices,
+    read_constraints,
+)
+from generator.core.config.catalogue.county_words import NO_WORDS, CountyWords
+from generator.core.config.catalogue.entitlements import load_entitlement
+from generator.core.config.catalogue.forbidden_columns import (
+    NAMES_AFTER,
+    NAMES_DURING,
+    refuse_personal_columns,
+)
+from generator.core.config.catalogue.guides import load_guides
+from generator.core.config.catalogue.item_defaults import (
+    DEFAULT_CADENCE,
+    DEFAULT_PUBLISHERS,
+    default_category,
+    default_layout,
+    is_plain_schema,
+    require_privacy_choice,
+    with_person_columns,
+)
+from generator.core.config.catalogue.reminders import load_reminders
+from generator.core.config.catalogue.row_rules import as_register, with_row_rules
+from generator.core.config.catalogue.row_summaries import load_row_summary
+from generator.core.config.catalogue.short_forms import (
+    load_short_form,
+    require_short_names,
+    with_short_spellings,
+)
+from generator.core.config.catalogue.standard_keys import (
+    OWN_TYPES,
+    labelled_values,
+    read_notation,
+    read_primary_key,
+    read_table_keys,
+    require_usable_notation,
+)
+from generator.core.config.catalogue.unknown_keys import close_leniently
+from generator.core.config.catalogue.vocabulary_file import Vocabulary, read_vocabulary, with_vocabulary
+from generator.core.config.config_reader import Section, section_of
+from generator.core.config.engine_version import LOCK
+from generator.core.config.rule_files import RuleFiles
+from generator.core.config.schema_files import item_name, own_schemas, schema_names, schemas_digest
+from generator.core.language import _
+from generator.core.values.english_names import english_word
+from generator.core.values.finding import SetupError
+from generator.core.values.item import (
+    CADENCE_KINDS,
+    CADENCES,
+    FALSE_TEXTS,
+    FORMATS,
+    LAYOUTS,
+    TRUE_TEXTS,
+    DisclosureItem,
+    Field,
+    TableSchema,
+    ThingRule,
+)
+from generator.core.values.nature import Nature
+from generator.core.values.period import Period
+from generator.core.values.receipt import ROLE
+from generator.core.values.schemes import OpenSchemes
+from generator.core.values.setup_errors import collecting_errors, noting
+from generator.core.values.village import KINDS
+
+PRIVACIES = ("surname", "hidden", "alias", "public")
+REGISTER = "publications"
+# The columns of publications.csv that are read by name, each with its type and whether it must be filled in.
+REGISTER_COLUMNS: Mapping[str, tuple[str, bool]] = {
+    "项目": ("string", True),
+    "期间": ("string", True),
+    "次": ("integer", True),
+    "类型": ("string", True),
+    "编制": ("string", False),
+    "审核": ("string", False),
+    "审核日": ("date", False),
+    "张贴起": ("date", False),
+    "张贴止": ("date", False),
+    "地点": ("string", False),
+    "说明": ("string", False),
+}
+RESERVED_NAMES = frozenset({"calendar", "data", "entitlement", "receipts", "search", "topics"})
+_NAME = "abcdefghijklmnopqrstuvwxyz0123456789_"
+
+
+@dataclass(frozen=True, slots=True)
+class Catalogue:
+    """All disclosure items, each with its versions; ``register`` describes publications.csv.
+
+    ``digest`` identifies the county's own schema files. The log has it, so that they can be found in git.
+    """
+
+    versions: Mapping[str, tuple[DisclosureItem, ...]]
+    register: DisclosureItem
+    digest: str = ""
+
+    def version(self, name: str, day: date) -> DisclosureItem | None:
+        """Return the version of item ``name`` that governs ``day``, or None."""
+        for item in self.versions.get(name, ()):
+            if item.is_valid_on(day):
+                return item
+        return None
+
+    def governing(self, name: str, period: Period) -> DisclosureItem | None:
+        """Return the version of item ``name`` that applies to a period: the one valid at its end."""
+        return self.version(name, period.end)
+
+    def guest_of(self, name: str) -> DisclosureItem | None:
+        """Return the public table that the folder ``name`` also holds, if the county has that item."""
+        guests = self.versions.get(self.versions[name][-1].also_holds, ())
+        return next((one for one in guests[-1:] if not (one.is_private or one.is_document)), None)
+
+    def latest(self) -> tuple[DisclosureItem, ...]:
+        """Return the newest version of each item, in order of name."""
+        return tuple(self.versions[name][-1] for name in sorted(self.versions))
+
+    def private_items(self) -> list[DisclosureItem]:
+        """Return the newest version of each item whose records are lists of persons."""
+        return [item for item in self.latest() if item.is_private]
+
+
+def load_catalogue(
+    root: Path, categories: Mapping[str, str], words: CountyWords = NO_WORDS, only: Collection[str] = ()
+) -> Catalogue:
+    """Return the county's items with ``words`` added; raises SetupError naming file and key.
+
+    If ``only`` names any items, the others are not read.
+    """
+    by_name: dict[str, list[DisclosureItem]] = {}
+    files = RuleFiles(root)
+    names = schema_names(files)
+    if REGISTER not in map(item_name, names):
+        problem = _(
+            "This file is missing. If the county uses the built-in schemas, "
+            "restore {lock} from the version history"
+        )
+        raise SetupError(problem.format(lock=LOCK), file="schemas/publications.yaml")
+    if only:
+        names = [name for name in names if item_name(name) in only or item_name(name) == REGISTER]
+    with collecting_errors() as errors:
+        for name in names:
+            with noting(errors):
+                item = words.added_to(_load_item(name, files, categories))
+                by_name.setdefault(item.name, []).append(item)
+    register = by_name.pop(REGISTER)
+    for item in register:
+        _require_register(item)
+    versions = {name: _in_order(items) for name, items in sorted(by_name.items())}
+    for *_older, host in list(versions.values()):
+        if host.is_ledger and host.schema.name_of("category") and host.also_holds in versions:
+            versions[host.also_holds] = tuple(
+                replace(one, ledger=host) if one.schema.rows.statement else one
+                for one in versions[host.also_holds]
+            )
+    every = (item for items in versions.values() for item in items)
+    return Catalogue(versions, as_register(_in_order(register)[-1], every), schemas_digest(own_schemas(root)))
+
+
+def _require_register(item: DisclosureItem) -> None:
+    """Raise SetupError when the register lacks a column that the calendar reads."""
+    fields = {field.name: field for field in item.schema.fields}
+    for name, (kind, is_required) in REGISTER_COLUMNS.items():
+        field = fields.get(name)
+        if field is None or field.type != kind or (is_required and not field.is_required):
+            problem = _("The register must have the column “{key}” of type {kind}").format(
+                key=name, kind=kind
+            )
+            if is_required:
+                problem += _(", with required: true")
+            raise SetupError(problem, file=item.source, key=f"fields.{name}")
+
+
+def _in_order(items: list[DisclosureItem]) -> tuple[DisclosureItem, ...]:
+    ordered = sorted(items, key=lambda item: item.valid_from or date.min)
+    for earlier, later in pairwise(ordered):
+        if earlier.valid_to is None or later.valid_from is None or earlier.valid_to >= later.valid_from:
+            raise SetupError(
+                _("Overlaps in validity with {other}; give valid_from and valid_to").format(
+                    other=earlier.source
+                ),
+                file=later.source,
+                key="disclosure.valid_from",
+            )
+    return tuple(ordered)
+
+
+def load_item(path: Path, root: Path, categories: Mapping[str, str]) -> DisclosureItem:
+    """Return the disclosure item described by one schema file."""
+    name = path.relative_to(root) if path.is_relative_to(root) else path.absolute()
+    return _load_item(name.as_posix(), RuleFiles(root), categories)
+
+
+def _load_item(name: str, files: RuleFiles, categories: Mapping[str, str]) -> DisclosureItem:
+    file_name, text = files.text(name)
+    vocabulary = read_vocabulary(section_of(file_name, text), posixpath.dirname(name), files)
+    return _item(file_name, text, item_name(name), tuple(categories), vocabulary)
+
+
+@lru_cache(maxsize=256)
+def _item(
+    file_name: str, text: str, file_stem: str, categories: tuple[str, ...], vocabulary: Vocabulary | None
+) -> DisclosureItem:
+    """Return the item that ``text`` describes; cached, as items are the slowest part to load."""
+    section = section_of(file_name, text)
+    with collecting_errors() as errors:
+        section.errors = errors
+        item = _read_item(with_vocabulary(section, vocabulary), file_stem, categories)
+    return with_row_rules(item)
+
+
+def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> DisclosureItem:
+    if name in RESERVED_NAMES:
+        section.report(_("This name is reserved; choose another"), "name")
+    if not set(name) <= set(_NAME):
+        section.report(_("Rename the file, using only lower-case letters, digits and underscores"), "name")
+    disclosure = section.section("disclosure")
+    parts = {key: _table_schema(part, {}, title=key) for key, part in section.section("parts").entries()}
+    privacy = _privacy(disclosure.section("privacy"))
+    schema = _table_schema(section, privacy, title="")
+    for key in privacy:
+        if key not in (field.name for field in schema.fields):
+            disclosure.section("privacy").report(_("There is no column “{key}”").format(key=key), key)
+    read_table_keys(section)
+    is_plain = is_plain_schema(disclosure)
+    is_private = disclosure.flag("private")
+    if is_plain:
+        require_privacy_choice(disclosure, (schema, *parts.values()))
+    if is_plain and is_private:
+        schema = with_person_columns(schema)
+    applies_to = disclosure.choices("applies_to", KINDS) if "applies_to" in disclosure else DEFAULT_PUBLISHERS
+    if not applies_to:
+        disclosure.report(_("“{key}” is missing").format(key="applies_to"), "applies_to")
+    names = disclosure.section("names")
+    if "names" in disclosure and not is_private:
+        disclosure.report(_("Only for items that list people (private: true)"), "names")
+    person = schema.name_of("person")
+    is_masked_later = names.choice("after", NAMES_AFTER, NAMES_AFTER[0]) == "mask"
+    if person and is_masked_later and schema.field_named(person).privacy in ("", "public"):
+        # No setting keeps whole names on a page after the list's last day.
+        fields = (replace(one, privacy="surname") if one.name == person else one for one in schema.fields)
+        schema = replace(schema, fields=tuple(fields))
+    is_document = disclosure.flag("document", default=bool(parts))
+    if is_document and is_private:
+        # Masking, list commitments and expiry work on table rows only, not on documents.
+        disclosure.report(
+            _(
+                "an item that lists people must be a single table, not a document or a record with parts; "
+                "otherwise names could not be masked, or removed when the display period ends"
+            ),
+            "private",
+        )
+    schemes = _schemes(disclosure.section("schemes"))
+    title = section.text("title", name)
+    description = section.text("description", "")
+    layout = default_layout(is_private=is_private, is_document=is_document)
+    item = DisclosureItem(
+        name=name,
+        title=title,
+        description=description,
+        schema=schema,
+        parts=parts,
+        category=disclosure.choice("category", categories, default_category(categories)),
+        question=disclosure.text("question", description or title),
+        layout=disclosure.choice("layout", LAYOUTS, layout),
+        cadence=disclosure.choice("cadence", CADENCES, DEFAULT_CADENCE),
+        applies_to=applies_to,
+        basis=_basis(disclosure.section("basis")),
+        written_checks=_checks(disclosure),
+        is_private=is_private,
+        names_during=names.choice("during", NAMES_DURING, NAMES_DURING[0]),
+        names_after=names.choice("after", NAMES_AFTER, NAMES_AFTER[0]),
+        is_document=is_document,
+        schemes=schemes,
+        confirmed=tuple(map(english_word, schemes.values())),
+        has_unconfirmed_title=is_private and not (schemes or "during" in names or _is_built_in(name)),
+        open_schemes=_open_schemes(disclosure.section("open_schemes")),
+        yearly=disclosure.choices("yearly", tuple(schemes)),
+        updated_quarterly=disclosure.choices("updated_quarterly", applies_to),
+        other_formats=disclosure.choices("other_formats", FORMATS),
+        also_holds=disclosure.text("also_holds", ""),
+        also_covers=disclosure.choices("also_covers", tuple(CADENCE_KINDS.values())),
+        called=disclosure.texts("called"),
+        valid_from=disclosure.day("valid_from"),
+        valid_to=disclosure.day("valid_to"),
+        source=section.file,
+        is_plain=is_plain,
+    )
+    if item.valid_from and item.valid_to and item.valid_from > item.valid_to:
+        disclosure.report(_("Earlier than valid_from"), "valid_to")
+    is_money = any(field.role == "income" and field.unit.endswith("元") for field in schema.fields)
+    if schema.row and is_money and "running_balance" in item.check_names:
+        # The rows of a ledger of money are drawn as a bill.
+        item = replace(item, schema=replace(schema, row=None))
+    with section.recovering():
+        refuse_personal_columns(item)
+    refuse_optional(item, section)
+    with section.recovering():
+        require_short_names(item, section)
+    item = _with_page_rules(item, disclosure)
+    names.close()
+    disclosure.close()
+    close_leniently(section, {*disclosure.known_keys, "constraints"})
+    return item
+
+
+def _with_page_rules(item: DisclosureItem, disclosure: Section) -> DisclosureItem:
+    """Return ``item`` with the rules that refer to its columns. A mistake in one does not hide the others."""
+    schema = item.schema
+    loaders: dict[str, Callable[[], Any]] = {
+        "suggested": lambda: _suggested(disclosure.section("suggested"), schema),
+        "proposed": lambda: _keywords(disclosure.section("proposed"), schema),
+        "natures": lambda: _natures(disclosure.section("natures"), schema),
+        "reminders": lambda: load_reminders(disclosure, schema, item.parts, is_private=item.is_private),
+        "things": lambda: load_things(disclosure, schema, is_private=item.is_private),
+        "entitlement": lambda: load_entitlement(disclosure, schema, item.parts),
+        "guides": lambda: load_guides(disclosure),
+        "answers": lambda: load_answers(disclosure, item),
+        "in_force": lambda: load_in_force(disclosure, item),
+    }
+    # A rule would be blamed for a mistake in the type or role of the column that it refers to.
+    has_wrong_column = any("fields" in error.key.split(".") for error in disclosure.errors or ())
+    for key, load in loaders.items():
+        if disclosure.plain(key) is not None and not has_wrong_column:
+            with disclosure.recovering():
+                item = replace(item, **{key: load()})
+    return item
+
+
+def _privacy(section: Section) -> dict[str, str]:
+    return {key: section.choice(key, PRIVACIES) for key in section.names()}
+
+
+def _is_built_in(name: str) -> bool:
+    return (SHIPPED_FOLDER / "schemas" / f"{name}.yaml").is_file()
+
+
+def _open_schemes(section: Section) -> OpenSchemes | None:
+    words = OpenSchemes(section.texts("headings"), section.texts("general"), section.texts("harmless"))
+    section.close()
+    return words if any(words) else None
+
+
+def _schemes(section: Section) -> dict[str, str]:
+    return {key: section.text(key) for key in section.names()}
+
+
+def _categories(section: Section, schema: TableSchema) -> list[str]:
+    """Return the keys of ``section``; raises SetupError for one that is no category."""
+    column = schema.name_of("category")
+    allowed = schema.field_named(column).constraints.get("enum", ()) if column else ()
+    for category in section.names():
+        if category not in allowed:
+            section.fail(_("“{word}” is not one of the categories").format(word=category), category)
+    return list(section.names())
+
+
+def _natures(section: Section, schema: TableSchema) -> dict[str, Nature]:
+    return {name: Nature(section.choice(name, tuple(Nature))) for name in _categories(section, schema)}
+
+
+def _keywords(section: Section, schema: TableSchema) -> dict[str, tuple[str, ...]]:
+    return {category: section.texts(category) for category in _categories(section, schema)}
+
+
+def _suggested(section: Section, schema: TableSchema) -> dict[str, dict[str, tuple[str, ...]]]:
+    """Return the keywords in an entry's summary that suggest a category, by side and category."""
+    keywords: dict[str, dict[str, tuple[str, ...]]] = {}
+    for side in [name for name in ("income", "expense") if name in section]:
+        words = section.section(side)
+        keywords[side] = _keywords(words, schema)
+        words.close()
+    section.close()
+    return keywords if any(keywords.values()) else {}
+
+
+def _basis(section: Section) -> dict[str, tuple[str, ...]]:
+    basis = {kind: section.texts(kind) for kind in KINDS}
+    section.close()
+    return basis
+
+
+def _checks(disclosure: Section) -> dict[str, Mapping[str, object]]:
+    checks = disclosure.section("laws")
+    for name in checks.names():
+        checks.section(name)  # refuses options that are no mapping
+    return {name: checks.plain(name) or {} for name in checks.names()}
+
+
+def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -> TableSchema:
+    fields = _fields(section, privacy)
+    names = [field.name for field in fields]
+    if len(set(names)) < len(names):
+        section.report(_("Two columns have the same name"), "fields")
+    primary_key = read_primary_key(section)
+    for key in primary_key:
+        if key not in names:
+            section.report(_("There is no column “{key}”").format(key=key), "primaryKey")
+    require_optional(section, fields, primary_key)
+    form = section.section("short")
+    unshown = section.texts("unshown")
+    fields = with_short_spellings(fields, form)
+    short = load_short_form(form)
+    words = None if title else section.section("glossary")
+    glossary = _spellings(words, words.names()) if words else ()
+    is_optional = bool(title) and section.flag("optional")
+    row = None
+    with section.recovering():
+        row = load_row_summary(section.section("row"), fields)
+    if title:
+        title = section.text("title", title)
+        section.close()
+    return TableSchema(
+        fields,
+        primary_key,
+        title,
+        short,
+        is_optional=is_optional,
+        unshown=unshown,
+        glossary=glossary,
+        row=row,
+        moves_no_money=() if title else section.texts("moves_no_money"),
+    )
+
+
+def _fields(section: Section, privacy: Mapping[str, str]) -> tuple[Field, ...]:
+    entries = section.sections("fields")
+    if not entries:
+        section.fail(_("“{key}” is missing").format(key="fields"), "fields")
+    missing = labelled_values(section, "missingValues")
+    fields = []
+    for position, entry in enumerate(entries):
+        try:
+            fields.append(_field(entry, privacy, missing))
+        except SetupError as error:
+            assert section.errors is not None
+            section.errors.append(error)
+            # Keep the column's name, so that a key that refers to it is not reported as well.
+            fields.append(Field(entry.text("name", str(position)), "any", {}))
+    return tuple(fields)
+
+
+def _type(section: Section) -> str:
+    # The other keys of a column cannot be judged without its type, so a wrong type has no fallback.
+    return section.choice("type", tuple(FIELD_TYPES)) if section.plain("type") else "string"
+
+
+def _field(section: Section, privacy: Mapping[str, str], missing: tuple[str, ...]) -> Field:
+    name = section.text("name")
+    kind = _type(section)
+    notation = read_notation(section, kind)
+    declared = read_constraints(section, kind, notation)
+    constraints = own_constraints(declared, kind)
+    descriptor = _descriptor(name, kind, declared, section) | notation
+    if section.plain("missingValues") is not None:
+        missing = labelled_values(section, "missingValues")
+    if any(missing):
+        descriptor["missingValues"] = list(dict.fromkeys(("", *missing)))
+    words = () if section.plain("words") is None else tuple(read_choices(section, "words"))
+    if words and kind != "string":
+        section.report(_("This key is allowed only for columns of type string"), "words")
+    if words and "enum" in constraints:
+        section.report(_("Set either words or enum, not both"), "words")
+    field = Field(
+        name=name,
+        type="string" if notation or kind not in OWN_TYPES else kind,
+        descriptor=descriptor,
+        role=section.text("role", ""),
+        unit=section.text("unit", ""),
+        step=section.decimal("step"),
+        may_be_finer=section.flag("finer"),
+        example=str(descriptor.get("example", "")),
+        description=section.text("description", ""),
+        aliases=section.texts("aliases"),
+        fillers=section.texts("fillers"),
+        heads=section.texts("heads"),
+        constraints=constraints | {"enum": list(words)} if words else constraints,
+        words=words,
+        privacy=privacy.get(name, ""),
+        is_optional=section.flag("optional"),
+        is_derived=section.flag("derived"),
+        default=section.text("default", ""),
+        spellings=_spellings(section.section("spellings"), constraints.get("enum", words)),
+    )
+    if field.step is not None and field.step <= 0:
+        section.report(_("Should be greater than zero"), "step")
+    require_usable_notation(section, field)
+    close_leniently(section, (*CONSTRAINTS, "exclusiveMinimum", "exclusiveMaximum", "private", "privacy"))
+    return field
+
+
+def _spellings(section: Section, allowed: Collection[str]) -> tuple[tuple[str, str], ...]:
+    # A county may take a word off the list and leave its spellings.
+    return tuple((text, word) for word in section.names() if word in allowed for text in section.texts(word))
+
+
+def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: Section) -> dict[str, Any]:
+    descriptor: dict[str, Any] = {"name": name, "type": kind}
+    if kind == "boolean":
+        descriptor |= {"trueValues": list(TRUE_TEXTS), "falseValues": list(FALSE_TEXTS)}
+    for key in ("title", "description", "example", "role", "unit", "step"):
+        # The example of an array or an object may be written as one, and not as the text of a cell.
+        if key == "example" and not isinstance(section.plain(key), str):
+            continue
+        if text := section.text(key, ""):
+            descriptor[key] = text
+    if section.flag("optional"):
+        descriptor["optional"] = True
+    if constraints:
+        descriptor["constraints"] = {
+            key: str(value) if isinstance(value, Decimal | date) else value
+            for key, value in constraints.items()
+        }
+    if "enum" in constraints and section.text("default", "") not in ("", *constraints["enum"]):
+        descriptor["constraints"]["enum"] = [*constraints["enum"], section.text("default")]
+    if kind == "array" and section.plain("arrayItem"):
+        descriptor["arrayItem"] = _array_item(name, section.section("arrayItem"))
+    return descriptor
+
+
+def _array_item(name: str, section: Section) -> dict[str, Any]:
+    kind = _type(section)
+    notation = read_notation(section, kind)
+    return _descriptor(name, kind, read_constraints(section, kind, notation), section) | notation
+
+
+def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -> ThingRule | None:
+    """Return an item's ``things`` rule; raises SetupError if it names an unknown column.
+
+    The rule says which rows describe a lasting subject, such as a road, that gets its own page.
+    """
+    if "things" not in disclosure:
+        return None
+    if is_private:
+        # A thing's page is permanent, while the names on a list of persons expire.
+        disclosure.fail(_("This key is not allowed for an item that lists people (private: true)"), "things")
+    section = disclosure.section("things")
+    steps = section.section("steps")
+    rule = ThingRule(
+        key=section.text("key"),
+        cited=section.text("cited", ""),
+        now=section.texts("now"),
+        done=section.text("done", ""),
+        of=section.text("of", ""),
+        steps={column: steps.text(column) for column in steps.names()},
+        final=section.text("final", ""),
+    )
+    types = {field.name: field.type for field in schema.fields}
+    for key, columns in (("key", (rule.key,)), ("now", rule.now)):
+        for column in columns:
+            if column not in types:
+                section.fail(_("There is no column “{key}”").format(key=column), key)
+    for column in rule.steps:
+        if types.get(column) not in ("date", "string"):
+            steps.fail(_('There is no date column "{key}"').format(key=column), column)
+    if bool(rule.done) != bool(rule.of):
+        section.fail(_("done and of must be used together"), "done")
+    for key, column in (("done", rule.done), ("of", rule.of), ("final", rule.final)):
+        if column and types.get(column) not in ("number", "integer"):
+            section.fail(_("There is no numeric column “{key}”").format(key=column), key)
+    steps.close()
+    section.close()
+    return rule
+
+
+def require_optional(section: Section, fields: Sequence[Field], primary_key: Collection[str]) -> None:
+    """Raise SetupError for an optional column that must be filled in, or an invalid receipts column."""
+    for field in fields:
+        if field.is_optional and (field.is_required or field.constraints.get("unique")):
+            problem = _("The column “{key}” may be left out (optional), so it cannot be required or unique")
+            section.report(problem.format(key=field.name), "fields")
+        if field.is_optional and field.name in primary_key:
+            problem = _("The column “{key}” may be left out (optional), so it cannot be a primary key")
+            section.report(problem.format(key=field.name), "primaryKey")
+    receipt_fields = [field for field in fields if field.role == ROLE]
+    if len(receipt_fields) > 1:
+        section.report(_("A table can have only one column of receipts (role: receipts)"), "fields")
+    for field in receipt_fields:
+        if field.type != "string" or not field.is_optional or field.constraints:
+            problem = _(
+                "The column of receipts (role: receipts) must have type: string and optional: "
+                "true, and no constraints"
+            )
+            section.report(problem, "fields")
+
+
+def refuse_optional(item: DisclosureItem, section: Section) -> None:
+    """Raise SetupError for receipts in a document, or beside names of persons."""
+    fields = item.all_fields
+    if item.is_document and any(field.role == ROLE for field in fields):
+        section.report(_("A document cannot have receipts (role: receipts)"), "fields")
+    if item.is_private and any(field.role == ROLE for field in fields):
+        section.report(
+            _(
+                "Items that list people (private: true) cannot have receipts: "
+                "names on images cannot be hidden"
+            ),
+            "fields",
+        )

@@ -1,0 +1,250 @@
+"""Loads a county's whole configuration, and checks the references between its parts."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+from generator.core.config.catalogue.code_lists import NO_CODES, CodeLists, load_codes
+from generator.core.config.catalogue.due_dates import Profile, Workdays, load_profile, load_workdays
+from generator.core.config.catalogue.guides import require_guides
+from generator.core.config.catalogue.schemas import Catalogue, load_catalogue
+from generator.core.config.catalogue.statutes import Statutes, load_statutes
+from generator.core.config.rule_files import RuleFiles, uses_built_in
+from generator.core.config.settings import DOORS, Settings, load_settings
+from generator.core.config.translations import load_languages, with_usual_title
+from generator.core.language import _
+from generator.core.language.languages import Language
+from generator.core.values.finding import SetupError
+from generator.core.values.item import DisclosureItem
+from generator.core.values.shown_records import UNREACHED_NOTE
+
+
+@dataclass(frozen=True, slots=True)
+class Institution:
+    """One institution of village governance, such as a meeting or an audit, from institutions.yaml.
+
+    ``row`` is its number in that list, ``items`` disclose it, and ``question`` is what their page answers.
+    ``checks`` are the codes of the related findings; an institution without arithmetic has none.
+    """
+
+    row: int
+    title: str
+    items: tuple[str, ...]
+    question: str
+    checks: tuple[str, ...]
+
+
+def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ...]:
+    """Return ``schemas/codes/institutions.yaml`` in order of row; a county without that file has none."""
+    files = RuleFiles(root)
+    name = "schemas/codes/institutions.yaml"
+    if not files.has(name):
+        return ()
+    section = files.section(name)
+    item_names = {*catalogue.versions, catalogue.register.name}
+    by_row: dict[int, Institution] = {}
+    for entry in section.sections("institutions"):
+        institution = Institution(
+            row=entry.integer("row"),
+            title=entry.text("title"),
+            items=entry.texts("items"),
+            question=entry.text("question"),
+            checks=entry.texts("checks"),
+        )
+        entry.close()
+        missing = [item for item in institution.items if item not in item_names]
+        if missing or not institution.items:
+            entry.fail(_("There is no disclosure item “{item}”").format(item=_(", ").join(missing)), "items")
+        if institution.row in by_row:
+            entry.fail(_("Row {row} appears twice").format(row=institution.row), "row")
+        by_row[institution.row] = institution
+    section.close()
+    return tuple(by_row[row] for row in sorted(by_row))
+
+
+_LONG_NUMBER = re.compile(r"[0-9]{11,}[0-9Xx]?")
+
+
+@dataclass(frozen=True, slots=True)
+class CountyConfig:
+    """Settings, disclosure items, statutes, profile, institutions and languages of one county.
+
+    ``languages`` are those of its pages, the main one first; empty if it uses only simplified Chinese.
+    ``everyday_words`` map colloquial words to the words that records use. ``uses_built_in`` means that the
+    schemas and profiles that the county lacks come from the program.
+    """
+
+    root: Path
+    settings: Settings
+    catalogue: Catalogue
+    law: Statutes
+    profile: Profile
+    workdays: Workdays
+    institutions: tuple[Institution, ...] = ()
+    codes: CodeLists = NO_CODES
+    languages: tuple[Language, ...] = ()
+    everyday_words: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    uses_built_in: bool = False
+
+    def kept_items(self) -> list[tuple[str, tuple[DisclosureItem, ...]]]:
+        """Return the name and versions of each item that this county's villages must disclose."""
+        chosen = self.settings.items
+        return [entry for entry in self.catalogue.versions.items() if not chosen or entry[0] in chosen]
+
+    def described_items(self, used: Container[str]) -> tuple[DisclosureItem, ...]:
+        """Return the items that the data dictionary and the editor's files cover, in order of name.
+
+        These are the items that are due or ``used``. A county that has its own copy of every schema has
+        published a page for each, and keeps them all.
+        """
+        items = self.catalogue.latest()
+        if not self.uses_built_in:
+            return items
+        due = dict(self.kept_items())
+        return tuple(item for item in items if item.name in due or item.name in used)
+
+    def item_groups(self, items: Iterable[DisclosureItem]) -> list[tuple[str, list[DisclosureItem]]]:
+        """Return ``items`` by category title; those that the county has chosen come first, under ""."""
+        listed = list(items)
+        chosen = self.settings.items
+        groups = [("", [item for name in chosen for item in listed if item.name == name])]
+        for category, title in self.settings.categories.items():
+            groups.append((title, [i for i in listed if i.category == category and i.name not in chosen]))
+        return [(title, members) for title, members in groups if members]
+
+    @property
+    def are_lists_unreached(self) -> bool:
+        """Return whether this clone has no lists' repository, or its last publication could not reach it."""
+        return self.settings.is_public_only or (self.root / UNREACHED_NOTE).is_file()
+
+    def display_path(self, path: Path) -> str:
+        """Return the display path that findings use: relative to the root or a content root's parent."""
+        for base in (
+            self.root,
+            self.settings.content.parent,
+            (self.settings.private_content or self.root).parent,
+        ):
+            if path.is_relative_to(base):
+                return printable(path.relative_to(base).as_posix())
+        return path.name
+
+
+def printable(name: str) -> str:
+    """Return a file name with any bytes that are not UTF-8 replaced, so that it can be printed."""
+    return name if name.isascii() else name.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
+
+
+def mask_digits(name: str) -> str:
+    """Return a file name with long numbers masked; an invoice's 20 digits keep their last four."""
+    return _LONG_NUMBER.sub(lambda n: (n[0][16:] if len(n[0]) == 20 else "").rjust(len(n[0]), "*"), name)
+
+
+def load_config(
+    root: Path, *, needs_private: bool = False, rules: Path | None = None, proposed: bytes = b""
+) -> CountyConfig:
+    """Return the configuration below ``root``; raises SetupError at the first mistake.
+
+    A county whose private content folder is missing is read as if it had none, unless the caller
+    ``needs_private``. Schemas and profiles are read below ``rules`` if that is given, and ``proposed``
+    in place of county.yaml.
+    """
+    rules = rules or root
+    settings = load_settings(root, needs_private=needs_private, proposed=proposed)
+    if settings.lacks_lists:
+        settings = replace(settings, private_content=None)
+    catalogue = load_catalogue(rules, settings.categories, settings.words)
+    statutes = load_statutes(rules, settings.profile)
+    workdays = load_workdays(rules)
+    profile = load_profile(rules, settings.profile, settings.suggested_days, workdays)
+    for item in (catalogue.register, *(i for versions in catalogue.versions.values() for i in versions)):
+        for keys in item.basis.values():
+            statutes.require(keys, item.source, "disclosure.basis")
+        require_guides(item, catalogue.versions, statutes)
+        for name, options in item.written_checks.items():
+            for cited in cited_articles(options):
+                statutes.require(cited, item.source, f"disclosure.laws.{name}")
+    statutes.require((rule.basis for rule in profile.due.values()), profile.source, "due")
+    statutes.require((rule.basis for rule in profile.items.values()), profile.source, "items")
+    statutes.require((rule.basis for rule in profile.national.values()), profile.source, "items")
+    for name in profile.items:
+        if name not in catalogue.versions:
+            raise SetupError(
+                _("There is no disclosure item “{item}”").format(item=name), file=profile.source, key="items"
+            )
+    for key, names in (("items", settings.items), ("doors", settings.doors)):
+        for name in names:
+            # The default featured items (``doors``) may name items that this county does not have.
+            if name not in catalogue.versions and names is not DOORS:
+                raise SetupError(
+                    _("There is no disclosure item “{item}”").format(item=name),
+                    file="site_config/county.yaml",
+                    key=key,
+                )
+    _require_thresholds(settings, catalogue)
+    return CountyConfig(
+        root,
+        settings,
+        catalogue,
+        statutes,
+        profile,
+        workdays,
+        load_institutions(rules, catalogue),
+        load_codes(rules, catalogue),
+        tuple(
+            with_usual_title(one, settings.county_name) for one in load_languages(root, settings.languages)
+        ),
+        load_everyday_words(rules),
+        uses_built_in(rules),
+    )
+
+
+def written_rules(options: Mapping[str, object]) -> list[Mapping[str, Any]]:
+    """Return the rules in the YAML of a check, which ``checks/`` has yet to validate."""
+    rules = options.get("rules")
+    return [rule for rule in rules if isinstance(rule, dict)] if isinstance(rules, list) else []
+
+
+def cited_articles(options: Mapping[str, object]) -> Iterator[Sequence[str]]:
+    """Yield the articles that the rules of a check cite, one list per kind of village."""
+    for rule in written_rules(options):
+        if isinstance(rule.get("articles"), dict):
+            yield from (keys for keys in rule["articles"].values() if isinstance(keys, list))
+
+
+def used_thresholds(catalogue: Catalogue) -> list[str]:
+    """Return the names of the thresholds to which the schemas refer."""
+    items = [item for versions in catalogue.versions.values() for item in versions]
+    rules = [
+        rule for item in items for check in item.written_checks.values() for rule in written_rules(check)
+    ]
+    return sorted({rule["threshold"] for rule in rules if isinstance(rule.get("threshold"), str)})
+
+
+def _require_thresholds(settings: Settings, catalogue: Catalogue) -> None:
+    """Raise SetupError for a threshold that no schema uses, since it is most likely misspelt."""
+    used = used_thresholds(catalogue)
+    for name in settings.thresholds:
+        if name not in used:
+            problem = _("No item uses “{name}”; the allowed values are: {allowed}")
+            raise SetupError(
+                problem.format(name=name, allowed=_(", ").join(used)),
+                file="site_config/county.yaml",
+                key=f"thresholds.{name}",
+            )
+
+
+def load_everyday_words(root: Path) -> Mapping[str, tuple[str, ...]]:
+    """Return the words that records use for each colloquial word.
+
+    They come from ``schemas/codes/everyday_words.yaml``, which is optional.
+    """
+    files = RuleFiles(root)
+    name = "schemas/codes/everyday_words.yaml"
+    if not files.has(name):
+        return {}
+    section = files.section(name)
+    return {word: section.texts(word) for word in section.names()}

@@ -1,0 +1,77 @@
+"""Finds a county's schemas, vocabularies, laws, code lists and profiles, which are its "rule files".
+
+A county made by version 0.6.0 or earlier has a copy of every such file, and a file that it lacks was deleted
+on purpose. A newer county has only the files that it adds or changes. Its lock says so, and the program's
+built-in files then count as if they were in the county's folders.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+from pathlib import Path
+
+from generator import SHIPPED_FOLDER
+from generator.core.config.config_reader import Section, read_config_text, section_of
+from generator.core.config.engine_version import LOCK
+
+RULE_FOLDERS = ("schemas", "site_config/profiles")
+# The key of the lock that is true if the county uses the built-in files.
+BUILT_IN_KEY = "built_in_schemas"
+
+
+def lock_allows_built_in(lock: bytes) -> bool:
+    """Return whether a lock file says that its county uses the built-in files."""
+    try:
+        return json.loads(lock)[BUILT_IN_KEY] is True
+    except (ValueError, KeyError, TypeError):
+        return False
+
+
+def uses_built_in(root: Path) -> bool:
+    """Return whether the county at ``root`` takes the rule files that it lacks from the program."""
+    try:
+        return lock_allows_built_in((root / LOCK).read_bytes())
+    except OSError:
+        return False
+
+
+def built_in_folders(root: Path) -> list[Path]:
+    """Return the program's folders from which the county at ``root`` takes rule files, if any."""
+    if not uses_built_in(root):
+        return []
+    return [SHIPPED_FOLDER / folder for folder in RULE_FOLDERS]
+
+
+class RuleFiles:
+    """The rule files of the county at ``root``, by their paths below it, such as "schemas/finance.yaml"."""
+
+    def __init__(self, root: Path) -> None:
+        self._root = root
+        self._bases = (root, SHIPPED_FOLDER) if uses_built_in(root) else (root,)
+
+    def names(self, folder: str, pattern: str) -> list[str]:
+        """Return the paths of the files in ``folder`` that match a glob ``pattern``, in order."""
+        paths = (path for base in self._bases for path in (base / folder).glob(pattern))
+        return sorted({f"{folder}/{path.name}" for path in paths if path.is_file()})
+
+    def path(self, name: str) -> Path:
+        """Return where a file is stored. The county's own file wins over the built-in one."""
+        return self._base_of(name) / name
+
+    def has(self, name: str) -> bool:
+        """Return whether the county or the program provides a file."""
+        return self.path(name).is_file()
+
+    def text(self, name: str) -> tuple[str, str]:
+        """Return the path and the text of a file; raises SetupError."""
+        base = self._base_of(name)
+        return read_config_text(base / name, base)
+
+    def section(self, name: str) -> Section:
+        """Return the mapping in a file; raises SetupError."""
+        return section_of(*self.text(name))
+
+    def _base_of(self, name: str) -> Path:
+        # A broken link of the county's must be reported, and not replaced by the built-in file.
+        return next((base for base in self._bases if os.path.lexists(base / name)), self._root)

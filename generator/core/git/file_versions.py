@@ -1,0 +1,70 @@
+"""Finds the earlier versions of one file."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Callable
+from datetime import date
+from pathlib import Path
+from typing import NamedTuple
+
+from generator.core.git.cat_file import BlobReader
+from generator.core.git.run_git import git_output
+
+_RAW_CHANGE = re.compile(r":\d+ \d+ \w+ (\w+) (\w)\0([^\0]*)\0")
+
+
+class FileRevision(NamedTuple):
+    """A commit that wrote a file, with the id of the new content; ``blob`` is "" if it deleted the file."""
+
+    commit: str
+    day: date
+    blob: str
+
+
+def file_changes(folder: Path, name: str, key_of: Callable[[str], str]) -> list[FileRevision]:
+    """Return the changes of the file in ``folder`` that ``key_of`` calls ``name``, newest first.
+
+    Renaming the file to another spelling of that name is not a deletion.
+    """
+    commits = ("--full-history", "--date-order", "-m", "--format=%x00%x00commit %H %cs ")
+    files = ("--raw", "--root", "--no-abbrev", "--no-renames", "--relative", "-z")
+    listed = git_output(folder, "log", *commits, *files, "HEAD", "--", ".") or ""
+    changes = []
+    for entry in listed.split("\0\0commit ")[1:]:
+        commit, day, raw = entry.split(" ", 2)
+        own = [(blob, status) for blob, status, path in _RAW_CHANGE.findall(raw) if key_of(path) == name]
+        if own:
+            written = next((blob for blob, status in own if status != "D"), "")
+            changes.append(FileRevision(commit, date.fromisoformat(day), written))
+    return changes
+
+
+# Gives the names under which a path may be known.
+# A tuple, because any wider type would accept a string, and match files by a common letter.
+NamesOf = Callable[[str], tuple[str, ...]]
+
+
+def committed_names(folder: Path, path: str, names_of: NamesOf) -> list[str]:
+    """Return ``path``, and the files ever committed beside it to which ``names_of`` gives a common name."""
+    parent, slash, _name = path.rpartition("/")
+    options = ("--full-history", "-m", "--format=", "--name-only", "--no-renames", "-z")
+    listed = git_output(folder, "log", *options, "HEAD", "--", f":(literal){parent or '.'}") or ""
+    beside = {f"{parent}{slash}{name.rpartition('/')[2]}" for name in listed.split("\0")} - {path}
+    return [path, *sorted(other for other in beside if set(names_of(other)).intersection(names_of(path)))]
+
+
+def committed_version(folder: Path, path: str, sha256: str, names_of: NamesOf | None = None) -> bytes | None:
+    """Return the bytes with this digest that ``path`` below ``folder`` had in a commit that HEAD reaches.
+
+    With ``names_of`` all its ``committed_names`` are searched.
+    """
+    with BlobReader(folder) as reader:
+        for name in committed_names(folder, path, names_of) if names_of else [path]:
+            commits = git_output(folder, "rev-list", "--full-history", "HEAD", "--", f":(literal){name}")
+            for commit in (commits or "").split():
+                content = reader.read(f"{commit}:./{name}")
+                if content is not None and hashlib.sha256(content).hexdigest() == sha256:
+                    return content
+    return None

@@ -1,0 +1,118 @@
+"""Streams all commits reachable from a revision, with their changed files, from one ``git log``."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from pathlib import Path
+
+from generator.core.git.commit_text import undo_conversion
+from generator.core.git.parse_raw_log import COMMIT_START, FILES, RawChange, stream_log
+from generator.core.git.repository_health import head_commit
+from generator.core.git.run_git import git_output, streaming_git
+from generator.core.git.trailers import Trailers, presentable, read_trailers
+from generator.core.values.publication_log import CHINA
+
+
+@dataclass(frozen=True, slots=True)
+class FileChange:
+    """One file in one commit: the ``blob`` it holds now ("" when it is gone), its path, its former path.
+
+    ``similarity`` is 0 to 100, how far a renamed file is still the same.
+    """
+
+    path: str
+    blob: str
+    former: str = ""
+    similarity: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Commit:
+    """One commit: its day in China, and the names (never the addresses) behind it.
+
+    ``changes`` are against its first parent: for a merge, all that it merged in.
+    """
+
+    id: str
+    parents: tuple[str, ...]
+    author: str
+    committer: str
+    day: date
+    trailers: Trailers
+    changes: tuple[FileChange, ...]
+
+    @property
+    def short(self) -> str:
+        """Return the first digits of the id, as people quote it."""
+        return self.id[:7]
+
+
+# A streamed history: a commit, and after it each of its changes.
+GitLogItem = Commit | FileChange
+
+
+def has_commits(folder: Path) -> bool:
+    """Return whether ``folder`` is in a repository in which something was committed; raises SetupError."""
+    return bool(head_commit(folder))
+
+
+def is_shallow(folder: Path) -> bool:
+    """Return whether the repository around ``folder`` holds only the end of its history."""
+    return git_output(folder, "rev-parse", "--is-shallow-repository") == "true"
+
+
+def list_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> list[Commit]:
+    """Return the commits that ``revision`` reaches (less those that ``since`` does), newest first.
+
+    Children appear before their parents, whatever their clocks said. Raises SetupError where git fails.
+    """
+    return list(whole_commits(stream_commits(folder, revision, since=since)))
+
+
+def stream_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> Iterator[GitLogItem]:
+    """Yield what ``list_commits`` returns one by one: each commit without its changes, and then those."""
+    log_format = f"{COMMIT_START}%H%x00%P%x00%an%x00%cn%x00%cI%x00%e%x00%B%x00"
+    wanted = [revision, f"^{since}"] if since else [revision]
+    selection = ("--topo-order", "--diff-merges=first-parent", "--root", "-M")
+    output = ("--raw", "--no-abbrev", "-z", "--encoding=UTF-8", "--no-notes", "--no-color")
+    with streaming_git(folder, "log", *selection, *output, f"--format={log_format}", *wanted, "--") as log:
+        for entry in stream_log(log, parts=7):
+            yield _change(entry) if isinstance(entry, RawChange) else _commit(entry)
+
+
+def whole_commits(stream: Iterable[GitLogItem]) -> Iterator[Commit]:
+    """Yield the commits of ``stream`` with the changes that come after them."""
+    head: Commit | None = None
+    changes: list[FileChange] = []
+    for entry in stream:
+        if isinstance(entry, FileChange):
+            changes.append(entry)
+            continue
+        if head is not None:
+            yield replace(head, changes=tuple(changes))
+        head = entry
+        changes = []
+    if head is not None:
+        yield replace(head, changes=tuple(changes))
+
+
+def _change(change: RawChange) -> FileChange:
+    """Return what became of a file; a link is none."""
+    if change.is_gone or change.mode not in FILES:
+        return FileChange(change.former or change.path, "")
+    return FileChange(change.path, change.blob, change.former, change.similarity)
+
+
+def _commit(head: tuple[str, ...]) -> Commit:
+    commit_id, parents, author, committer, moment, encoding, message = head
+    return Commit(
+        id=commit_id,
+        parents=tuple(parents.split()),
+        author=presentable(undo_conversion(author, encoding)),
+        committer=presentable(undo_conversion(committer, encoding)),
+        day=datetime.fromisoformat(moment).astimezone(CHINA).date(),
+        trailers=read_trailers(undo_conversion(message, encoding)),
+        changes=(),
+    )

@@ -1,0 +1,40 @@
+"""Pushes to a branch that others push to as well."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+
+from generator.core.git.queries import commit_of, reaches
+from generator.core.git.remote.remote_sync import PushResult
+
+_TRIES = 5
+
+
+def push_in_turn(
+    repo_root: Path,
+    tracked: str,
+    *,
+    push: Callable[[], PushResult],
+    fetch: Callable[[], object],
+    follow: Callable[[], object],
+) -> PushResult:
+    """Return the last ``push``; after one that lost to another's, ``follow`` ``tracked`` and try again.
+
+    A server may refuse a push that was overtaken while it checked it, so only a ``fetch`` tells. The result
+    ``is_behind`` if others came first every time.
+    """
+    for _try in range(_TRIES):
+        seen = commit_of(repo_root, tracked)
+        result = push()
+        if result.is_taken:
+            return result
+        fetch()
+        is_overtaken = commit_of(repo_root, tracked) not in (seen, None) and not reaches(
+            repo_root, tracked, "HEAD"
+        )
+        if not (result.is_behind or is_overtaken):
+            return result
+        follow()
+    return replace(result, is_behind=True)

@@ -1,0 +1,265 @@
+"""Messages of findings about receipts, in records and while attaching them."""
+
+from __future__ import annotations
+
+from generator.core.language.translate import N_, Wording
+
+RECEIPTS: dict[str, Wording] = {
+    "receipt-form": Wording(
+        N_("This receipt cell is not in the required format"),
+        N_(
+            "Attach receipts with cunwu attach instead of editing the cell. The format is a caption, such as “电费发票”, followed by sha256: and 64 lower-case letters and digits. Separate receipts with “；”, and do not repeat any"
+        ),
+        at_desk=N_(
+            "Attach receipts under “Attach receipt”, not by hand; if the cell is garbled, press “Restore”"
+        ),
+        in_sheet=N_("Receipts cannot be typed into the table; clear this cell"),
+        example="finance/2026-02.csv 第 4 行「票据」",
+    ),
+    "receipt-refused": Wording(
+        N_("No receipts can be attached to this period: {why}"),
+        N_("Delete the receipt from this row of the register"),
+        example="publications.csv 第 2 行「票据」 | why=这一项列着个人的姓名，图上的遮不住",
+    ),
+    "receipt-missing": Wording(
+        N_("A receipt image cannot be found, so the page shows it as missing"),
+        N_(
+            "Run cunwu sync on the computer where the receipt was attached, and on this one. If the image is still missing, attach it again with cunwu attach, and remove the old one with --detach {digest}"
+        ),
+        "warning",
+        at_desk=N_("Remove it under “Attach receipt” and attach it again"),
+        example="finance/2026-02.csv 第 4 行「票据」 | digest=1f1f1f1f",
+    ),
+    "receipt-changed": Wording(
+        N_("The image of a receipt was changed or damaged after it was attached, and is not shown"),
+        N_(
+            "Restore this image (its checksum begins with {digest}) from a backup, or attach the original receipt again; find out who changed it"
+        ),
+        "warning",
+        example="finance/2026-02.csv 第 5 行「票据」 | digest=edeb1255",
+        at_desk=N_("The table does not need to be changed; report this to the county"),
+    ),
+}
+
+ATTACHING: dict[str, Wording] = {
+    "attach-empty": Wording(
+        N_("This file is empty"),
+        N_("Check that you chose the right file, or take the photo again"),
+        example="a.jpg",
+    ),
+    "attach-too-large": Wording(
+        N_("This file is larger than {limit} MB; it was not accepted"),
+        N_("Take the photo at your phone's normal quality, or export a smaller PDF"),
+        example="a.jpg | limit=32",
+    ),
+    "attach-pixels": Wording(
+        N_("This image was rejected because it has more than 89 million pixels"),
+        N_("Take the photo again at normal quality"),
+        example="a.png",
+    ),
+    "attach-damaged": Wording(
+        N_("This file is damaged and cannot be opened"),
+        N_("Try to open it on a computer or phone; if it does not open, photograph or scan it again"),
+        example="a.jpg",
+    ),
+    "attach-encrypted": Wording(
+        N_("This PDF is password-protected"),
+        N_("Remove the password, save it again, then attach it"),
+        example="a.pdf",
+    ),
+    "attach-pages": Wording(
+        N_("This PDF has {count} pages, more than {limit}"),
+        N_("Keep only the pages with the receipt"),
+        example="a.pdf | count=21 | limit=20",
+    ),
+    "attach-mark": Wording(
+        N_(
+            "This PDF was rejected because an annotation or stamp on page {page} cannot be rendered, which would expose the content beneath it"
+        ),
+        N_("Open it, print it to a new PDF or take a screenshot, and attach that"),
+        example="a.pdf | page=1",
+    ),
+    "attach-font": Wording(
+        N_(
+            "This PDF has a seal or a redaction, so it must be converted to images for publication, but a font used on page {page} is not installed on this computer"
+        ),
+        N_("Attach a screenshot, or ask the administrator to install a Chinese font (fonts-noto-cjk)"),
+        example="a.pdf | page=1",
+        at_desk=N_("Take a screenshot and attach that"),
+    ),
+    "attach-heic": Wording(
+        N_("This is a HEIC photo, which many phones and computers cannot show"),
+        N_(
+            "On an iPhone, go to Settings → Camera → Formats and choose “Most Compatible” before taking the photo. To convert an existing photo to JPEG, send it to yourself on WeChat and save it"
+        ),
+        example="IMG_1.HEIC",
+    ),
+    "attach-svg": Wording(
+        N_("This is an SVG image, which is not accepted because it can contain scripts"),
+        N_("Take a screenshot and save it as PNG or JPEG"),
+        example="a.svg",
+    ),
+    "attach-type": Wording(
+        N_("The type of this file is not recognised"),
+        N_("Only photos (JPEG, PNG, WebP, GIF) and PDF are accepted; save Word or Excel files as PDF"),
+        example="a.xlsx",
+    ),
+    "attach-suffix": Wording(
+        N_(
+            "The file name ends in {suffix} but the content is really {really}, so it was accepted in that format"
+        ),
+        N_("Check that you chose the right file"),
+        "warning",
+        example="a.jpg | really=PNG | suffix=.jpg",
+    ),
+    "attach-caption": Wording(
+        N_("The caption is not valid"),
+        N_(
+            "Describe the receipt in a few words, for example “电费发票” (electricity invoice). The caption can have at most {limit} characters, must not contain “；”, and must not start with =, + or @"
+        ),
+        example="finance/2026-02.csv 第 5 行「票据」 | limit=40",
+    ),
+    "attach-unlooked": Wording(
+        N_("Text in images cannot be read automatically"),
+        N_(
+            "Zoom in and check each image. If none shows an ID, bank card or mobile number, attach them with --looked-at (or tick “I have looked”)"
+        ),
+        at_desk=N_(
+            "Zoom in and check each image. If none shows any of these numbers, tick “I have looked” and attach them"
+        ),
+        example="finance/2026-02.csv 第 5 行「票据」",
+    ),
+    "attach-row": Wording(
+        N_("This table has no row with {column} “{key}”"),
+        N_("Enter the value exactly as it appears in the table, for example {example}"),
+        at_desk=N_(
+            "Go back to “Attach receipt” and choose from the rows listed; if two rows have the same reference, fix that first under “Check”"
+        ),
+        example="finance/2026-02.csv | column=序号 | example=001 | key=4",
+    ),
+    "attach-no-column": Wording(
+        N_("“{item}” cannot have receipts attached to a row"),
+        N_(
+            "Leave out --row to attach it to the whole period; to attach it to a row, ask the county to add a receipt column to the schema"
+        ),
+        at_desk=N_("Attach it to the whole period; to attach it to a row, tell the county"),
+        example="notice/2026-02-20.csv | item=通知公告",
+    ),
+    "attach-no-table": Wording(
+        N_("There is no such table yet"),
+        N_("First import or fill in the table for this period, then attach receipts"),
+        example="finance/2026-03.csv",
+    ),
+    "attach-broken-table": Wording(
+        N_("This table cannot be read"),
+        N_("First run cunwu check and fix the errors, then attach receipts"),
+        at_desk=N_("First fix the errors marked in red under “Check”, then attach receipts"),
+        example="finance/2026-02.csv",
+    ),
+    "attach-unregistered": Wording(
+        N_("This period is not in the register yet"),
+        N_(
+            "First enter this period in the register (who prepared it, who reviewed it), then attach receipts to the whole period"
+        ),
+        example="publications.csv",
+    ),
+    "attach-refused": Wording(
+        N_("No receipts can be attached here: {why}"),
+        N_("Keep the receipt in the paper files, where it can be inspected in person when needed"),
+        example="publications.csv | why=这一项列着个人的姓名，图上的遮不住",
+    ),
+    "attach-erased": Wording(
+        N_("The county has permanently deleted this image, so it cannot be attached again. Reason: {reason}"),
+        N_(
+            "Black out anything that must not be published and attach the edited image, or keep the receipt in the paper files only"
+        ),
+        example="收据.jpg | reason=拍到了身份证",
+    ),
+    "attach-too-many": Wording(
+        N_(
+            "{count} receipts would be attached here, which is more than one cell can hold. The limit is about 40 to 60, depending on the length of the captions"
+        ),
+        N_("Attach each receipt to its own row, or combine several into one PDF"),
+        example="publications.csv 第 2 行「票据」 | count=70",
+    ),
+    "invoice-xml-large": Wording(
+        N_("This {form} is larger than {limit} MB, so it cannot be an invoice and was not read"),
+        N_("Download this invoice again"),
+        example="a.xml | form=XML | limit=2",
+    ),
+    "invoice-xml-dtd": Wording(
+        N_("This XML file was not read because it contains a DTD, which invoices never have"),
+        N_("Download this invoice again"),
+        example="a.xml",
+    ),
+    "invoice-xml-broken": Wording(
+        N_("This {form} is incomplete or damaged"),
+        N_("Download this invoice again"),
+        example="a.ofd | form=OFD",
+    ),
+    "invoice-xml-foreign": Wording(
+        N_("No invoice was found in this {form} file"),
+        N_("Use the invoice's PDF or a photograph"),
+        example="a.xml | form=XML",
+    ),
+    "invoice-packed": Wording(
+        N_("Archives are not accepted"),
+        N_("Unpack the archive, then choose the invoices inside"),
+        example="a.zip",
+    ),
+    "invoice-download-code": Wording(
+        N_("The QR code in this file is a download link, so anyone who scans it can see the whole invoice"),
+        N_("Scan the code, download the invoice as PDF, OFD or XML, and attach that file"),
+        example="a.jpg",
+    ),
+    "invoice-of-person": Wording(
+        N_("The seller or buyer on this invoice is a private person, so it cannot be published as it is"),
+        N_("To publish only an excerpt with the number, date and amount, run the command again with --yes"),
+        at_desk=N_("Upload this invoice on its own, check the excerpt, then attach it"),
+        example="a.pdf",
+    ),
+    "invoice-excerpt": Wording(
+        N_("Only an excerpt of this invoice is published: its number, date and amount"),
+        N_(
+            "Account numbers, phone numbers and names on the original are not published; keep the original yourself"
+        ),
+        "warning",
+        example="a.pdf",
+    ),
+    "invoice-red": Wording(
+        N_("This is a red invoice (credit note); it cancels another invoice and is not proof of payment"),
+        N_(
+            "Attach the reissued invoice; if the payment was refunded, attach this one to the refund or reversal"
+        ),
+        example="a.pdf",
+    ),
+    "invoice-other-code": Wording(
+        N_("The QR code in this file is not an invoice QR code"),
+        N_("If it is another kind of receipt, select the payment first, then attach the file to it"),
+        example="a.jpg",
+    ),
+    "invoice-unread": Wording(
+        N_("No invoice QR code or text was found"),
+        N_(
+            "Photograph the QR code clearly; if it is another kind of receipt, select the payment first, then attach the file to it"
+        ),
+        example="a.jpg",
+    ),
+    "invoice-no-reader": Wording(
+        N_("No invoice text was found, and this computer cannot read QR codes"),
+        N_("Use the invoice's PDF or XML, or select the payment first, then attach this file to it"),
+        example="a.jpg",
+    ),
+    "invoice-in-doubt": Wording(
+        N_("This invoice's QR code, text and XML do not agree on the {fields}"),
+        N_("Look up the invoice on the tax authority's verification site to see which value is correct"),
+        "warning",
+        example="a.pdf | fields=价税合计",
+    ),
+    "attach-detached": Wording(
+        N_("The receipt to be removed is not here"),
+        N_("No checksum begins with {digest}; run cunwu attach --list to list the receipts"),
+        at_desk=N_("It may already have been detached; refresh this page to check"),
+        example="finance/2026-02.csv 第 5 行「票据」 | digest=00000000",
+    ),
+}

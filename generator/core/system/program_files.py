@@ -1,0 +1,65 @@
+"""The files of the running program, by their names in a wheel."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+from collections.abc import Iterator, Mapping
+from functools import cache
+from io import FileIO
+from operator import attrgetter
+from pathlib import Path
+
+from generator import PACKAGE_FOLDER, SHIPPED_FOLDER
+
+_PACKAGE = "generator/"
+_API = ("cunwu/__init__.py", "cunwu/py.typed")
+_SHIPPED = "generator/admin/county/shipped/"
+# Not the sample's records: somebody may have tried real lists in a checkout.
+_NEEDED = (
+    "docs",
+    "mkdocs.yml",
+    "requirements/installer.lock",
+    "requirements/bucket.lock",
+    "requirements/run.lock",
+    "schemas",
+    "site_config",
+)
+
+
+@cache
+def program_files() -> Mapping[str, Path]:
+    """Return the path of each file that the program needs to run."""
+    own = {_PACKAGE + name: path for name, path in files_below(PACKAGE_FOLDER, ("",)).items()}
+    own |= files_below(PACKAGE_FOLDER.parent, _API)
+    shipped = {_SHIPPED + name: path for name, path in files_below(SHIPPED_FOLDER, _NEEDED).items()}
+    return {name: path for name, path in own.items() if not name.startswith(_SHIPPED)} | shipped
+
+
+def is_program_file(name: str, content: bytes) -> bool:
+    """Return whether ``content`` is, byte for byte, the running program's own file of that name."""
+    path = program_files().get(name) if name.startswith((_PACKAGE, *_API)) else None
+    if path is None:
+        return False
+    # A wheel has thousands of members, and FileIO opens a file with fewer system calls.
+    with FileIO(path) as file:
+        return file.read() == content
+
+
+def files_below(folder: Path, names: tuple[str, ...]) -> dict[str, Path]:
+    """Return the files that ``names`` are or hold, without compiled Python, by their paths in ``folder``."""
+    return {file: folder / file for name in names for file in file_names(folder, name)}
+
+
+def file_names(base: Path, name: str) -> Iterator[str]:
+    """Yield the file ``name`` below ``base``, or the files in that folder, without compiled Python."""
+    path = base / name
+    if path.is_file():
+        yield name
+    if path.is_dir():
+        for entry in sorted(os.scandir(path), key=attrgetter("name")):
+            inner = posixpath.join(name, entry.name)
+            if entry.is_file():
+                yield inner
+            elif entry.is_dir(follow_symlinks=False) and entry.name != "__pycache__":
+                yield from file_names(base, inner)

@@ -1,0 +1,230 @@
+"""The publication log: an append-only hash chain with one line per release.
+
+Here a "record" is one data file. A "purge" removes data from the repository's history.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime, timedelta, timezone
+from enum import StrEnum
+from itertools import pairwise
+
+from generator.core.values.log_signatures import NAME as SIGNATURES
+from generator.core.values.shown_records import ShownChanges
+
+NAME = "disclosure-log.jsonl"
+# The folder of the purge records, at the top of a repository.
+PURGES = "purges"
+# Where the time stamps of its lines lie, beside it: NNNNNN.tsr.
+TIMESTAMPS = "disclosure-log.tsr"
+START = "0" * 64
+# The key, among a line's authors, for all configuration files: schemas, settings, theme, own pages.
+SET_UP = "site_config"
+SET_UP_PATHS = (SET_UP, "schemas", "mkdocs.yml", "docs", "overrides")
+# Days are counted in the villagers' time zone.
+CHINA = timezone(timedelta(hours=8))
+_FIRST_LOGS = datetime(2026, 1, 1, tzinfo=UTC)
+_HEX_DIGITS = b"0123456789abcdef"
+
+
+class LogKind(StrEnum):
+    """What a line of the log records."""
+
+    PUBLICATION = "publication"
+    ROLLBACK = "rollback"
+    PURGE = "purge"
+    LISTS_PURGE = "lists-purge"
+    RECEIPT_ERASURE = "receipt-erasure"
+
+
+# No release from before such a line may be kept or served again.
+ERASURES = (LogKind.PURGE, LogKind.LISTS_PURGE, LogKind.RECEIPT_ERASURE)
+
+
+@dataclass(frozen=True, slots=True)
+class LogEntry:
+    """One line. ``before`` is the SHA-256 of the line before it, without its line break.
+
+    ``moment`` is the time of publication (UTC), ``as_of`` the date as of which the site was checked, ``site``
+    the root of its manifest. ``changes`` are the records that are new, changed (their SHA-256) or gone (None)
+    since the line before: content digests, never commit ids, so that a purge leaves the chain intact. A list
+    of persons is logged by its list commitment. ``record`` is a SHA-256: for a purge of records or lists that
+    of the purge record, for an erased receipt that of the picture, and for a rollback that of the line whose
+    release is served again without its expired lists.
+
+    ``shown`` holds the page fingerprints (see ``shown_records``) that changed since the line before. ``by``
+    names for a changed path who pushed or signed it: "account:name" or "key:name", and "?" for somebody
+    unknown. An erasure names its signer or pusher there, and gives its ``reason``.
+    """
+
+    number: int
+    before: str
+    kind: LogKind
+    moment: datetime
+    as_of: date
+    engine: str
+    site: str
+    changes: Mapping[str, str | None] = field(default_factory=dict)
+    record: str = ""
+    shown: ShownChanges = field(default_factory=dict)
+    by: Mapping[str, str] = field(default_factory=dict)
+    reason: str = ""
+
+    def line(self) -> bytes:
+        """Return the line as it appears in the log, without its line break."""
+        is_sorted = isinstance(self.changes, dict) and list(self.changes) == sorted(self.changes)
+        fields = {
+            "number": self.number,
+            "before": self.before,
+            "kind": self.kind,
+            "moment": self.moment.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"),
+            "as_of": self.as_of.isoformat(),
+            "engine": self.engine,
+            "site": self.site,
+            "changes": self.changes if is_sorted else dict(sorted(self.changes.items())),
+            **({"record": self.record} if self.record else {}),
+            **({"shown": self.shown} if self.shown else {}),
+            **({"by": self.by} if self.by else {}),
+            **({"reason": self.reason} if self.reason else {}),
+        }
+        # A file name need not be UTF-8: its invalid bytes are written as JSON escapes.
+        return json.dumps(fields, ensure_ascii=False, separators=(",", ":")).encode(
+            "utf-8", "backslashreplace"
+        )
+
+    @property
+    def digest(self) -> str:
+        """Return the SHA-256 of the line: the head of the log when it is the last."""
+        return hashlib.sha256(self.line()).hexdigest()
+
+
+@dataclass(frozen=True, slots=True)
+class LogError:
+    """A fault in a log: its line (counted from 1) and its finding code."""
+
+    line: int
+    code: str
+
+
+def read_log(
+    content: bytes, reader: Callable[[bytes, int, int], LogEntry | None] | None = None
+) -> tuple[list[LogEntry], list[LogError]]:
+    """Return the entries of a log and everything that is wrong with it.
+
+    An unreadable or non-canonical line gives a fault and no entry; the chain is followed across it. Numbers
+    and digests prove the order, so a wrong time is never a fault: see ``turned_back``. ``reader``
+    stands in for ``read_line``.
+    """
+    entries: list[LogEntry] = []
+    faults: list[LogError] = []
+    if content and not content.endswith(b"\n"):
+        faults.append(LogError(content.count(b"\n") + 1, "log-cut"))
+    before = START
+    start = 0
+    position = 0
+    while (end := content.find(b"\n", start)) >= 0:
+        entry = (reader or read_line)(content, start, end)
+        position = position + 1
+        if entry is None:
+            faults.append(LogError(position, "log-line"))
+        else:
+            entries.append(entry)
+            if entry.before != before:
+                faults.append(LogError(position, "log-chain"))
+            if entry.number != position:
+                faults.append(LogError(position, "log-number"))
+        before = hashlib.sha256(memoryview(content)[start:end]).hexdigest()
+        start = end + 1
+    return entries, faults
+
+
+def read_line(content: bytes, start: int, end: int) -> LogEntry | None:
+    """Return the entry between two offsets of a log; None where it is unreadable or not canonical."""
+    line = content[start:end]
+    try:
+        fields = json.loads(line)
+        entry = LogEntry(
+            number=fields["number"],
+            before=fields["before"],
+            kind=LogKind(fields["kind"]),
+            moment=datetime.fromisoformat(fields["moment"]).replace(tzinfo=UTC),
+            as_of=date.fromisoformat(fields["as_of"]),
+            engine=fields["engine"],
+            site=fields["site"],
+            changes=fields["changes"],
+            record=fields.get("record", ""),
+            shown=fields.get("shown", {}),
+            by=fields.get("by", {}),
+            reason=str(fields.get("reason", "")),
+        )
+        # Serialising the entry must give the same bytes, so that a line can hide no extra content.
+        return entry if _is_valid(entry) and entry.line() == line else None
+    except (ValueError, KeyError, TypeError, AttributeError):
+        return None
+
+
+def _is_valid(entry: LogEntry) -> bool:
+    hashes = [value for value in entry.changes.values() if value is not None] + [entry.before, entry.site]
+    # All hashes at once: the first line has one for every record of the county.
+    is_hex = not "".join(hashes).encode().translate(None, _HEX_DIGITS)
+    is_hex = is_hex and set(map(len, hashes)) == {len(START)}
+    # Aspects and authors are single words, since a village's part of the log is kept as lines of words.
+    words = ["".join(filter(None, records.values())) for records in (*entry.shown.values(), entry.by)]
+    return type(entry.number) is int and is_hex and not any(" " in word or "\n" in word for word in words)
+
+
+def turned_back(entries: Sequence[LogEntry]) -> list[int]:
+    """Return the numbers of the lines that say an earlier time than the line before: a clock was wrong."""
+    return [entry.number for before, entry in pairwise(entries) if entry.moment < before.moment]
+
+
+def state_after(entries: Iterable[LogEntry]) -> dict[str, str]:
+    """Return the records that were public after the last of ``entries``, each with its SHA-256."""
+    state: dict[str, str] = {}
+    for entry in entries:
+        state.update(entry.changes)  # type: ignore[arg-type]
+        if not all(entry.changes.values()):
+            for path, digest in entry.changes.items():
+                if digest is None:
+                    del state[path]
+    return state
+
+
+def days_of(entries: Sequence[LogEntry]) -> list[date]:
+    """Return for each of ``entries`` the day (in China) on which it was written.
+
+    Clocks may be wrong, the order is not: no line was written after a later one, nor before there were logs.
+    """
+    days: list[date] = []
+    latest: datetime | None = None
+    for entry in reversed(entries):
+        if entry.moment >= _FIRST_LOGS:
+            latest = min(entry.moment, latest or entry.moment)
+        days.append((latest or entry.moment).astimezone(CHINA).date())
+    return days[::-1]
+
+
+def record_changes(before: Mapping[str, str], after: Mapping[str, str]) -> dict[str, str | None]:
+    """Return what leads from one state of the records to another."""
+    gone: dict[str, str | None] = {path: None for path in before if path not in after}
+    return gone | {path: digest for path, digest in after.items() if before.get(path) != digest}
+
+
+def is_append_only(older: bytes, newer: bytes) -> bool:
+    """Return whether ``newer`` is ``older`` with nothing but whole lines added."""
+    ends_with_full_line = older.endswith(b"\n") or not older
+    return ends_with_full_line and newer.startswith(older)
+
+
+def timestamp_path(number: int) -> str:
+    """Return where the time stamp of line ``number`` lies, beside the log."""
+    return f"{TIMESTAMPS}/{number:06}.tsr"
+
+
+def is_log_file(path: str) -> bool:
+    """Return whether a file is written after the manifest: the log, its signatures or its time stamps."""
+    return path in (NAME, SIGNATURES) or (path.startswith(f"{TIMESTAMPS}/") and path.endswith(".tsr"))

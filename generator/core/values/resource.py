@@ -1,0 +1,376 @@
+"""A resource is one file of one item and period; a package is all resources of a village."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from enum import StrEnum
+from itertools import groupby
+from typing import NamedTuple
+
+from generator.core.language import _, translate_term
+from generator.core.language.translate import cached_per_language
+from generator.core.values.batch_name import BatchKind
+from generator.core.values.book_names import book_name
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.display_holds import Hold
+from generator.core.values.finding import Finding
+from generator.core.values.item import DisclosureItem
+from generator.core.values.list_commitment import ListCommitment
+from generator.core.values.listed_names import mentions_any
+from generator.core.values.period import Period, stem_of
+from generator.core.values.table import Table
+from generator.core.values.village import Village
+
+# The fact that marks a finding as one of ``Resource.waived``.
+WAIVED = "is_waived"
+# The errors that another file can cause. They hold back no table that ``was_shown``.
+BETWEEN_FILES = frozenset(("continuity", "cross-total", "opening-missing", "book-unnamed", "word-doubt"))
+
+WORDS = "words.csv"
+MAPPING_FILE = "mappings.yaml"
+# The slug of a further ledger of a period begins with this if it is made from the book in the file's name.
+BOOK_SLUG = "book-"
+
+# Written in publications.csv as the preparer or reviewer of an old table that names nobody.
+UNSTATED = "原表未注明"
+# Written as the preparer or reviewer where nobody has registered one yet.
+UNREGISTERED = "未登记"
+# Written as the place of posting for a list that is published only online.
+ONLINE = "仅网上公示"
+
+
+class RegisterKind(StrEnum):
+    """What a line of a village's publications.csv declares, as its column 类型 spells it."""
+
+    PUBLISHED = "公开"
+    CORRECTED = "更正"
+    NOTHING_TO_REPORT = "本期无"
+
+
+class SplitPart(NamedTuple):
+    """A file's place among those that divide the books of one period by date. ``number`` counts from 1."""
+
+    book_set: str
+    number: int
+
+
+@dataclass(frozen=True, slots=True)
+class Resource:
+    """One file of records, read and checked.
+
+    ``path`` is relative to the root folder. ``table`` holds the rows (a document's header as one row),
+    ``parts`` a document's lists. ``committed`` is None for a private resource, whose bytes never leave the
+    private content folder; its list commitment (``commitment``) is stored in the public content folder, its
+    ``salt`` beside its rows. Of an expired list (``is_forgotten``) only the commitment remains. Of one that
+    ``is_masked`` cells and bytes are in their masked wording, and ``sha256`` is still that of the stored
+    file. ``carries`` is what the table adds to each account's balance, where the empty cells of a later table
+    are computed from that. One of several files of a period has a ``position`` among them, from 1, and an
+    ``owner`` if it alone holds one accounting entity's rows.
+    """
+
+    village: Village
+    item: DisclosureItem
+    period: Period
+    slug: str
+    path: str
+    sha256: str
+    table: Table
+    parts: Mapping[str, Table] = field(default_factory=dict)
+    findings: tuple[Finding, ...] = ()
+    committed: bytes | None = None
+    commitment: ListCommitment | None = None
+    salt: str = ""
+    is_forgotten: bool = False
+    is_masked: bool = False
+    carries: Mapping[tuple[object, ...], Decimal] | None = None
+    position: int = 0
+    owner: str = ""
+    # Warnings that nobody is shown, each with the number of findings before it. The publication log digests
+    # them in that place, so that waiving a warning corrects no record.
+    waived: tuple[tuple[int, Finding], ...] = ()
+    # Whether an opening that the file leaves out was taken from the period before.
+    continues: bool = False
+    # Set only where an error makes it matter: the site has shown this table.
+    was_shown: bool = False
+    # The findings of a newer file that an error stops. All other fields are then of the version last shown.
+    waiting: tuple[Finding, ...] = ()
+    # The missing or unreadable period for want of which a ledger has no balance.
+    gap: Period | None = None
+    # The owner, the account or both that the name of a ledger's file states.
+    book_label: tuple[str, ...] = ()
+    # Set if this ledger and others of its period hold parts of the same book.
+    split: SplitPart | None = None
+    # For each book that the earlier periods kept in a file with another slug, the ``book_set`` of that file.
+    taken_over: Mapping[tuple[object, ...], str] = field(default_factory=dict)
+    # The village's saved mapping for this file's headings, with the answers that all its ledgers share.
+    mappings: tuple[ColumnMapping, ...] = ()
+    # Set for a budget or another body's ledger that was published before such files were refused. Its own
+    # page keeps its rows. Everything else treats it as held back, so that no figure counts it.
+    is_uncounted: bool = False
+    # The encoding in which the file was read; "" if there is no readable file.
+    encoding: str = field(default="", compare=False)
+    # An unconfirmed scheme that a list's file states in its name, title or a column. No page may show it.
+    stated_scheme: str = field(default="", repr=False)
+    # The resource as the publication log digests it, if a page masks more of it.
+    digested: Resource | None = field(default=None, compare=False, repr=False)
+    # The file name without its suffix: the period, and the slug when there is one.
+    stem: str = field(init=False, compare=False, repr=False)
+    # Whether the resource's own page shows none of its rows.
+    is_withheld: bool = field(init=False, compare=False, repr=False)
+    # Whether an error keeps this resource off the pages, or it ``is_uncounted``.
+    is_held_back: bool = field(init=False, compare=False, repr=False)
+
+    def __post_init__(self) -> None:
+        # A build reads each of these dozens of times for every resource.
+        is_withheld = bool(self.findings and self.errors)
+        object.__setattr__(self, "stem", stem_of(self.period, self.slug))
+        object.__setattr__(self, "is_withheld", is_withheld)
+        object.__setattr__(self, "is_held_back", is_withheld or bool(self.findings and self.is_uncounted))
+
+    @property
+    def mapping_digest(self) -> str:
+        """Return the digest of the mapping that the file was read with; "" if there is none."""
+        return self.mappings[0].digest if self.mappings else ""
+
+    def table_of(self, part: str) -> Table:
+        """Return a part, empty if the record leaves it out; for "" the table or head itself."""
+        if not part:
+            return self.table
+        return self.parts[part] if part in self.parts else Table.empty(self.item.parts[part])
+
+    @property
+    def book_set(self) -> str:
+        """Return the slug within which an account's name identifies it.
+
+        Files that are named after their books are one set, however a period's books are divided among them.
+        """
+        if self.split:
+            return self.split.book_set
+        return "" if self.book_label and self.slug.startswith(BOOK_SLUG) else self.slug
+
+    @property
+    def part_index(self) -> int:
+        """Return the key that sorts the parts of a split period so that each continues the one before."""
+        return self.split.number if self.split else 0
+
+    @property
+    def unique_path(self) -> str:
+        """Return a path that identifies the record even without the other files of its folder."""
+        if not self.slug.startswith(BOOK_SLUG) or self.stem in self.path:
+            return self.path
+        return f"{self.path.rpartition('/')[0]}/{self.stem}.{self.path.rpartition('.')[2]}"
+
+    @property
+    def strand(self) -> str:
+        """Return what the tables that continue each other share: a year's sums repeat its quarters'."""
+        return (
+            self.period.kind if self.period.kind in self.item.also_covers and not self.item.is_ledger else ""
+        )
+
+    @property
+    def errors(self) -> list[Finding]:
+        """Return the findings that hold this resource back."""
+        excused = BETWEEN_FILES if self.was_shown else ()
+        return [finding for finding in self.findings if finding.is_error and finding.code not in excused]
+
+    @property
+    def scheme(self) -> str:
+        """Return the title of the scheme and batch that the slug names, or ""."""
+        if self.item.schemes and self.slug:
+            return self.item.batch_title(self.slug)
+        return translate_term(self.item.scheme_named(self.slug) or self.slug) if self.slug else ""
+
+    @property
+    def is_recovery(self) -> bool:
+        """Return whether this is a list of money that was taken back."""
+        return self.item.pays_in_batches and self.item.batch_of(self.slug).kind is BatchKind.RECOVERED
+
+    @property
+    def unconfirmed_scheme(self) -> str:
+        """Return the name that the county must confirm before this list shows people, or ""."""
+        if self.item.batch_of(self.slug).kind is BatchKind.RECOVERED:
+            return ""
+        return self.item.unconfirmed_name(self.slug) or self.stated_scheme
+
+    @property
+    def shows_only_totals(self) -> bool:
+        """Return whether this is a list that shows nobody, even during its display period."""
+        return self.item.withholds(self.slug) or bool(self.stated_scheme)
+
+    def lists_anyone_in(self, text: str) -> bool:
+        """Return whether ``text`` mentions one of the people in this list."""
+        person = self.item.schema.name_of("person") or ""
+        return mentions_any(text, self.table.texts.get(person, ()))
+
+    @property
+    def is_further_batch(self) -> bool:
+        """Return whether this is a list other than the first regular one of its scheme and period."""
+        return self.item.pays_in_batches and self.item.batch_of(self.slug).scheme != self.slug
+
+    @property
+    def subject(self) -> str:
+        """Return the title of the scheme, or else of the item; any other slug only keeps files apart."""
+        return self.scheme if self.slug and self.item.schemes else self.item.shown_title
+
+    @property
+    def title(self) -> str:
+        """Return what a villager calls this page: period, scheme or item."""
+        return _titled(self.period.title, self.as_part(self.subject))
+
+    @property
+    def period_title(self) -> str:
+        """Return the title of all files of this period together."""
+        return _titled(self.period.title, self.subject)
+
+    def as_part(self, text: str) -> str:
+        """Return ``text``, with what tells this file from the others of its period."""
+        if not self.position:
+            return text
+        name = book_name(self.owner) if self.owner else _("part {number}").format(number=self.position)
+        name = " ".join(map(book_name, self.book_label)) or name
+        return _("{name} ({unit})").format(name=text, unit=name)
+
+
+def in_order_of_parts(resources: Sequence[Resource]) -> Sequence[Resource]:
+    """Return one item's sorted files so that the parts of each split period continue one another."""
+    if not any(one.split for one in resources):
+        return resources
+    periods = groupby(resources, key=lambda one: one.period)
+    return [one for _period, files in periods for one in sorted(files, key=lambda one: one.part_index)]
+
+
+def publishable(resources: Iterable[Resource]) -> list[Resource]:
+    """Return the resources that no error holds back. Lists of persons are included."""
+    return [resource for resource in resources if not resource.is_held_back]
+
+
+def only_held_back(resources: Iterable[Resource]) -> list[Resource]:
+    """Return the resources that an error keeps off the site."""
+    return [resource for resource in resources if resource.is_held_back]
+
+
+def without_lists(resources: Iterable[Resource]) -> list[Resource]:
+    """Return the resources of public items, leaving out the lists of persons."""
+    return [resource for resource in resources if not resource.item.is_private]
+
+
+@cached_per_language(4_096)
+def _titled(period: str, what: str) -> str:
+    return _("{what}, {period}").format(period=period, what=what)
+
+
+@dataclass(frozen=True, slots=True)
+class Publication:
+    """One line of the village's register of publications (publications.csv).
+
+    ``kind`` is a RegisterKind, unless a county's schema allows further ones. ``receipts`` is the cell that
+    names the receipts of the whole period, as it is written.
+    """
+
+    item: str
+    stem: str
+    attempt: int
+    kind: str
+    prepared_by: str
+    reviewed_by: str
+    reviewed_on: date | None
+    posted_from: date | None
+    posted_to: date | None
+    location: str
+    note: str
+    line: int
+    receipts: str = ""
+    # The first day of an online display according to the publication log; set only for pages.
+    first_online: date | None = None
+    # Why a pipeline keeps a list's names offline, and the later last day of a list that has waited.
+    hold: Hold | None = None
+    moved_to: date | None = None
+    # The line as the publication log digests it, if a page masks more of it.
+    digested: Publication | None = field(default=None, compare=False, repr=False)
+
+    @property
+    def first_day(self) -> date | None:
+        """Return the first day that a page may state: as registered on paper, and as logged online."""
+        return self.first_online if self.location == ONLINE else self.posted_from
+
+    @property
+    def online_until(self) -> date | None:
+        """Return the last day on which a list's names may be online; None while its days have not begun."""
+        return None if self.hold is Hold.WAITING else self.moved_to or self.posted_to
+
+    @property
+    def last_day(self) -> date | None:
+        """Return the last day that a page may state. A pipeline cannot move that of a posting on paper."""
+        return self.online_until if self.location == ONLINE else self.posted_to
+
+
+def postings_of(lines: Iterable[Publication], day: date = date.max) -> list[Publication]:
+    """Return those of one record's ``lines`` whose posting has begun by ``day``, in order of attempt.
+
+    The first decides whether the record was posted in time, and the last for how long it is displayed. A
+    correction without a posting of its own changes neither.
+    """
+    posted = [
+        line
+        for line in lines
+        if line.kind != RegisterKind.NOTHING_TO_REPORT and line.posted_from and line.posted_from <= day
+    ]
+    if len(posted) > 1:
+        posted.sort(key=lambda line: (line.attempt, line.posted_to or date.min))
+    return posted
+
+
+@dataclass(frozen=True, slots=True)
+class PartyFile:
+    """The private file that says who is named beside the rows of a ledger; no public page may use it."""
+
+    item: str
+    stem: str
+    path: str
+    content: bytes = field(repr=False)
+
+
+class WordLine(NamedTuple):
+    """One line of a village's words.csv: its own ``word`` in an open list counts as the ``standard`` one."""
+
+    item: str
+    column: str
+    word: str
+    standard: str
+
+
+class SkippedTable(NamedTuple):
+    """A table of money that did not become a record. ``period`` is None if the file does not reveal one."""
+
+    item: str
+    period: Period | None
+
+
+@dataclass(frozen=True, slots=True)
+class Package:
+    """All resources and publications of one village, read and checked."""
+
+    village: Village
+    resources: tuple[Resource, ...]
+    publications: tuple[Publication, ...]
+    findings: tuple[Finding, ...]
+    publications_path: str = ""
+    # The register's bytes, which its history is compared with.
+    register: bytes = field(default=b"", repr=False, compare=False)
+    parties: tuple[PartyFile, ...] = ()
+    # The public record of months that agree with the bank; and, for no public page, the bank's files.
+    marks: bytes = field(default=b"", repr=False)
+    bank_files: Mapping[str, bytes] = field(default_factory=dict, repr=False)
+    # The private file of links that were stated after publication.
+    links: bytes = field(default=b"", repr=False)
+    # The resources whose very bytes have been on the site.
+    shown: Container[Resource] = field(default=(), repr=False, compare=False)
+    words: tuple[WordLine, ...] = ()
+    skipped: tuple[SkippedTable, ...] = ()
+
+    def of_item(self, item: str) -> list[Resource]:
+        """Return the item's resources, oldest first."""
+        return [r for r in self.resources if r.item.name == item]

@@ -1,0 +1,233 @@
+"""A table of typed columns that keeps each cell's original text and line."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from generator.core.language import stored_word
+from generator.core.values.item import TableSchema
+from generator.core.values.text_layout import Layouts
+
+ZERO = Decimal(0)
+# The label of a row that is part of the row above it, and so must not be added to it.
+OF_WHICH = "其中"
+# What a purge leaves in place of a value. It is stored in records, which are Chinese in every language.
+ERASED = stored_word("【已清除】", "“【已清除】”")
+
+
+def known_sum(amounts: Iterable[Decimal | None], factor: Decimal | int = 1) -> Decimal | None:
+    """Return the sum of ``amounts`` times ``factor``; None if one of them is unknown."""
+    total = ZERO
+    for amount in amounts:
+        if amount is None:
+            return None
+        total += amount
+    return factor * total
+
+
+class WrittenAccount(NamedTuple):
+    """A row's account (科目) with its code and all its sub-accounts. It may name a person: never show it."""
+
+    text: str
+    # Whether the text is from a column such as 对方科目, and not from the column of categories.
+    is_beside: bool
+    # Further sub-accounts of a category, from a column such as 明细科目.
+    detail: str = ""
+    # Whether the heading says that this is the other side of the entry, as 对方科目 does.
+    is_other_side: bool = False
+
+    @property
+    def in_full(self) -> str:
+        """Return the account with the sub-accounts of all columns."""
+        return f"{self.text}-{self.detail}" if self.detail else self.text
+
+
+@dataclass(frozen=True, slots=True)
+class TableTitles:
+    """What the titles and notes of a money table say. They may name a person: never show them."""
+
+    texts: tuple[str, ...] = ()
+    # Those whom a label or a seal names as the table's owner.
+    signers: tuple[str, ...] = ()
+    # By column, the owner and the account that the reader has taken from the titles.
+    book: Mapping[str, str] = field(default_factory=dict)
+    # The owner in ``book``, if the earlier ledgers may overrule that owner.
+    likely_owner: str = ""
+
+
+NO_TITLES = TableTitles()
+
+
+@dataclass(frozen=True, slots=True)
+class SignedAmount:
+    """A ledger's only amount column, read with a minus as money out, and the header that it is in."""
+
+    heading: str
+    headings: tuple[str, ...]
+    line: int
+    has_opening: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    """Rows of one resource, stored by column.
+
+    ``values[column][i]`` is the typed cell (None when empty or unreadable), ``texts[column][i]`` the
+    canonical text, ``lines[i]`` the line that a spreadsheet shows. An optional column that the file
+    does not have appears in ``values`` alone. A document's header has each cell on a line of its own:
+    ``cell_lines``. One that ``is_completed`` has cells that the file leaves empty, since they follow from
+    others. In the columns ``unstated`` it leaves cells to their default, or gives no closing
+    balance. ``written`` is None if the file has the canonical form; of a list it keeps the file's own
+    spelling, over which older seals were made. A ledger that ``states_opening`` does so in a title or note.
+    One without rows has the balances left ``standing``, by account; None where one is unknown.
+    """
+
+    schema: TableSchema
+    values: Mapping[str, Sequence[Any]]
+    texts: Mapping[str, Sequence[str]]
+    lines: Sequence[int]
+    cell_lines: Mapping[str, int] = field(default_factory=dict)
+    is_completed: bool = False
+    unstated: frozenset[str] = frozenset()
+    written: Mapping[str, Sequence[str]] | None = field(default=None, compare=False, repr=False)
+    states_opening: bool = field(default=False, compare=False)
+    standing: Mapping[tuple[Any, ...], Decimal | None] = field(default_factory=dict)
+    # Whether a ledger's file states the closing balance of every account. This is None as long as all
+    # balances in the table are the file's own, and the file has no separate closing row.
+    states_closing: bool | None = field(default=None, compare=False)
+    # The file's unit of money, such as 万元, if it is not yuan and no written closing balance confirms it.
+    unconfirmed_unit: str = field(default="", compare=False)
+    # The number of opening rows at the top whose date the file leaves empty, and the reader has filled in.
+    undated_openings: int = field(default=0, compare=False)
+    # The rows that differ from an earlier one only in a column of the file that is not shown.
+    lookalikes: frozenset[int] = field(default=frozenset(), compare=False, repr=False)
+    # The columns that no heading of the file names, and that its captions or its arithmetic have filled.
+    inferred: frozenset[str] = field(default=frozenset(), compare=False, repr=False)
+    # The statutory post for each post that the file names in English. The cells keep the file's words.
+    standard_posts: Mapping[str, str] = field(default_factory=dict, compare=False)
+    # By row, the accounts of a ledger from which the reader made the categories.
+    written_accounts: Mapping[int, WrittenAccount] = field(default_factory=dict, compare=False, repr=False)
+    signed_amount: SignedAmount | None = None
+    titles: TableTitles = field(default=NO_TITLES, compare=False, repr=False)
+    # Each row's category as stored digests have it, if the statutory chart gives another. Never show these.
+    digested_categories: Sequence[str] = field(default=(), compare=False, repr=False)
+    # By column, the written words that stored digests spell differently from ``values``, with that spelling.
+    digested_words: Mapping[str, Mapping[str, str]] = field(default_factory=dict, compare=False, repr=False)
+    # In the header of rules that are written in Markdown: the formatting of the preamble and the articles.
+    layouts: Layouts = field(default_factory=dict, compare=False, repr=False)
+    # In the header of rules: whether a YAML value is running text that only version 0.5 numbered.
+    has_unnumbered_prose: bool = field(default=False, compare=False)
+    # In the header of rules: the fields whose values version 0.6 showed only as part of the text.
+    newly_read: tuple[str, ...] = field(default=(), compare=False, repr=False)
+    # In a table of articles: the number in each row's anchor, if that may differ from the row's own.
+    positions: tuple[int, ...] = field(default=(), compare=False, repr=False)
+
+    def standard_post(self, post: str) -> str:
+        """Return the word by which rules know a post of this table, such as 主任 for "Chair"."""
+        return self.standard_posts.get(post, post)
+
+    def line_of(self, index: int, name: str) -> int:
+        """Return the line on which the cell of row ``index`` in column ``name`` stands."""
+        return self.cell_lines.get(name, self.lines[index])
+
+    def __len__(self) -> int:
+        return len(self.lines)
+
+    @property
+    def is_blank(self) -> bool:
+        """Return whether no cell is filled, as in the head of a bare tally."""
+        return not any(map(any, self.texts.values()))
+
+    @property
+    def is_left_out(self) -> bool:
+        """Return whether this is a list that a document may leave out, and does."""
+        return not self.lines and self.schema.short.is_optional
+
+    def column(self, name: str) -> Sequence[Any]:
+        """Return the typed cells of ``name``, top to bottom."""
+        return self.values[name]
+
+    def written_words(self, name: str) -> Sequence[Any]:
+        """Return a column for readers: an open list in the village's words, where ``values`` has ours."""
+        cells = self.values[name]
+        is_line = self.schema.rows.statement and name == self.schema.name_of("lead")
+        if not (is_line or name in self.schema.open_fields) or name not in self.texts:
+            return cells
+        return [cell and text for cell, text in zip(cells, self.texts[name], strict=True)]
+
+    def has_own_words(self, name: str) -> bool:
+        """Return whether ``name`` is an open list in which the file has a word of the village's own."""
+        column = self.schema.open_fields.get(name)
+        return column is not None and any(
+            map(column.is_own, set(self.texts.get(name, ())).difference(column.words))
+        )
+
+    @property
+    def has_own_books(self) -> bool:
+        """Return whether a ledger calls an owner or an account by a name that is not a standard word."""
+        fields = self.schema.book_fields
+        return any(name and not f.is_standard(name) for f in fields for name in set(self.texts[f.name]))
+
+    def with_words(self, columns: Mapping[str, Sequence[str]]) -> Table:
+        """Return a copy in which ``columns`` of text are replaced."""
+        return replace(self, values={**self.values, **columns}, texts={**self.texts, **columns})
+
+    def standard_column(self, name: str) -> Sequence[Any]:
+        """Return a column as rules and other tables know it: with the standard word for each book's name."""
+        cells = self.values[name]
+        for column in self.schema.book_fields:
+            if column.name == name:
+                words = {cell: column.standard_name(cell) for cell in set(cells)}
+                return [words[cell] for cell in cells]
+        return cells
+
+    def has_default(self, name: str | None) -> bool:
+        """Return whether some cell of a column holds its default, which says that nobody stated it."""
+        return any(
+            f.default
+            and f.name == name
+            and any(f.default in cells for cells in (self.values[f.name], *self.standing))
+            for f in self.schema.fields
+        )
+
+    @property
+    def unknown_columns(self) -> tuple[str, ...]:
+        """Return the columns with a cell that nothing gives: derived ones, and those that a file may lack."""
+        fields = (f for f in self.schema.fields if f.is_derived or f.name in self.schema.short.may_lack)
+        return tuple(f.name for f in fields if "" in self.texts.get(f.name, ()))
+
+    @property
+    def silent_columns(self) -> tuple[str, ...]:
+        """Return the columns of a short ledger that tell a reader nothing: empty, or only defaults."""
+        fields = self.schema.fields if self.unstated else ()
+        openings = self.schema.rows.openings
+        words = (field for field in fields if field.type == "string" and field.role != "lead")
+        silent = (
+            f.name for f in words if {None, f.default, *openings}.issuperset(self.written_words(f.name))
+        )
+        return (*silent, *(name for name in self.unknown_columns if not any(self.texts[name])))
+
+    def amounts(self, name: str) -> list[Decimal]:
+        """Return the numbers of ``name``, an empty cell counting as zero."""
+        return [ZERO if value is None else value for value in self.values[name]]
+
+    def keys(self, names: Sequence[str]) -> list[tuple[Any, ...]]:
+        """Return for each row the tuple of its cells in ``names``; () for each row when none is named."""
+        if not names:
+            return [()] * len(self)
+        return list(zip(*(self.values[name] for name in names), strict=True))
+
+    def records(self) -> Iterator[dict[str, Any]]:
+        """Yield each row as a mapping from column to typed cell, in the village's words."""
+        names = list(self.values)
+        for cells in zip(*map(self.written_words, names), strict=True):
+            yield dict(zip(names, cells, strict=True))
+
+    @classmethod
+    def empty(cls, schema: TableSchema) -> Table:
+        """Return a table of ``schema`` without rows."""
+        texts = {field.name: () for field in schema.columns_of(())}
+        return cls(schema, {f.name: () for f in schema.fields}, texts, ())

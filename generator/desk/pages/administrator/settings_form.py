@@ -1,0 +1,163 @@
+"""One setting in the form: what the file has, what was typed, and what is wrong with that."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from itertools import zip_longest
+from typing import Any
+
+from werkzeug.datastructures import MultiDict
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.config.desk_settings import Column, Setting
+from generator.core.language import _, join_texts, translate_message
+from generator.core.values.shown_records import aspect_digest
+from generator.desk.accounts.setting_changes import SettingChange
+from generator.desk.submissions.contacts import is_office_number
+from generator.desk.submissions.privacy_check import validate_cell
+from generator.desk.web.form_input import BadFormError
+from generator.privacy.detectors.person_names import names_person
+from generator.read.formats.cells.amounts import read_amount
+
+Row = tuple[str, ...]
+_LONGEST = 60
+_AMOUNT = re.compile(r"[0-9]{1,12}(\.[0-9]{1,2})?")
+_MOBILE = re.compile(r"1[3-9][0-9](?:[- ]?[0-9]{4}){2}")
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A setting's ``stored`` rows and those of the form; a single value is one row of one cell.
+
+    It ``is_overtaken`` if somebody else has changed it too since the form was opened.
+    """
+
+    setting: Setting
+    stored: tuple[Row, ...]
+    rows: tuple[Row, ...]
+    is_overtaken: bool = False
+
+    @property
+    def seen(self) -> str:
+        """Return the digest by which a form tells what was stored when it was opened."""
+        return _digest(self.stored)
+
+    @property
+    def added(self) -> list[Row]:
+        """Return the rows that are new."""
+        return [row for row in self.rows if row not in self.stored]
+
+    @property
+    def removed(self) -> list[Row]:
+        """Return the rows that go."""
+        return [row for row in self.stored if row not in self.rows]
+
+    @property
+    def has_new_mobile(self) -> bool:
+        """Return whether it makes a mobile number public."""
+        return any(_MOBILE.fullmatch(cell) for row in self.added for cell in row)
+
+    @property
+    def named_subsidies(self) -> list[str]:
+        """Return the new subsidies, whose lists will show the recipients' names."""
+        return [row[0] for row in self.added] if self.setting.key == "subsidies" else []
+
+    def worded(self, row: Row, item_titles: Mapping[str, str]) -> str:
+        """Return one row in words."""
+        kind = self.setting.columns[0].kind
+        if kind == "item":
+            return item_titles.get(row[0], row[0])
+        if kind == "amount":
+            return _("¥{amount}").format(amount=row[0])
+        return join_texts(" · ", filter(None, row))
+
+    def as_change(self, item_titles: Mapping[str, str]) -> SettingChange:
+        """Return the change for the history. No purge reaches the history, so it gets no mobile numbers."""
+
+        def in_words(rows: Iterable[Row]) -> str:
+            return _MOBILE.sub(
+                _("(mobile number)"), _(", ").join(self.worded(row, item_titles) for row in rows)
+            )
+
+        removed = in_words(self.removed) if self.stored else translate_message(self.setting.unset)
+        added = in_words(self.added) if self.rows else translate_message(self.setting.unset)
+        return SettingChange(translate_message(self.setting.label), removed, added)
+
+    @property
+    def value(self) -> object:
+        """Return what the file is to hold; None for nothing."""
+        keys = [column.key for column in self.setting.columns]
+        values = [
+            {key: cell for key, cell in zip(keys, row, strict=True) if cell} if keys[0] else row[0]
+            for row in self.rows
+        ]
+        return (values if self.setting.is_list else values[0]) if values else None
+
+    def validate(self) -> None:
+        """Raise BadFormError or GitRefusedError for a new cell that is unfit for a public page."""
+        for row in self.added:
+            for column, cell in zip(self.setting.columns, row, strict=True):
+                is_new = cell and not any(cell in old for old in self.stored)
+                if is_new or (column.is_required and not cell):
+                    _validate(
+                        column,
+                        cell,
+                        _("“{label}”").format(label=translate_message(column.label or self.setting.label)),
+                    )
+
+
+def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str, str]) -> Entry:
+    """Return a setting among the file's ``values``, with what ``form`` has changed of it."""
+    value: Any = values
+    for key in setting.key.split("."):
+        value = (value or {}).get(key)
+    listed = (value if setting.is_list else [value]) if value else []
+    stored = tuple(tuple(one.get(c.key, "") if c.key else one for c in setting.columns) for one in listed)
+    known = {cell for row in stored for cell in row}
+    cells = (
+        [cell if cell in known else _tidy(column, cell) for cell in form.getlist(setting.key + column.key)]
+        for column in setting.columns
+    )
+    typed = [row for row in dict.fromkeys(zip_longest(*cells, fillvalue="")) if any(row)]
+    seen = form.get(f"seen.{setting.key}")
+    if seen is None or _digest(typed) in (seen, _digest(stored)):
+        return Entry(setting, stored, stored)
+    return Entry(setting, stored, tuple(typed), seen != _digest(stored))
+
+
+def categories_of(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:
+    """Return the words of the ledger's categories, by side."""
+    return next((one.suggested for one in config.catalogue.latest() if one.is_ledger and one.suggested), {})
+
+
+def _digest(rows: Iterable[Row]) -> str:
+    return aspect_digest(sorted(set(rows)))
+
+
+def _tidy(column: Column, cell: str) -> str:
+    text = (cell if column.kind == "text" else unicodedata.normalize("NFKC", cell)).strip()
+    if column.kind != "amount" or (amount := read_amount(text)) is None:
+        return text
+    # 5.000 may be a mistyped 5,000, so only a multiplied number loses its zeros.
+    number = amount.number if amount.unit in ("", "元") else amount.number.normalize()
+    return f"{number:f}" if _AMOUNT.fullmatch(f"{number:f}") else text
+
+
+def _validate(column: Column, cell: str, label: str) -> None:
+    if column.kind == "text" or not cell:
+        validate_cell(cell, label, longest=_LONGEST)
+    if set(cell) & set("<>"):
+        raise BadFormError(_("{what} takes plain text only; remove the angle brackets").format(what=label))
+    if column.key == "title" and names_person(cell):
+        raise BadFormError(
+            _("Write the office here (such as the supervisory committee), not a person's name.")
+        )
+    if column.kind == "amount" and not _AMOUNT.fullmatch(cell):
+        raise BadFormError(_("Write the amount in figures, in yuan, such as 5000"))
+    if column.kind == "phone" and not (is_office_number(cell) or _MOBILE.fullmatch(cell)):
+        raise BadFormError(
+            _("Write a landline with its area code, such as 023-12345678, or a hotline such as 12345.")
+        )

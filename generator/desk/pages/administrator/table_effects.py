@@ -1,0 +1,150 @@
+"""Finds what new settings do to the county's tables, by checking them under the old ones and the new."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
+from datetime import date
+from typing import Literal, NamedTuple
+
+from generator.check.check_village import check_tables
+from generator.core.config.catalogue.county_words import FILE, CountyWords
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import N_, _, translate_message
+from generator.core.values.resource import Resource
+from generator.core.values.schemes import slug_of
+from generator.desk.stores.county_cache import CountySnapshot
+from generator.desk.web.form_input import BadFormError
+from generator.privacy.allowlist import load_allowances
+from generator.privacy.detectors.detect_personal_data import office_lines
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.scan.leak_scanner import LeakScanner
+from generator.read.folders.find_files import list_files, office_phones
+from generator.read.folders.source_file import SourceFile
+from generator.read.package_reader import PackageReader
+from generator.read.tables.csv_file import decode_csv
+from generator.render.village.period.table_warnings import public_warnings
+
+# A threshold concerns every village but only ever reminds, so a few of them tell enough.
+_SAMPLE = 20
+Effect = Literal["offline", "unlisted", "online", "named", "reread", "reminded"]
+_REFUSALS: dict[Effect, str] = {
+    "unlisted": N_("This subsidy has lists ({count}, such as {title}), so it cannot be removed or renamed"),
+    "offline": N_(
+        "With this change, existing tables ({count}, "
+        "such as {title}) would fail their checks and could not be published as they are"
+    ),
+}
+
+
+class Effects(NamedTuple):
+    """The titles of the ``tables`` by effect; ``sample`` counts the villages tried, if not all were."""
+
+    tables: dict[Effect, list[str]]
+    sample: int
+
+
+def refuse_personal_data(snapshot: CountySnapshot, new: CountyConfig, content: bytes, day: date) -> None:
+    """Raise BadFormError for a personal number in the settings, or one in a record that they excused."""
+    before, after = (office_lines(office_phones(one, snapshot.county)) for one in (snapshot.config, new))
+    allowlist = load_allowances(new.root)
+    endings = {phone[-4:] for phone in before - after}
+
+    def leaks(name: str, text: bytes, offices: frozenset[str]) -> int:
+        found = LeakScanner(offices).scan(name, read_file(name, text), is_content=name != FILE)
+        return sum(leak.is_error for leak in allowlist.keep(found, day))
+
+    if leaks(FILE, content, after):
+        raise BadFormError(
+            _(
+                "This seems to hold a personal telephone or identity number, "
+                "which would stay in the history; use the office's"
+            )
+        )
+    if not endings:
+        return
+    for village in snapshot.county.villages:
+        for file in list_files(village, new).all_files:
+            name = file.display_path
+            text = b"" if file.is_private else _content_with(file, endings)
+            if text and leaks(name, text, after) > leaks(name, text, before):
+                problem = _(
+                    "A table of {village} quotes the former number, "
+                    "and could not be published as it is without it"
+                )
+                raise BadFormError(problem.format(village=village.name))
+
+
+def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Effects:
+    """Return what the settings ``new`` do to the tables; raises BadFormError if they do harm."""
+    old, villages = snapshot.config, snapshot.county.villages
+    has_limits = old.settings.thresholds != new.settings.thresholds
+    tried = villages[:: len(villages) // _SAMPLE + 1] if has_limits else villages
+    readers = [(PackageReader(config), config) for config in (old, new)]
+    tables = defaultdict(list)
+    if has_limits or old.settings.words != new.settings.words:
+        for village in tried:
+            listing = list_files(village, old)
+            if has_limits or _is_concerned(listing.all_files, old.settings.words, new.settings.words):
+                before, after = (
+                    check_tables(one.read_package(village, listing), by, day) for one, by in readers
+                )
+                by_path = {resource.path: resource for resource in after.resources}
+                for resource in before.resources:
+                    for effect in _effects(resource, by_path.get(resource.path)):
+                        tables[effect].append(village.name + resource.title)
+    for effect, refusal in _REFUSALS.items():
+        if titles := tables.get(effect):
+            raise BadFormError(translate_message(refusal).format(count=len(titles), title=titles[0]))
+    return Effects(dict(tables), len(tried) if len(tried) < len(villages) else 0)
+
+
+def _is_concerned(files: Iterable[SourceFile], old: CountyWords, new: CountyWords) -> bool:
+    """Return whether a file has a changed word in its name or its text, and so may read differently."""
+    subsidies = {*old.subsidies} ^ {*new.subsidies}
+    slugs = [slug_of(name, {}) for name in subsidies]
+    names = set(map(_letters, subsidies))
+    keywords = (word for _side, word, _category in {*old.keywords} ^ {*new.keywords})
+    words = set(map(_letters, (*keywords, *({*old.unshown} ^ {*new.unshown}))))
+    for file in files:
+        if any(slug in file.stem for slug in slugs) or _content_with(file, words):
+            return True
+        # A list that was saved by hand may state its scheme in its name or its text.
+        is_in_name = any(name in _letters(file.name) for name in names)
+        if file.is_private and (is_in_name or _content_with(file, names)):
+            return True
+    return False
+
+
+def _letters(text: str) -> str:
+    return re.sub(r"[\W_]+", "", unicodedata.normalize("NFKC", text).lower())
+
+
+def _content_with(file: SourceFile, words: Collection[str]) -> bytes:
+    """Return a record's bytes if it has one of ``words``, however spaced."""
+    if not (words and file.is_record and isinstance(content := file.read(), bytes)):
+        return b""
+    text = _letters(str(decode_csv(content, "")))
+    return content if any(word in text for word in words) else b""
+
+
+def _effects(old: Resource, new: Resource | None) -> Iterator[Effect]:
+    if new is None or new.is_held_back > old.is_held_back:
+        yield "offline"
+    elif _is_listed(old) > _is_listed(new):
+        yield "unlisted"
+    elif old.is_held_back > new.is_held_back:
+        yield "online"
+    elif old.shows_only_totals > new.shows_only_totals and not old.is_forgotten:
+        yield "named"
+    elif old.table.values != new.table.values:
+        yield "reread"
+    elif public_warnings(old) != public_warnings(new):
+        yield "reminded"
+
+
+def _is_listed(resource: Resource) -> bool:
+    item = resource.item
+    return slug_of(item.scheme_named(resource.slug), item.schemes) in item.schemes

@@ -1,0 +1,1 @@
+"""The auditor's screens: red flags, records and evidence."""

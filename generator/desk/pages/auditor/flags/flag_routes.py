@@ -1,0 +1,363 @@
+"""Routes of the worklist: list the flags, ask, remind, answer and close."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from functools import cache, partial
+from typing import ParamSpec
+
+from flask import Blueprint, Response, abort, current_app, redirect, render_template, request, url_for
+from markupsafe import Markup
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator.audit.flags.flag_log import (
+    FlagLogError,
+    FlagState,
+    GoneFlag,
+    Step,
+    StepKind,
+    file_store,
+    log_path,
+)
+from generator.audit.flags.lot_seed import lot_seed
+from generator.audit.pages.worklist import Question, Worklist
+from generator.audit.pages.worklist_addresses import Selection
+from generator.audit.pages.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
+from generator.core.language import _, use_language
+from generator.core.language.translate import user_language
+from generator.core.values.flag import Flag, short_digest
+from generator.core.values.receipt import SHA256, stored_name
+from generator.core.values.site import Page
+from generator.core.values.village import Village
+from generator.desk.accounts.rights import Action
+from generator.desk.pages.auditor.flags.answer_files import answer_files
+from generator.desk.pages.auditor.flags.desk_addresses import DeskAddresses, VillageAddresses
+from generator.desk.pages.auditor.flags.village_questions import (
+    asked_worklist,
+    gone_for_village,
+    is_for_village,
+    may_name_others,
+)
+from generator.desk.pages.views.choices import place_titles
+from generator.desk.submission_service import GitRefusedError
+from generator.desk.web.app_context import AppContext, current_context
+from generator.desk.web.file_responses import stored_response
+from generator.desk.web.form_input import BadFormError, text_field
+from generator.desk.web.reader_language import flash
+from generator.render.renderer import Renderer
+from generator.render.templating.built_in_templates import TEMPLATES
+
+flags = Blueprint("flags", __name__)
+_LONGEST = 1000
+_ASSET_TYPES = {STYLES: "text/css", SCRIPT: "text/javascript"}
+_Arguments = ParamSpec("_Arguments")
+# What the auditor or the township may do next, the usual step first.
+_NEXT_STEPS = {
+    FlagState.OPEN: (StepKind.ASK, StepKind.ANSWER, StepKind.CLOSE),
+    FlagState.ASKED: (StepKind.REMIND, StepKind.ASK, StepKind.ANSWER, StepKind.CLOSE),
+    FlagState.ANSWERED: (StepKind.CLOSE, StepKind.ASK, StepKind.ANSWER),
+    FlagState.CLOSED: (StepKind.ASK,),
+    FlagState.UNKNOWN: (),
+}
+
+
+@cache
+def _renderer() -> Renderer:
+    return Renderer(TEMPLATES)
+
+
+def _worklist(context: AppContext, only: Village | None = None) -> Worklist:
+    snapshot = context.whole_county()
+    return context.flags.worklist(
+        snapshot,
+        context.day(snapshot),
+        lambda village: context.may(Action.INQUIRE, [village.folder]),
+        only=only,
+    )
+
+
+def _pages(context: AppContext, worklist: Worklist, *, draws_lots: bool = False) -> WorklistPages:
+    snapshot = context.whole_county()
+    if draws_lots:
+        worklist = replace(worklist, seed=lot_seed(snapshot.config, worklist.as_of))
+    place = place_titles(context.account.places, snapshot) if context.account else ""
+    return WorklistPages(worklist, DeskAddresses(may_close=context.may(Action.CLOSE)), _renderer(), place)
+
+
+def _drawn(
+    draw: Callable[_Arguments, Page], *arguments: _Arguments.args, **options: _Arguments.kwargs
+) -> Page:
+    """Return a page of the worklist in the reader's language. The cached flags must be fetched beforehand."""
+    with use_language(user_language()):
+        return draw(*arguments, **options)
+
+
+def _shown(page: Page, **form: object) -> str:
+    content = Markup(page.content)  # noqa: S704 (rendered by templates that escape)
+    return render_template("flags.html.j2", title=page.title, content=content, **form)
+
+
+def _chosen(name: str, choices: Mapping[str, object]) -> str:
+    text = request.args.get(name, "")
+    return text if not text or text in choices else abort(404)
+
+
+def village_named(context: AppContext, name: str) -> Village:
+    """Return the village that an address names."""
+    return context.whole_county().county.village_named(name) or abort(404)
+
+
+@flags.get("/flags")
+def show() -> str:
+    """Return one page of the worklist."""
+    context = current_context()
+    worklist = _worklist(context)
+    selection = Selection(
+        _chosen("state", {state.value: state for state in FlagState}),
+        _chosen("township", worklist.townships),
+        _chosen("rule", worklist.rules),
+        request.args.get("page", 1, int),
+    )
+    pages = _pages(context, worklist, draws_lots=True)
+    return _shown(_drawn(pages.listing, selection))
+
+
+@flags.get("/flags/visits")
+def visits() -> str:
+    """Return the villages to visit, for printing."""
+    context = current_context()
+    worklist = _worklist(context)
+    township = _chosen("township", worklist.townships)
+    pages = _pages(context, worklist, draws_lots=True)
+    return _shown(_drawn(pages.visit_sheet, township))
+
+
+@flags.get("/flags/rules")
+def rules() -> str:
+    """Return the page of one red flag, or the list of all."""
+    context = current_context()
+    worklist = _worklist(context)
+    return _shown(_drawn(_pages(context, worklist).rule, _chosen("rule", worklist.rules)))
+
+
+@flags.get("/flags/coverage")
+def coverage() -> str:
+    """Return what could not be compared."""
+    context = current_context()
+    return _shown(_drawn(_pages(context, _worklist(context)).coverage, request.args.get("page", 1, int)))
+
+
+@flags.get("/flags/assets/<file>")
+def asset(file: str) -> Response:
+    """Return the style sheet or the script that the audit site has too."""
+    kind = _ASSET_TYPES.get(file) or abort(404)
+    return Response(asset_content(file), mimetype=kind)
+
+
+@flags.get("/flags/of/<village>")
+def of_village(village: str) -> str:
+    """Return a village's flags with their rows."""
+    context = current_context()
+    chosen = village_named(context, village)
+    return _shown(_drawn(_pages(context, _worklist(context, chosen)).village, chosen))
+
+
+@flags.route("/flags/of/<village>/<flag>", methods=["GET", "POST"])
+def one(village: str, flag: str) -> AnyResponse | tuple[str, int]:
+    """Return a flag with its form, or note any step but its closing."""
+    kinds = (StepKind.ASK, StepKind.REMIND, StepKind.ANSWER)
+    return _inquire(
+        village, flag, next((kind for kind in kinds if kind.name == request.form.get("step")), None)
+    )
+
+
+@flags.post("/flags/of/<village>/<flag>/close")
+def close(village: str, flag: str) -> AnyResponse | tuple[str, int]:
+    """Close a flag with a reason."""
+    return _inquire(village, flag, StepKind.CLOSE)
+
+
+def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple[str, int]:
+    context = current_context()
+    village = village_named(context, name)
+    worklist = _worklist(context, village)
+    pages = _pages(context, worklist)
+    to = DeskAddresses()
+    listed = (*pages.by_village.get(village.slug, ()), *worklist.gaps.get(village.slug, ()))
+    question = next((one for one in listed if one.flag.id == flag), None)
+    gone = next((one for one in worklist.gone.get(village.slug, ()) if one.id == flag), None)
+    kinds: Sequence[StepKind]
+    if question is not None:
+        page = _drawn(pages.question, question)
+        kinds = _NEXT_STEPS[question.state]
+        version = version_of(question)
+        is_hidden = question.names_others
+    elif gone is not None:
+        page = _drawn(pages.gone, village, gone)
+        kinds = _NEXT_STEPS[gone.state]
+        version = version_of(gone)
+        is_hidden = may_name_others(gone, worklist.rules)
+    else:
+        return _no_longer_asked()
+    kinds = [one for one in kinds if one is not StepKind.CLOSE or context.may(Action.CLOSE)]
+    done = {
+        StepKind.ASK: _("Noted. Please tell the village in another way.")
+        if is_hidden
+        else _("Asked. The village sees it on its month board."),
+        StepKind.REMIND: _("The warning is noted."),
+        StepKind.ANSWER: _("The answer is noted."),
+        StepKind.CLOSE: _("Closed. If these rows change and the rule still asks, it is listed again.")
+        if question
+        else _("Closed. If it comes back, it opens again."),
+    }
+
+    def note(chosen: StepKind) -> AnyResponse:
+        note_step(context, village, question.flag if question else flag, chosen)
+        flash(done[chosen])
+        return redirect(to.listing(Selection()))
+
+    return step_form(
+        partial(_shown, page),
+        version,
+        kinds,
+        kind,
+        note,
+        action=f"{to.village(village.slug)}/{flag}",
+        is_hidden=is_hidden,
+        is_gone=question is None,
+        is_asked=question is None or bool(question.status.all_steps),
+    )
+
+
+@flags.route("/questions/<village>/<flag>", methods=["GET", "POST"])
+def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
+    """Return a question that was put to a village, or note its answer."""
+    context = current_context()
+    to = VillageAddresses()
+    chosen = village_named(context, village)
+    worklist = asked_worklist(context, [chosen])
+    if worklist is None:
+        return _no_longer_asked()
+    pages = WorklistPages(worklist, to, _renderer())
+    if asked := next(
+        (one for one in worklist.questions if one.flag.id == flag and is_for_village(one)), None
+    ):
+        page = _drawn(pages.question, asked, is_for_village=True)
+        version = version_of(asked)
+    elif gone := next((one for _slug, one in gone_for_village(worklist) if one.id == flag), None):
+        page = _drawn(pages.gone, chosen, gone, is_for_village=True)
+        version = version_of(gone)
+    else:
+        return _no_longer_asked()
+
+    def note(kind: StepKind) -> AnyResponse:
+        note_step(context, chosen, asked.flag if asked else flag, kind)
+        flash(
+            _("The answer is sent, and is not published. The auditor will close the question or ask again.")
+        )
+        return redirect("/")
+
+    kinds = (StepKind.ANSWER,)
+    action = url_for("flags.question", village=chosen.slug, flag=flag)
+    return step_form(partial(_shown, page), version, kinds, kinds[0], note, action=action, is_village=True)
+
+
+@flags.get("/flags/files/<village>/<sha256>")
+def file(village: str, sha256: str) -> Response:
+    """Return a file that came with an answer."""
+    context = current_context()
+    store = file_store(
+        village_named(context, village), context.whole_county().config.settings.private_content
+    )
+    return stored_response(store, sha256) if SHA256.fullmatch(sha256) else abort(404)
+
+
+@flags.get("/questions/<village>/files/<sha256>")
+def own_file(village: str, sha256: str) -> Response:
+    """Return such a file to the village, if it belongs to a question that the village sees."""
+    context = current_context()
+    worklist = asked_worklist(context, [village_named(context, village)]) or abort(404)
+    steps = [step for one in worklist.questions if is_for_village(one) for step in one.status.all_steps]
+    steps += (step for _slug, gone in gone_for_village(worklist) for step in gone.steps)
+    is_seen = any(sha256 in step.files and step.kind is not StepKind.CLOSE for step in steps)
+    return file(village, sha256) if is_seen else abort(404)
+
+
+def version_of(question: Question | GoneFlag) -> str:
+    """Return what a form carries to show that it was filled in for these rows and steps."""
+    if isinstance(question, GoneFlag):
+        return f"gone-{len(question.steps)}"
+    # The village gets this too, and must not be able to try names against it.
+    rows = short_digest(str(current_app.secret_key), question.flag.digest)
+    return f"{rows}-{len(question.status.all_steps)}"
+
+
+def step_form(
+    render: Callable[..., str],
+    version: str,
+    kinds: Sequence[StepKind],
+    kind: StepKind | None,
+    note: Callable[[StepKind], AnyResponse],
+    **facts: object,
+) -> AnyResponse | tuple[str, int]:
+    """Return a page with its form; a form that is sent is noted, or comes back with its text."""
+    problem = ""
+    status = 200
+    if request.method == "POST":
+        sent = request.form.get("version", "")
+        if sent.partition("-")[0] != version.partition("-")[0]:
+            problem = _(
+                "Not noted: the rows have just changed. Look at them as they are now and send again; "
+                "your text is still below."
+            )
+            status = 409
+        elif sent != version:
+            problem = _(
+                "Not noted: something new was just said about this. Read it and send again; "
+                "your text is still below."
+            )
+            status = 409
+        elif kind is None or kind not in kinds:
+            problem = _("Not noted: press one of the buttons below.")
+            status = 422
+        else:
+            try:
+                return note(kind)
+            except (BadFormError, FlagLogError, GitRefusedError) as refusal:
+                problem = _("Not noted: {reason}").format(reason=refusal)
+                status = 422
+    steps = [one.name for one in kinds]
+    page = render(version=version, steps=steps, problem=problem, sent=request.form, longest=_LONGEST, **facts)
+    return page, status
+
+
+def _no_longer_asked() -> tuple[str, int]:
+    title = _("This question is not on the list now")
+    problem = _("Its rows may have changed, or it was closed. ") + (
+        _("What you wrote was not noted.") if request.form else ""
+    )
+    page = render_template("flags.html.j2", title=title, missing=problem, kept=request.form.get("text", ""))
+    return page, 409 if request.form else 404
+
+
+def note_step(context: AppContext, village: Village, flag: Flag | str, kind: StepKind) -> None:
+    """Write one step about a flag, or the id of one that is gone.
+
+    Raises BadFormError, FlagLogError and GitRefusedError.
+    """
+    snapshot = context.whole_county()
+    path = log_path(village, snapshot.config)
+    if path is None:
+        raise BadFormError(
+            _("The county has no place for questions and answers yet. Please tell its technician.")
+        )
+    text = " ".join(request.form.get("text", "").split())
+    if len(text) > _LONGEST:
+        raise BadFormError(_("That is too long: at most {limit} characters.").format(limit=_LONGEST))
+    by = context.role_in(request.form) or (_("village") if kind is StepKind.ANSWER else _("auditor"))
+    line = (kind, context.day(snapshot), by, text_field({"text": text}, "text", _LONGEST))
+    step = Step.on(flag, *line) if isinstance(flag, Flag) else Step.on_gone(flag, *line)
+    files = answer_files(context, village)
+    named = {stored_name(sha256, suffix): content for sha256, (suffix, content) in files.items()}
+    context.office.add_flag_step(path, replace(step, files=tuple(files)), context.clock(), named)

@@ -1,0 +1,102 @@
+"""Finds the questions that were put to a village, which are all that its clerk sees of the worklist."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from generator.audit.flags.flag_log import FlagState, GoneFlag, Step, StepKind, read_flag_log
+from generator.audit.flags.red_flag import CountyRedFlag, RedFlag
+from generator.audit.pages.question_views import QuestionViews
+from generator.audit.pages.worklist import Question, Worklist
+from generator.core.language import _
+from generator.core.values.village import Village
+from generator.desk.accounts.rights import Action
+from generator.desk.pages.auditor.flags.desk_addresses import VillageAddresses
+from generator.desk.web.app_context import AppContext
+
+
+class BoardQuestion(NamedTuple):
+    """A question as a line of the month board; ``facts`` stand below it."""
+
+    url: str
+    question: str
+    facts: tuple[str, ...]
+    state: str
+    state_title: str
+
+
+def is_for_village(question: Question) -> bool:
+    """Return whether a flag was asked, is not closed, and has no row of another village."""
+    is_unclosed = question.state in (FlagState.ASKED, FlagState.ANSWERED)
+    return is_unclosed and question.status.asked_on is not None and not question.names_others
+
+
+def may_name_others(gone: GoneFlag, rules: Mapping[str, RedFlag]) -> bool:
+    """Return whether a flag had rows of another village; if its lines do not say, whether it can have had."""
+    last = next((step for step in reversed(gone.steps) if step.matter or step.names_others is not None), None)
+    if last is not None and last.names_others is not None:
+        return last.names_others
+    return gone.rule not in rules or isinstance(rules[gone.rule], CountyRedFlag)
+
+
+def gone_for_village(worklist: Worklist) -> list[tuple[str, GoneFlag]]:
+    """Return the questions that still stand though their flags are gone, each with its village's slug."""
+    return [
+        (slug, gone)
+        for slug, own in worklist.gone.items()
+        for gone in own
+        if gone.asked_on and not may_name_others(gone, worklist.rules)
+    ]
+
+
+def questions_on_board(context: AppContext) -> list[BoardQuestion]:
+    """Return the questions that were put to the villages whose records the account prepares."""
+    villages = (
+        one for one in context.snapshot().county.villages if context.may(Action.PREPARE, [one.folder])
+    )
+    worklist = asked_worklist(context, villages)
+    return [] if worklist is None else board_questions(worklist)
+
+
+def board_questions(worklist: Worklist) -> list[BoardQuestion]:
+    """Return all that the villages see of ``worklist``, first what waits for their answer."""
+    views = QuestionViews(worklist, VillageAddresses())
+    lines = []
+    for question in filter(is_for_village, worklist.questions):
+        one = views.entry(question)
+        asked = _last_asked(question.status.all_steps) or one.question
+        facts = (one.village.title, one.amount and _("¥{figure}").format(figure=one.amount), one.age)
+        lines.append(BoardQuestion(one.url, asked, facts, one.state, one.state_title))
+    for slug, flag in gone_for_village(worklist):
+        gone = views.gone_for_village(slug, flag)
+        asked = _last_asked(flag.steps) or gone.heading
+        facts = (gone.village.title, _("Not raised now"), gone.age)
+        lines.append(BoardQuestion(gone.village.url, asked, facts, gone.state, gone.state_title))
+    return sorted(lines, key=lambda line: line.state != FlagState.ASKED)
+
+
+def _last_asked(steps: Sequence[Step]) -> str:
+    """Return the words of the latest question; "" if the auditor added none to the rule's own."""
+    return next((step.text for step in reversed(steps) if step.kind is StepKind.ASK), "")
+
+
+def asked_worklist(context: AppContext, villages: Iterable[Village]) -> Worklist | None:
+    """Return the worklist of those ``villages`` that were asked something; None if none was."""
+    snapshot = context.whole_county()
+    day = context.day(snapshot)
+    asked = {
+        (village.slug, name)
+        for village in villages
+        for name, steps in read_flag_log(village, snapshot.config, day).steps.items()
+        if steps[-1].kind is not StepKind.CLOSE and any(step.kind is not StepKind.ANSWER for step in steps)
+    }
+    if not asked:
+        return None
+    slugs = {slug for slug, _name in asked}
+    # The whole county is read only for a question that the village's own records do not raise.
+    for is_alone in (True, False):
+        worklist = context.flags.worklist(snapshot, day, lambda one: one.slug in slugs, is_alone=is_alone)
+        if asked <= {(question.village.slug, question.flag.id) for question in worklist.questions}:
+            break
+    return worklist

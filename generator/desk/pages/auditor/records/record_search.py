@@ -1,0 +1,102 @@
+"""Finds the published rows that contain given words and amounts."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from generator.audit.flags.record_index import IndexedRow
+from generator.core.values.village import Village
+from generator.desk.stores.desk_flags import ListedRecord
+from generator.privacy.detectors.masking import masked_cells
+from generator.read.formats.cells.amounts import read_amount
+from generator.read.record_path import RecordPath
+
+# A number that is not part of a date or of a voucher's number.
+_NUMBER = re.compile(r"(?:^-|(?<![0-9.-]))([0-9]+(?:\.[0-9]+)?)(?![0-9.-])")
+_EXCERPT = 60
+
+
+@dataclass(frozen=True, slots=True)
+class FoundCell:
+    """A cell of a row that was found; a long ``text`` is cut down to the part around the match."""
+
+    heading: str
+    text: str
+    is_match: bool
+
+
+@dataclass(frozen=True, slots=True)
+class FoundRow:
+    """A row that matches every term. ``key`` is "" for a row of a document."""
+
+    record: RecordPath
+    key: str
+    cells: Sequence[FoundCell]
+
+
+@dataclass(frozen=True, slots=True)
+class _Term:
+    """A word, or an ``amount``. Every matching cell contains ``text``."""
+
+    text: str
+    amount: Decimal | None = None
+
+    def matches(self, cell: str) -> bool:
+        if self.amount is None:
+            return self.text in cell.lower()
+        return self.amount in map(Decimal, _NUMBER.findall(cell))
+
+
+def search_rows(
+    query: str, records: Iterable[ListedRecord], villages: Iterable[Village]
+) -> Iterator[FoundRow]:
+    """Yield the rows that match all terms of ``query``, in the order of ``records``.
+
+    Beside other terms, a village's name matches every row of that village.
+    """
+    all_terms = [_read_term(word) for word in query.split()]
+    names = {village.folder: village.name for village in villages}
+    for path, record in records:
+        terms = [term for term in all_terms if term.text != names.get(path.village)] or all_terms
+        for row in record.rows_with([term.text for term in terms]):
+            if cells := _matching_cells(row, terms):
+                yield FoundRow(path, row.key, cells)
+
+
+def _read_term(word: str) -> _Term:
+    plain = unicodedata.normalize("NFKC", word)
+    amount = read_amount(plain) if re.search("[0-9]", plain) and not re.match("0[0-9]", plain) else None
+    if amount is None:
+        return _Term(word.lower())
+    number = abs(amount.number)
+    return _Term(f"{number.normalize():f}", number)
+
+
+def _matching_cells(row: IndexedRow, terms: Sequence[_Term]) -> list[FoundCell]:
+    """Return the cells of a row as the site words them; none if they do not match every term."""
+    if not _has_all(terms, [text for _heading, text in row.cells]):
+        return []
+    # A name that the site masks must not be found either.
+    texts = masked_cells(row.cells)
+    if not _has_all(terms, texts):
+        return []
+    return [
+        _found_cell(heading, text, terms) for (heading, _text), text in zip(row.cells, texts, strict=True)
+    ]
+
+
+def _has_all(terms: Sequence[_Term], texts: Sequence[str]) -> bool:
+    return all(any(map(term.matches, texts)) for term in terms)
+
+
+def _found_cell(heading: str, text: str, terms: Sequence[_Term]) -> FoundCell:
+    term = next((term for term in terms if term.matches(text)), None)
+    if len(text) > _EXCERPT:
+        start = max(0, text.lower().find(term.text) - _EXCERPT // 2) if term else 0
+        end = start + _EXCERPT
+        text = ("…" if start else "") + text[start:end] + ("…" if text[end:] else "")
+    return FoundCell(heading, text, term is not None)

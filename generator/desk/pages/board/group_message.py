@@ -1,0 +1,185 @@
+"""Makes what the clerk sends to the villagers' group, from the answer that leads the public page."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from generator.core.language import _
+from generator.core.values.resource import Resource
+from generator.core.values.schemes import spelt_name
+from generator.desk.pages.board.correction_notice import correction_notice
+from generator.desk.pages.board.loudspeaker import loudspeaker_text
+from generator.desk.pages.board.public_links import villagers_link
+from generator.desk.pages.board.published_view import PublishedTable
+from generator.desk.web.app_context import AppContext
+from generator.render.answers.answer import Answer
+from generator.render.answers.named_persons import has_private_lines, names_somebody
+from generator.render.data.community_terms import own_terms
+from generator.render.data.village_data import VillageData
+from generator.render.downloads.data_package import publish_resource
+from generator.render.parts.number_text import day, exact_figure, rounded_amount
+from generator.render.village.home_days import home_days
+from generator.render.village.period.period_view import PeriodView, period_view
+from generator.render.village.year.month_bill import MonthBill
+
+_MOST_LINES = 6
+
+
+@dataclass(frozen=True, slots=True)
+class GroupMessage:
+    """``points`` is the JSON from which picture.js draws; only a ledger has a ``loudspeaker`` text."""
+
+    text: str
+    points: str
+    loudspeaker: str
+
+
+def group_messages(context: AppContext, tables: Sequence[PublishedTable]) -> Iterator[GroupMessage]:
+    """Yield the message for each table that is not held back, and none for a nil report."""
+    villages: dict[str, VillageData] = {}
+    for table in tables:
+        village = table.location.village
+        if table.record.is_nil:
+            continue
+        if village.folder not in villages:
+            villages[village.folder] = context.page_data(village)
+        data = villages[village.folder]
+        for resource in data.items.get(table.record.item.name, ()):
+            if resource.stem == table.record.stem and not resource.is_held_back:
+                yield group_message(data, resource, villagers_link(data.config.settings, table.page))
+
+
+def group_message(data: VillageData, resource: Resource, address: str) -> GroupMessage:
+    """Return the message for the group chat.
+
+    points.js makes the same message on the page of ``resource``, but does not announce a correction.
+    """
+    with own_terms(data):
+        view = period_view(data, resource, publish_resource(data, resource))
+        place = data.village.name
+    title = view.title if place in view.title else f"{place} {view.title}"
+    notice = correction_notice(data, resource)
+    if notice:
+        title = _("[Correction] {title}").format(title=title)
+    bill = view.bill
+    answer = bill.answer if bill else view.answer
+    text = _quoted_text(resource, view, answer)
+    lines_title, lines = _lines(resource, answer, bill)
+    sentences = _lead_sentences(view, answer)
+    source = answer.source if answer and not view.rules else ""
+    remarks = _remarks(view, answer)
+    dates = [one.line for one in home_days(data)]
+    days = [(one.note, one.title) for one in dates if one.last and not names_somebody(one.title)]
+    balance = bill.dated_balance if bill else ""
+    is_demo = data.config.settings.is_demo
+    points = {
+        "title": title,
+        "sentences": [] if balance else sentences,
+        "text": text,
+        "linesTitle": lines_title,
+        "lines": [{"label": label, "figure": figure} for label, figure in lines],
+        "remarks": [*notice, *remarks],
+        "source": source,
+        "days": [{"when": when, "text": what} for when, what in days],
+        "address": address,
+        "today": day(data.checked_village.as_of),
+        "isDemo": is_demo,
+        **_head(answer, bill, balance),
+    }
+    if paid := view.payments:
+        points |= {
+            "heading": _("Total of %(count)s") % {"count": paid.rows},
+            "figure": paid.total,
+            "below": [],
+        }
+    if view.election:
+        points["sentences"] = [sentences[0].replace("：", "：\n").replace("，", "，\n"), *sentences[1:]]
+    parts = [
+        title if notice else _("[{title}]").format(title=title),
+        *notice,
+        *sentences,
+        balance,
+        text,
+        # In a ledger's correction, the changed entries take the place of the largest ones.
+        *([] if notice and bill else _listed(lines_title, lines)),
+        *remarks,
+        source,
+        _("Demo data, all fictitious") if is_demo else "",
+        _link_sentence(resource, address) if address else "",
+    ]
+    spoken = loudspeaker_text(data, resource, bill, days) if bill else ""
+    return GroupMessage("\n".join(filter(None, parts)), json.dumps(points, ensure_ascii=False), spoken)
+
+
+def _listed(title: str, lines: Sequence[tuple[str, str]]) -> Iterator[str]:
+    yield title
+    for line in lines[:_MOST_LINES]:
+        yield " ".join(line).strip()
+    if len(lines) > _MOST_LINES:
+        yield _("{count} more").format(count=len(lines) - _MOST_LINES)
+
+
+def _link_sentence(resource: Resource, address: str) -> str:
+    """Return the sentence with the link.
+
+    An address that spells a scheme's name in Punycode looks like a scam in a chat. Such a text links to the
+    item's page instead, while the picture's QR code still opens the record itself.
+    """
+    if name := spelt_name(resource.slug):
+        item_address = address.removesuffix(f"{resource.stem}/")
+        return _("To see everything, open this page and tap “{name}”: {address}").format(
+            name=name, address=item_address
+        )
+    return _("See the full page: {address}").format(address=address)
+
+
+def _quoted_text(resource: Resource, view: PeriodView, answer: Answer | None) -> str:
+    """Return the prose of a record, unless it is private, names a person, or repeats the answer."""
+    texts = view.rules.shared if view.rules else view.texts
+    if resource.item.is_private or any(map(names_somebody, texts)):
+        return ""
+    text = "\n".join(texts)
+    if answer is not None and text.rstrip("。") in answer.with_details:
+        return ""
+    return text
+
+
+def _lead_sentences(view: PeriodView, answer: Answer | None) -> list[str]:
+    """Return the page's first sentence, the details of its answer, and the deadline for objections."""
+    sentences = list(view.sentences[:1])
+    if answer:
+        sentences += answer.details
+    if view.payments and view.payments.last_day:
+        sentences.append(view.payments.objection)
+    return sentences
+
+
+def _remarks(view: PeriodView, answer: Answer | None) -> list[str]:
+    remarks = [] if view.rules else [view.remark]
+    if answer:
+        remarks += answer.remarks
+    return list(filter(None, remarks))
+
+
+def _lines(
+    resource: Resource, answer: Answer | None, bill: MonthBill | None
+) -> tuple[str, list[tuple[str, str]]]:
+    if bill is not None:
+        lines = [(row.neutral_label or row.label, row.figure) for row in bill.largest]
+        return bill.largest_title if lines else "", lines
+    if answer is None or has_private_lines(answer) or resource.item.is_private or not answer.lines:
+        return "", []
+    return answer.lines_title, [(line.label, line.figure) for line in answer.lines]
+
+
+def _head(answer: Answer | None, bill: MonthBill | None, balance: str) -> dict[str, object]:
+    if bill is not None and bill.balance:
+        tiles = [{"label": side.label, "figure": side.figure, "tone": side.tone} for side in bill.sides]
+        heading = _("Balance at the time") if bill.is_earlier else _("In the accounts")
+        return {"heading": heading, "figure": bill.balance, "below": [balance], "tiles": tiles}
+    if answer is None or answer.value is None:
+        return {}
+    below = list(filter(None, (exact_figure(answer.value, answer.unit), answer.span)))
+    return {"heading": answer.heading, "figure": rounded_amount(answer.value, answer.unit), "below": below}

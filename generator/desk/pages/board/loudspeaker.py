@@ -1,0 +1,109 @@
+"""Words a ledger's month for the village's loudspeaker: one minute, without names."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from decimal import ROUND_HALF_UP, Decimal
+
+from generator.core.language import _, pgettext, translate_term
+from generator.core.values.resource import Resource
+from generator.read.formats.cells.numerals import chinese_digits, chinese_number
+from generator.render.answers.time_spans import part_span
+from generator.render.answers.village_answers import resource_answers
+from generator.render.data.ledger_summary import with_idle_books
+from generator.render.data.village_data import VillageData
+from generator.render.parts.number_text import YUAN, in_unit, plain_amount
+from generator.render.village.year.ledger_charts import in_yuan
+from generator.render.village.year.month_bill import MonthBill
+
+_PLAIN = "1"
+_YEAR = re.compile(r"\d{4}(?=年)")
+_AMOUNT = re.compile(r"(?<![\d.,])(?P<sign>[-−]?)(?P<number>\d[\d,]*(?:\.\d+)?)(?P<scale>[万亿]?)(?=元)")
+_SCALES = {"": 1, "万": 10**4, "亿": 10**8}
+_BLANK = re.compile(r"(?<=[^\x00-\x7f]) +| +(?=[^\x00-\x7f])")
+_SHORTER = (("^一十", "十"), ("^二$|^二(?=[万亿])|二(?=千)", "两"), ("〇", "零"))
+
+# What is read in a minute, slowly.
+_LETTERS = 240
+
+
+def loudspeaker_text(
+    village_data: VillageData, resource: Resource, bill: MonthBill, days: Sequence[tuple[str, str]]
+) -> str:
+    """Return the totals with what they leave out, and as many payments and ``days`` as fit a minute."""
+    summary = village_data.summaries[resource.path]
+    total = in_yuan(with_idle_books(summary))
+    balance = next((one for one in resource_answers(village_data, resource) if one.name == "balance"), None)
+    left = ""
+    if balance is not None and total.closing is not None:
+        left = _("{span}, the accounts hold {amount}. ").format(
+            span=part_span(balance.span, resource), amount=_about(total.closing)
+        )
+    flows = bill.sums.choose(
+        _("Income was {income}, spending {expense}. "), _("{income} came in and {expense} went out. ")
+    )
+    opening = [
+        _("Attention, please: {village}, {item}, {span}. ").format(
+            village=village_data.village.name, span=bill.answer.span, item=translate_term(resource.item.title)
+        ),
+        flows.format(income=_about(bill.sums.total("income")), expense=_about(bill.sums.total("expense"))),
+        left,
+        *bill.answer.remarks,
+    ]
+    closing = _("Every entry is on the village's public pages. Please put any question to the village.")
+    wordings = (
+        bill.sums.choose(
+            _("The largest payment was {what}, {amount}. "),
+            pgettext("unclassified", "The largest payment was {what}, {amount}. "),
+        ),
+        _("Next came {what}, {amount}. "),
+        _("Then {what}, {amount}. "),
+    )
+    payments = [
+        wording.format(what=row.neutral_label or row.label, amount=row.figure)
+        for wording, row in zip(wordings, bill.largest, strict=False)
+    ]
+    reminders = [_("{when}: {what}. ").format(when=when, what=what) for when, what in days]
+    if reminders:
+        reminders[0] = _("From today on, remember: ") + reminders[0]
+    again = [_("Once more: ") + left] if left else []
+    counts = [0, 0, 0]
+
+    def text() -> str:
+        chosen = (
+            part for parts, n in zip((payments, reminders, again), counts, strict=True) for part in parts[:n]
+        )
+        return spoken_figures("".join((*opening, *chosen, closing)))
+
+    # By turns, so that a month of long labels still has its first payment and its first day.
+    for kind in (0, 1, 0, 1, 0, 1, 1, 2):
+        counts[kind] += 1
+        if len(text()) > _LETTERS:
+            counts[kind] -= 1
+    return text()
+
+
+def _about(value: Decimal) -> str:
+    """Return an amount in whole 元, and say so if that is not all of it."""
+    whole = value.quantize(Decimal(1), ROUND_HALF_UP) + 0
+    figure = in_unit(plain_amount(whole), YUAN)
+    return figure if whole == value else _("about {amount}").format(amount=figure)
+
+
+def spoken_figures(text: str) -> str:
+    """Return ``text`` without blanks, its years digit by digit and its amounts in characters.
+
+    Small counts and days stay digits, which people and machines read alike.
+    """
+    text = _YEAR.sub(lambda year: chinese_digits(year[0], _PLAIN).replace("〇", "零"), _BLANK.sub("", text))
+    return _AMOUNT.sub(_amount, text)
+
+
+def _amount(match: re.Match[str]) -> str:
+    whole, point, fraction = chinese_number(
+        Decimal(match["number"].replace(",", "")) * _SCALES[match["scale"]], _PLAIN
+    ).partition(".")
+    for written, said in _SHORTER:
+        whole = re.sub(written, said, whole)
+    return f"{'负' * bool(match['sign'])}{whole}{'点' * bool(point)}{fraction.replace('〇', '零')}"

@@ -1,0 +1,1 @@
+"""The clerk's screens: uploading, correcting, previewing and submitting a record."""

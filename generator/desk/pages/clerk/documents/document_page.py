@@ -1,0 +1,96 @@
+"""Renders the form of a document, or the page that first asks for its item and village."""
+
+from __future__ import annotations
+
+from flask import render_template, request
+
+from generator.core.language import _
+from generator.core.values.item import DisclosureItem
+from generator.core.values.period import Period, read_stem
+from generator.desk.pages.clerk.documents.document_source import (
+    blocks_of,
+    source_view,
+)
+from generator.desk.pages.clerk.rows.row_form import row_page
+from generator.desk.pages.clerk.rows.thing_choice import choices_by_role, thing_choice
+from generator.desk.pages.clerk.submitting.previews import previewed_pages
+from generator.desk.pages.views.choices import document_choices, village_choices
+from generator.desk.pages.views.document_view import document_view
+from generator.desk.stores.import_cache import ImportedUpload
+from generator.desk.stores.row_drafts import row_draft
+from generator.desk.stores.table_location import (
+    published_documents,
+)
+from generator.desk.stores.uploads import TableHints, Upload
+from generator.desk.web.app_context import AppContext
+from generator.desk.web.form_input import BadFormError
+from generator.importer.documents.reading.text_source import Paragraph
+
+_YEARS = 4
+
+
+def document_page(context: AppContext, imported: ImportedUpload) -> str:
+    """Return the form of a document; once it is saved, its findings show beside the fields."""
+    upload, snapshot = imported.upload, imported.snapshot
+    hints = upload.hints
+    fields = upload.document or {}
+    if row := row_draft(upload, snapshot):
+        return row_page(context, row, imported)
+    if not hints.period:
+        return _identity_page(context, upload)
+    item = hinted_item(context, hints)
+    village = snapshot.county.village_named(hints.village)
+    source = source_view(context, upload, item)
+    has_content = bool(fields or source)
+    # Source lines that no field has used are listed separately on the page.
+    findings = [
+        r for _file, r in imported.findings if has_content and not r.finding.code.startswith("document-line")
+    ]
+    return render_template(
+        "document.html.j2",
+        work=upload,
+        item=item,
+        village=village,
+        view=document_view(item, fields, findings, request.args.get("more", "")),
+        is_begun=has_content,
+        has_errors=bool(imported.errors),
+        has_names=imported.has_names,
+        placed=imported.report.placed[0] if imported.report.placed else None,
+        published=[] if fields else published_documents(item, hints.village, snapshot),
+        periods=period_choices(context, item, hints),
+        source=source,
+        pages=previewed_pages(context, [table.target.display_path for table in imported.tables]),
+        named=choices_by_role(context, village, item, "--".join(filter(None, (hints.period, hints.slug))))
+        if village
+        else {},
+        things=thing_choice(context, village, item, fields) if village else None,
+    )
+
+
+def _identity_page(context: AppContext, upload: Upload) -> str:
+    """Return the page that asks for a text's item and village."""
+    snapshot = context.snapshot()
+    return render_template(
+        "document_what.html.j2",
+        work=upload,
+        villages=village_choices(snapshot),
+        documents=document_choices(snapshot),
+        lines=[text.text for text in blocks_of(context, upload)[1] if isinstance(text, Paragraph)],
+    )
+
+
+def hinted_item(context: AppContext, hints: TableHints) -> DisclosureItem:
+    """Return the item that ``hints`` name, as defined for their period; raises BadFormError."""
+    found = context.snapshot().config.catalogue.governing(hints.item, read_stem(hints.period)[0])
+    if found is None:
+        raise BadFormError(_("There is no such disclosure item; please choose from the list."))
+    return found
+
+
+def period_choices(context: AppContext, item: DisclosureItem, hints: TableHints) -> list[Period]:
+    """Return the periods to choose from; none for documents that are filed by their own date."""
+    if item.period_kind is None:
+        return []
+    year = context.day(context.snapshot()).year
+    years = {*(str(year + 1 - back) for back in range(_YEARS)), hints.period}
+    return [read_stem(text)[0] for text in sorted(years, reverse=True)]

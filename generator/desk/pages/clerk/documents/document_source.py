@@ -1,0 +1,102 @@
+"""Shows the Word file, sheet or pasted text beside the form that was filled from it.
+
+A line's disposition is what became of it: used in a field (TAKEN), understood as a title or signature, left
+out, or not yet assigned (OPEN).
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from generator.core.language.translate import _, desk_term
+from generator.core.values.item import DisclosureItem
+from generator.desk.stores.county_cache import CountySnapshot
+from generator.desk.stores.source_account import read_document_source, source_blocks
+from generator.desk.stores.table_location import document_items
+from generator.desk.stores.uploads import TableHints, Upload
+from generator.desk.web.app_context import AppContext
+from generator.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, SourceLine
+from generator.importer.documents.fields.document_account import text_field_of
+from generator.importer.documents.identify_document import identify_document, is_document_text
+from generator.importer.documents.reading.text_source import Block, read_source
+from generator.importer.recognise.table_identity import CountyIndex
+
+# The file name of a pasted text in an upload.
+PASTED = ".txt"
+
+
+@dataclass(frozen=True, slots=True)
+class SourceView:
+    """The source text: each line with the titles of the fields that it filled, "" for none.
+
+    ``warnings`` name values that the text lacks and that were inferred, or say why a tally was not read.
+    ``line_dispositions`` has each line with its disposition in words; ``keeps_in`` is the title of the field
+    for unassigned lines.
+    """
+
+    name: str
+    lines: tuple[tuple[str, str], ...]
+    warnings: tuple[str, ...]
+    line_dispositions: tuple[tuple[SourceLine, str], ...] = ()
+    keeps_in: str = ""
+
+    @property
+    def unassigned_lines(self) -> list[SourceLine]:
+        """Return the lines that the clerk has yet to place or leave out."""
+        return [line for line, _words in self.line_dispositions if line.disposition == OPEN]
+
+
+def blocks_of(context: AppContext, upload: Upload) -> tuple[str, tuple[Block, ...]]:
+    """Return name and blocks of a document's source; ("", ()) where nothing can be read."""
+    return source_blocks(context.uploads, upload)
+
+
+def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> SourceView | None:
+    """Return the text beside the form of ``item``; None without one."""
+    village = context.snapshot().county.village_named(upload.hints.village)
+    recognised = read_document_source(context.uploads, upload, item, village)
+    if not recognised.lines:
+        return None
+    titles = {name: schema.title for name, schema in item.parts.items()}
+    lines_with_fields = [
+        (line, _(", ").join(desk_term(titles.get(field) or field) for field in line.fields))
+        for line in recognised.lines
+    ]
+    name = next(iter(upload.files))
+    warnings = list(recognised.notes)
+    if any(line.disposition == OPEN for line in recognised.lines):
+        warnings += (error.desk_message + _(". ") + error.desk_hint for error in recognised.tally_errors)
+    return SourceView(
+        _("Pasted text") if name == PASTED else name,
+        tuple((line.text, fields) for line, fields in lines_with_fields),
+        tuple(warnings),
+        tuple((line, _disposition_words(line, fields)) for line, fields in lines_with_fields),
+        desk_term(text_field_of(item)),
+    )
+
+
+def _disposition_words(line: SourceLine, fields: str) -> str:
+    if line.disposition == TAKEN:
+        return _("Filled in: {fields}").format(fields=fields)
+    if line.disposition == OPEN:
+        return _("undecided")
+    return _("not used: {why}").format(why=line.why) if line.disposition == LEFT_OUT else line.why
+
+
+def index_of(snapshot: CountySnapshot) -> CountyIndex:
+    """Return the county's items and villages."""
+    return CountyIndex(snapshot.config.catalogue.versions, snapshot.county.villages)
+
+
+def is_text(name: str, content: bytes, snapshot: CountySnapshot | None = None, item: str = "") -> bool:
+    """Return whether an uploaded file is a text to read and no table; ``item`` is the clerk's choice."""
+    return is_document_text(name, content, index_of(snapshot) if snapshot else CountyIndex({}, ()), item)
+
+
+def identified(
+    name: str, content: bytes, hints: TableHints, snapshot: CountySnapshot, sheet: str = ""
+) -> TableHints:
+    """Return a text's item and village, as given by the clerk or the text; raises SourceError."""
+    item, village = identify_document(name, read_source(name, content, sheet), index_of(snapshot))
+    chosen_item = hints.item if hints.item in {document.name for document in document_items(snapshot)} else ""
+    return TableHints(hints.village or (village.slug if village else ""), chosen_item or item)

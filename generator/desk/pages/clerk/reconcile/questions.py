@@ -1,0 +1,320 @@
+"""Lists what an upload asks of the clerk, in the order in which the page asks it: one thing at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from enum import StrEnum
+from itertools import accumulate
+
+from generator.check.arithmetic.own_words import category_column
+from generator.desk.pages.views.proof_view import SumsView, proof_of
+from generator.desk.pages.views.row_choices import choices_made, row_of
+from generator.desk.pages.views.upload_view import (
+    ALLOWED_ANSWERS,
+    CATEGORY_DOUBTS,
+    Tab,
+    is_about_identity,
+    unsure_categories,
+)
+from generator.desk.stores.import_cache import (
+    FIGURE_DIFFERS,
+    NAME_CODES,
+    OUTSIDE,
+    ROW_QUESTIONS,
+    SIDES_QUESTION,
+    ImportedUpload,
+    is_question,
+)
+from generator.desk.stores.uploads import Upload
+from generator.importer.import_results import ImportedTable
+from generator.importer.links.link_entries import MOST_QUESTIONS, LinkOffer
+from generator.importer.recognise.filling.category_words import recognise_category
+from generator.importer.recognise.guessed_categories import UNCONFIRMED_INCOME, side_of
+from generator.importer.recognise.identity.sheet_wording import UNREAD
+from generator.importer.recognise.identity.welfare_rows import WELFARE_NAMES
+from generator.importer.staging.import_target import ImportState
+from generator.importer.write.whole_lists import PART_OF_PERIOD, ROWS_LOST
+from generator.privacy.detectors.placeholders import has_masked_name
+from generator.read.grids.cell_findings import HIDDEN, CellFinding, without_answered
+from generator.read.grids.row_data.row_answers import wording_of
+from generator.read.grids.row_data.row_records import Record
+from generator.read.grids.schema_roles import ledger_sides
+
+_WORD_DOUBT = "word-doubt"
+
+
+class Topic(StrEnum):
+    """What a question is about. An earlier answer may settle or change the later questions."""
+
+    OUTSIDE = "outside"
+    PROPOSAL = "proposal"
+    IDENTITY = "identity"
+    SIDES = "sides"
+    COLUMNS = "columns"
+    ROW = "row"
+    NAMES = "names"
+    PICTURE = "picture"
+    SUBTOTAL = "subtotal"
+    SPAN = "span"
+    LOST = "lost"
+    WELFARE = "welfare"
+    WORD = "word"
+    FIX = "fix"
+    WORDING = "wording"
+    FIGURE = "figure"
+    CATEGORY = "category"
+    LINK = "link"
+
+
+@dataclass(frozen=True, slots=True)
+class AskedEntry:
+    """A ledger entry: its summary, its amount, and the categories of its side with the one that it has."""
+
+    summary: str
+    amount: Decimal
+    column: str
+    category: str
+    categories: tuple[str, ...]
+    is_income: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """One question, the sheet and row (0: none) that it is about, and what its topic needs.
+
+    One that ``blocks`` keeps its table from being submitted. ``parts`` are the rows and amounts that a
+    suspected subtotal adds up.
+    """
+
+    topic: Topic
+    tab: Tab
+    row: int = 0
+    blocks: bool = False
+    finding: CellFinding | None = None
+    account: SumsView | None = None
+    entry: AskedEntry | None = None
+    link: LinkOffer | None = None
+    parts: tuple[tuple[int, Decimal], ...] = ()
+
+
+def questions_of(
+    imported: ImportedUpload, tabs: Sequence[Tab], hides: Callable[[str], bool]
+) -> list[Question]:
+    """Return the open questions of all sheets, those that block first; one answer is asked for once."""
+    questions: dict[Hashable, Question] = {}
+    for tab in tabs:
+        for key, question in (*_about_findings(tab), *_about_tables(imported, tab, hides)):
+            questions.setdefault((question.topic, key), question)
+    order = list(Topic)
+    return sorted(questions.values(), key=lambda question: (not question.blocks, order.index(question.topic)))
+
+
+def _about_findings(tab: Tab) -> Iterator[tuple[Hashable, Question]]:
+    findings = [found for _file, found in without_answered([(tab.file, one) for one in tab.findings])]
+    # Beside a proposal, the clerk may still say that the sheet is not a ledger at all.
+    findings += [one for one in tab.findings if is_about_identity(one) and one not in findings]
+    for found in sorted(findings, key=lambda found: (not found.finding.is_error, row_of(found.cell))):
+        topic = _topic_of(found)
+        key: Hashable = (tab.file, tab.sheet, found)
+        if topic in (Topic.SIDES, Topic.COLUMNS):
+            key = found.finding.message
+        elif topic in (Topic.IDENTITY, Topic.PICTURE):
+            key = (tab.file, tab.sheet)
+        elif topic is Topic.WORDING:
+            key = str(found.finding.facts["words"])
+        elif topic in (Topic.NAMES, Topic.WELFARE):
+            key = None
+        if topic is not None:
+            yield key, Question(topic, tab, row_of(found.cell), found.finding.is_error, found)
+
+
+def _topic_of(found: CellFinding) -> Topic | None:
+    code, is_error = found.finding.code, found.finding.is_error
+    topics = (
+        (Topic.OUTSIDE, code == OUTSIDE),
+        (Topic.IDENTITY, is_error and is_about_identity(found)),
+        (Topic.SIDES, code == SIDES_QUESTION),
+        (Topic.SPAN, code == PART_OF_PERIOD),
+        (Topic.LOST, code == ROWS_LOST),
+        (Topic.WELFARE, code == WELFARE_NAMES),
+        (Topic.PROPOSAL, bool(found.choices)),
+        (Topic.COLUMNS, is_question(found)),
+        (Topic.ROW, code in ROW_QUESTIONS or code in ALLOWED_ANSWERS),
+        (Topic.NAMES, is_error and code in NAME_CODES),
+        (Topic.PICTURE, code.startswith("picture-")),
+        (Topic.WORDING, code == UNREAD and found.finding.facts["words"] != HIDDEN),
+        (Topic.FIX, is_error and code not in (FIGURE_DIFFERS, _WORD_DOUBT)),
+    )
+    return next((topic for topic, applies in topics if applies), None)
+
+
+def _about_tables(
+    imported: ImportedUpload, tab: Tab, hides: Callable[[str], bool]
+) -> Iterator[tuple[Hashable, Question]]:
+    upload = imported.upload
+    for table in imported.report.placed:
+        path = table.target.display_path
+        if (tab.file, tab.sheet) not in table.sheets or path in upload.given_up:
+            continue
+        for account in proof_of(table, upload).accounts:
+            if account.is_asked or account.is_unexplained:
+                yield account.key, Question(Topic.FIGURE, tab, blocks=account.is_unexplained, account=account)
+        yield from ((one.finding, one) for one in _about_words(tab, table))
+        if not table.is_sound:
+            yield from (((tab.file, tab.sheet, one.row), one) for one in _about_subtotals(upload, tab, table))
+            continue
+        largest = _largest_guesses(upload, table) - _untouched(upload, table)
+        if table.state != ImportState.SAME:
+            income = _rows_with(table, [UNCONFIRMED_INCOME]) - _untouched(upload, table)
+            yield from _about_categories(upload, tab, table, largest, income, hides)
+        yield from _about_links(tab, table, largest, hides)
+
+
+def _about_categories(
+    upload: Upload,
+    tab: Tab,
+    table: ImportedTable,
+    largest: set[tuple[str, str, int]],
+    income: set[tuple[str, str, int]],
+    hides: Callable[[str], bool],
+) -> Iterator[tuple[Hashable, Question]]:
+    """Ask for the category of all guessed ``income``, and of the ``largest`` entries if it is uncertain."""
+    # An entry's link may decide its category, so the question about the link comes first.
+    awaiting = {
+        _place(offer.record)
+        for offer in table.links
+        if offer.is_accepted is None
+        and offer.record.left_to_link
+        and any(one.role == "link" for one in offer.choices)
+    }
+    asked = (largest | income) - (largest & awaiting)
+    for record, summary, likely in unsure_categories(tab, table):
+        if not likely and _is_possible_loan(table, record, summary):
+            continue
+        # The answer is stored under the wording in the sheet, which a masked summary no longer has.
+        is_masked = upload.masks_names and has_masked_name(summary)
+        if _place(record) in asked and wording_of(summary) and not is_masked and not hides(summary):
+            entry = _entry(table, record, summary)
+            entry = replace(entry, category=likely or entry.category)
+            yield wording_of(summary), Question(Topic.CATEGORY, tab, record.row + 1, entry=entry)
+
+
+def _is_possible_loan(table: ImportedTable, record: Record, summary: str) -> bool:
+    """Return whether an uncategorised entry reads like a loan or deposit. Pages call it money in or out."""
+    item = table.draft.item
+    column = item.schema.field_named(item.schema.name_of("category") or "")
+    keywords = item.suggested.get(side_of(record), {})
+    is_uncategorised = record.cells[column.name] == column.default
+    return is_uncategorised and bool(recognise_category(summary, keywords, item.natures))
+
+
+def _about_links(
+    tab: Tab, table: ImportedTable, largest: set[tuple[str, str, int]], hides: Callable[[str], bool]
+) -> Iterator[tuple[Hashable, Question]]:
+    """Yield a question for each link that is proposed for one of the ``largest`` entries and unanswered."""
+    for offer in table.links:
+        record = offer.record
+        is_open = offer.is_accepted is None and _place(record) in largest
+        if is_open and (record.file, record.sheet) == (tab.file, tab.sheet):
+            summary = record.cells[table.draft.item.schema.name_of("lead") or ""]
+            entry = _entry(table, record, HIDDEN if hides(summary) else summary)
+            key = offer.key_of(offer.choice)
+            yield key, Question(Topic.LINK, tab, record.row + 1, entry=entry, link=offer)
+
+
+def _about_words(tab: Tab, table: ImportedTable) -> Iterator[Question]:
+    """Ask what each own word counts as that may be neither income nor expense."""
+    doubts = {
+        (tab.file, tab.sheet, row_of(one.cell)): one
+        for one in tab.findings
+        if one.finding.code == _WORD_DOUBT
+    }
+    for record in table.draft.records:
+        if found := doubts.get(_place(record)):
+            facts = found.finding.facts
+            entry = _entry(table, record, record.cells[category_column(table.draft.item)[0]])
+            entry = replace(entry, category=str(facts["likely"]))
+            yield Question(Topic.WORD, tab, record.row + 1, blocks=True, finding=found, entry=entry)
+
+
+def _place(record: Record) -> tuple[str, str, int]:
+    return record.file, record.sheet, record.row + 1
+
+
+def _rows_with(table: ImportedTable, codes: Sequence[str]) -> set[tuple[str, str, int]]:
+    """Return the file, sheet and line of each row that has a finding with one of ``codes``."""
+    return {
+        (one.file or table.file, one.sheet, row_of(one.cell))
+        for one in table.findings
+        if one.finding.code in codes
+    }
+
+
+def _untouched(upload: Upload, table: ImportedTable) -> set[tuple[str, str, int]]:
+    """Return the rows that a correction leaves as published; none if the sheet is back only to be linked."""
+    found, schema = table.target.difference, table.draft.item.schema
+    edited = {cell.column for row in found.changed_cells(schema) for cell in row}
+    if upload.links:
+        edited -= {schema.name_of(role) for role in ("link", "meeting", "lead", "category")}
+    if table.state != ImportState.REPLACED or not (found.added or found.removed or edited):
+        return set()
+    touched = {*found.added, *(new for _old, new in found.changed)}
+    return {
+        _place(record)
+        for record in table.draft.records
+        if tuple(record.cells[column.name] for column in schema.fields) not in touched
+    }
+
+
+def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[str, str, int]]:
+    """Return the few rows of a month that are worth a question; those already answered count too."""
+    category, lead = (table.draft.item.schema.name_of(role) or "" for role in ("category", "lead"))
+    answered = {text for column, text in upload.values if column == category}
+    unsure = _rows_with(table, CATEGORY_DOUBTS)
+    offers = [offer for offer in table.links if not offer.is_earlier]
+    linked = {_place(offer.record) for offer in offers}
+    recalled = {_place(offer.record) for offer in offers if any(one.is_remembered for one in offer.choices)}
+    guesses = [
+        record
+        for record in table.draft.records
+        if _place(record) in unsure or _place(record) in linked or record.cells.get(lead) in answered
+    ]
+    guesses.sort(key=lambda record: -abs(_entry(table, record, "").amount))
+    # Confirming last month's choice must not crowd out a new question.
+    new = [place for place in map(_place, guesses) if place not in recalled]
+    return recalled.union(new[:MOST_QUESTIONS])
+
+
+def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator[Question]:
+    """Ask about an entry that is both the sum of those above it and what a total is short of."""
+    records = [
+        record for record in table.draft.records if (record.file, record.sheet) == (tab.file, tab.sheet)
+    ]
+    answered = {choice.row for choice in choices_made(upload, tab.file, tab.sheet)}
+    for finding in (found.finding for found in tab.findings if found.finding.code == "sheet-total"):
+        excess = Decimal(str(finding.facts["counted"])) - Decimal(str(finding.facts["stated"]))
+        cells = ((record.row + 1, record.cells.get(finding.place.column or "")) for record in records)
+        amounts = [(row, Decimal(text)) for row, text in cells if text and Decimal(text)]
+        for index, (row, amount) in enumerate(amounts):
+            if amount == excess and row not in answered:
+                sums = accumulate(part for _row, part in reversed(amounts[:index]))
+                count = next((n for n, total in enumerate(sums, start=1) if n > 1 and total == amount), 0)
+                if count:
+                    parts = tuple(amounts[index - count : index])
+                    yield Question(Topic.SUBTOTAL, tab, row, blocks=True, parts=parts)
+
+
+def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:
+    item = table.draft.item
+    income, expense = (Decimal(record.cells.get(name) or 0) for name in ledger_sides(item.schema) or ("", ""))
+    if item.ledger:
+        kind, amount = (record.cells[item.schema.name_of(role) or ""] for role in ("kind", "amount"))
+        income, expense = (Decimal(amount or 0) * (kind == side) for side in item.schema.rows.statement[1:3])
+        item = item.ledger
+    column = item.schema.name_of("category") or ""
+    categories = tuple(item.suggested.get("income" if income else "expense", ()))
+    return AskedEntry(
+        summary, income or expense, column, record.cells.get(column, ""), categories, income > 0
+    )

@@ -1,0 +1,116 @@
+"""Finds the page and the row that a villager asked about: chosen from lists, or pasted with her words."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from generator.compare.row_history.asked_rows import longest_named, words_of
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import _, join_texts, translate_term
+from generator.core.values.resource import Package, Resource
+from generator.core.values.spoken_references import reference_of, row_keys, spoken_row
+from generator.core.values.village import Village
+from generator.desk.pages.views.choices import Choice, ChoiceGroup
+from generator.desk.web.form_input import text_field
+from generator.importer.receipts.receipt_changes import IDENTIFYING_ROLES
+from generator.read.package_reader import PackageReader
+from generator.render.data.lookups.question_replies import row_anchor
+
+
+@dataclass(frozen=True, slots=True)
+class AskedView:
+    """A village's pages, the reference of the chosen ``page``, its rows, and the whole ``reference``."""
+
+    pages: tuple[ChoiceGroup, ...]
+    page: str
+    rows: tuple[Choice, ...]
+    reference: str
+
+
+def asked_view(village: Village, reference: str, config: CountyConfig) -> AskedView:
+    """Return the choices, with what ``reference`` points to chosen."""
+    resources = sorted(
+        PackageReader(config).read_package(village).resources, key=lambda entry: entry.period, reverse=True
+    )
+    groups: dict[str, list[Choice]] = {}
+    # Most questions are about the monthly ledger.
+    for resource in sorted(resources, key=lambda entry: entry.item.cadence != "monthly"):
+        groups.setdefault(translate_term(resource.item.title), []).append(
+            Choice(reference_of(resource), _title(resource))
+        )
+    chosen = _resource_of(reference, resources)
+    page, rows = (reference_of(chosen), list(_rows(chosen))) if chosen else (reference, [])
+    # A reference that was typed into a spreadsheet stays as it is.
+    if reference and chosen is None:
+        groups[_("As written before")] = [Choice(reference, reference)]
+    elif reference not in (page, *(row.value for row in rows)):
+        rows.append(Choice(reference, reference))
+    pages = tuple(ChoiceGroup(title, tuple(choices)) for title, choices in groups.items())
+    return AskedView(pages, page, tuple(rows), reference)
+
+
+def asked_text(reference: str, resources: Iterable[Resource]) -> str:
+    """Return the page and the row that a reference points to, in words; the reference if there is none."""
+    resource = _resource_of(reference, resources)
+    if resource is None:
+        return reference
+    if reference == reference_of(resource):
+        return _title(resource)
+    row = next((row.title for row in _rows(resource) if row.value == reference), reference)
+    return join_texts(" ", (_title(resource), row))
+
+
+def _resource_of(reference: str, resources: Iterable[Resource]) -> Resource | None:
+    matching = (entry for entry in resources if f"{reference}-".startswith(f"{reference_of(entry)}-"))
+    return max(matching, key=lambda entry: len(entry.stem), default=None)
+
+
+def asked_in(form: Mapping[str, str]) -> str:
+    """Return the reference that a form chooses; a row of the page that was chosen before does not count."""
+    page = text_field(form, "asked_page")
+    row = text_field(form, "asked_row")
+    return row if page and row.startswith(f"{page}-") else page
+
+
+def referred_row(
+    text: str, villages: Sequence[Village], read: Callable[[Village], Package]
+) -> tuple[Resource, str] | None:
+    """Return the record that a reference or a link somewhere in ``text`` names, and its row's key or ""."""
+    slugs = [(village.slug, village) for village in villages]
+    for name in re.findall(r"[\w./#?=&%-]+", text, re.ASCII):
+        # The site may lie in a folder of its host.
+        folders = name.split("/")
+        for start in range(len(folders)):
+            named, words = longest_named(words_of("/".join(folders[start:])), slugs)
+            pages = (one for village in named for one in read(village).resources)
+            found, rest = longest_named(words, ((f"{one.item.name} {one.stem}", one) for one in pages))
+            if found:
+                row = words_of(name.partition(f"#{row_anchor('')}")[2]) if "/" in name else rest
+                keys = row_keys(found[0].table, found[0].item.schema)
+                return found[0], next((key for key in keys if words_of(key) == row), "")
+    return None
+
+
+def _title(resource: Resource) -> str:
+    lead = resource.table.texts.get(resource.item.schema.name_of("lead") or "", ())
+    return (
+        join_texts(" ", (resource.period.title, str(lead[0])))
+        if resource.item.is_document and lead
+        else resource.title
+    )
+
+
+def _rows(resource: Resource) -> Iterator[Choice]:
+    table, item = resource.table, resource.item
+    if item.is_document or item.is_private or resource.is_held_back:
+        return
+    columns = [
+        table.texts[name]
+        for role in IDENTIFYING_ROLES
+        if (name := item.schema.name_of(role)) in table.texts and name
+    ]
+    for index, key in enumerate(row_keys(table, item.schema)):
+        words = (_("No. {row}").format(row=spoken_row(key)), *(column[index] for column in columns))
+        yield Choice(f"{reference_of(resource)}-{key}", join_texts(" ", filter(None, words)))

@@ -1,0 +1,128 @@
+"""The choice in a form that links a document or a row to a project or a contract (a "thing").
+
+Where the schema has no field for it, the link is a citation such as 「（项目 2026-01）」 in one of its texts.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from generator.check.books.things import things_of
+from generator.check.books.village_books import Books
+from generator.compare.changes.rows.row_updates import is_kept_by_row
+from generator.core.language import _, join_texts
+from generator.core.values.item import DisclosureItem
+from generator.core.values.spoken_references import is_sayable
+from generator.core.values.village import Village
+from generator.desk.pages.views.choices import Choice, ChoiceGroup, table_items
+from generator.desk.stores.row_drafts import TablesSoFar
+from generator.desk.web.app_context import AppContext
+from generator.desk.web.form_input import text_field
+from generator.importer.links.link_choices import link_word
+
+_NAME_AND_CITATION = re.compile(r"(.*)(（[^（）]+）)")
+
+
+@dataclass(frozen=True, slots=True)
+class ThingChoice:
+    """The things to choose from, and the ``chosen`` one; ``named`` are those that the form's texts name."""
+
+    groups: tuple[ChoiceGroup, ...]
+    chosen: str
+    named: tuple[str, ...]
+    # The title of the list whose field takes the link instead.
+    part: str = ""
+
+
+def link_column(item: DisclosureItem) -> str | None:
+    """Return the field that takes the citation: a document's text, or the remark of a thing's own row."""
+    if item.is_document:
+        return item.schema.name_of("text")
+    free = [
+        field.name
+        for field in item.schema.fields
+        if field.type == "string" and not field.role and field.constraints.keys() <= {"maxLength"}
+    ]
+    return free[-1] if free and item.things else None
+
+
+def thing_choice(
+    context: AppContext, village: Village, item: DisclosureItem, fields: Mapping[str, str]
+) -> ThingChoice | None:
+    """Return the choice for a form filled with ``fields``; None where there is nothing to link to."""
+    snapshot = context.snapshot()
+    column = link_column(item)
+    others = [other for other in table_items(snapshot) if other.things and other.name != item.name]
+    if column is None or not others:
+        return None
+    tables = TablesSoFar(context.office, snapshot.config)
+    words = "\n".join(fields.values())
+    groups = []
+    chosen = ""
+    named = []
+    for other in filter(is_kept_by_row, others):
+        choices = []
+        for draft, row in tables.rows(village, other):
+            rule = draft.item.things
+            if rule is None or not rule.cited or not is_sayable(row[rule.key]):
+                continue
+            name = row.get(other.schema.name_of("lead") or "", "")
+            citation = f"（{rule.cited} {row[rule.key]}）"
+            reference = join_texts(" ", (link_word(rule.cited), row[rule.key]))
+            choices.append(Choice(name + citation, _("{name} ({unit})").format(name=name, unit=reference)))
+            if not chosen and citation in fields.get(column, ""):
+                chosen = name + citation
+            elif name and name in words and citation[1:-1] not in words:
+                named.append(name)
+        if choices:
+            groups.append(ChoiceGroup(other.title, tuple(choices)))
+    part = next((one.title for one in item.parts.values() if one.name_of("link")), "")
+    return ThingChoice(tuple(groups), chosen, () if chosen else tuple(named), part) if groups else None
+
+
+def choices_by_role(
+    context: AppContext, village: Village, item: DisclosureItem, stem: str
+) -> dict[str, dict[str, str]]:
+    """Return what the fields 关联 and 变更 of the document ``stem`` may name, each value with its title."""
+    if not any(field.role in ("link", "changes") for field in item.all_fields):
+        return {}
+    snapshot = context.snapshot()
+    package = context.package_of(village)
+    books = Books(package, snapshot.config, context.day(snapshot))
+    things = {str(thing.ref): f"{thing.ref} {thing.name}" for thing in things_of(books).all}
+    # Also those that still wait for approval.
+    tables = TablesSoFar(context.office, snapshot.config)
+    for other in filter(is_kept_by_row, table_items(snapshot)):
+        if (rule := other.things) is None or not rule.cited:
+            continue
+        for _draft, row in tables.rows(village, other):
+            ref = f"{rule.cited} {row[rule.key]}"
+            things.setdefault(ref, f"{ref} {row.get(other.schema.name_of('lead') or '', '')}")
+    changeable = dict.fromkeys(
+        one.item.name for one in package.resources if one.item.schema.name_of("changes")
+    )
+    rows = sorted((row for name in changeable for row in books.rows(name)), key=lambda row: row.resource.stem)
+    records = {
+        f"{row.resource.item.name}/{row.resource.stem}": join_texts(
+            " ", (row.resource.period.title, row.role("lead"))
+        )
+        for row in reversed(rows)
+    }
+    records.pop(f"{item.name}/{stem}", None)
+    return {"link": things, "changes": records}
+
+
+def with_link(item: DisclosureItem, fields: Mapping[str, str], form: Mapping[str, str]) -> dict[str, str]:
+    """Return ``fields`` with the citation that a form has chosen, in place of the one that it showed."""
+    column = link_column(item)
+    old, new = (_NAME_AND_CITATION.fullmatch(text_field(form, name)) for name in ("thing_was", "thing"))
+    if column is None or form.get("thing", "") == form.get("thing_was", ""):
+        return dict(fields)
+    text = fields.get(column, "").strip()
+    if old:
+        text = "" if text == old[0] else text.replace(old[2], "")
+    if new and new[2] not in text:
+        text = text + new[2] if text else new[0]
+    return {**fields, column: text}

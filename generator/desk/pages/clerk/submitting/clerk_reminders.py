@@ -1,0 +1,152 @@
+"""Carries the reminders that a clerk saw to the reviewer, as notes of the submission.
+
+Notes stay in the public history, so a reminder is written without the values that it quotes. Where a value is
+a cell of its row, the note names the column, and the reviewer's page reads the cell from the table.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+
+from generator.core.language import WORDING, _, ngettext
+from generator.core.language.stored_notes import translatable_note
+from generator.core.language.translate import desk_term, translated_as
+from generator.core.values.finding import Finding
+from generator.core.values.table import Table
+from generator.desk.stores.import_cache import ImportedUpload
+from generator.desk.submissions.submission_message import BY_RULE, REMINDED
+from generator.importer.import_results import ImportedTable
+from generator.read.grids.cell_findings import CellFinding
+from generator.read.registers.party_file import HEADER as PARTY_HEADER
+
+_OMITTED = "…"
+_AND = "、"
+_LISTED = 30
+# These ask nothing of the reviewer.
+_FOR_THE_CLERK = frozenset({"sheet-personal-column", "sheet-scheme-withheld"})
+# Placeholders that say where or how many.
+_POSITIONS = frozenset({"rows", "cells", "columns", "count", "line", "key"})
+_POSITION = re.compile(r"[A-Z]{0,3}[0-9]{0,5}")
+_CELL = re.compile(r"\{([^{}]+)\}")
+_NOTE = re.compile(r"(\S+) \[([0-9、]*)\] (.*)")
+
+
+@dataclass(frozen=True, slots=True)
+class Reminder:
+    """A finding of the import about the row at ``index``, or about the table."""
+
+    code: str
+    index: int | None
+    text: str
+
+
+def reminder_notes(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[str, str]]:
+    """Yield kind and text of a note for each reminder about a table, and for what was filled in by rule."""
+    draft = table.draft
+    columns = [field.name for field in draft.item.schema.fields]
+    standard_words = [
+        word for field in draft.item.schema.open_fields.values() for word in (*field.words, field.default)
+    ]
+    records = () if draft.item.is_document else draft.records
+    indexes = {
+        (record.file or table.file, record.sheet or draft.sheet, str(record.row + 1)): index
+        for index, record in enumerate(records)
+    }
+    grouped: dict[tuple[str, str, str], list[int]] = {}
+    for file, found in _seen(table, imported):
+        index = indexes.get((file, found.sheet, re.sub("^[A-Z]+", "", found.cell)))
+        is_of_row = index is not None and not found.is_read_back
+        cells = records[index].cells if index is not None and is_of_row else {}
+        # A proposed category is in no cell, so the note has to spell it out.
+        proposals = [word for word in standard_words if word not in cells.values()]
+        text = without_contents(found.finding, (*columns, *PARTY_HEADER, *proposals), cells)
+        if not (is_of_row or found.is_read_back) and (place := _place(found, columns, bool(records))):
+            text = _("{row}: {request}").format(row=place, request=text)
+        rows = grouped.setdefault((BY_RULE if found.is_read_back else REMINDED, found.finding.code, text), [])
+        if index is not None and index + 1 not in rows:
+            rows.append(index + 1)
+    for (kind, code, text), rows in grouped.items():
+        more = _(" ({count} such rows)").format(count=len(rows)) if len(rows) > _LISTED else ""
+        yield kind, f"{code} [{_AND.join(map(str, rows[:_LISTED]))}] {text}{more}"
+
+
+def _seen(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[str, CellFinding]]:
+    """Yield what the clerk was shown about a table and its files, but for the sheets of other tables."""
+    report = imported.report
+    own = set(table.findings)
+    loose = set(report.findings)
+    files = {file for file, _sheet in table.sheets}
+    others = {sheet for other in report.placed for sheet in other.sheets} - set(table.sheets)
+    for file, found in (*imported.findings, *report.read_back()):
+        # The list of guesses would copy cells into the history. Another note counts the guessed rows.
+        if found.is_read_back and found.finding.code == "sheet-category-guessed":
+            continue
+        is_about = found in own or ((file, found) in loose and (file, found.sheet) not in others)
+        is_reminder = not found.finding.is_error and found.finding.code not in _FOR_THE_CLERK
+        if is_about and is_reminder and file in files | {table.file}:
+            yield file, found
+
+
+def _place(found: CellFinding, columns: Collection[str], is_sheet: bool) -> str:
+    if is_sheet and found.cell and _POSITION.fullmatch(found.cell):
+        text = _("Original sheet, row {cell}") if found.cell.isdecimal() else _("Original sheet, {cell}")
+        return text.format(cell=found.cell)
+    column = found.finding.place.column or ""
+    return column if column in columns else ""
+
+
+def without_contents(finding: Finding, columns: Collection[str], cells: Mapping[str, str]) -> str:
+    """Return a finding's message with only ``columns`` and positions filled in; ``cells`` are its row's."""
+
+    def filled(placeholder: re.Match[str]) -> str:
+        value = str(finding.facts.get(placeholder[1], ""))
+        parts = value.split(_AND)
+        is_position = placeholder[1] in _POSITIONS and all(map(_POSITION.fullmatch, parts))
+        if value and (is_position or all(part in columns for part in parts)):
+            return desk_term(value)
+        return next((f"{{{name}}}" for name in columns if value and cells.get(name) == value), _OMITTED)
+
+    wording = WORDING.get(finding.code)
+    text = re.sub(r"\{(\w+)[^}]*\}", filled, wording.message_for({})) if wording else ""
+    return text if text.strip(_OMITTED) else _("The clerk was given a warning; compare with the original")
+
+
+def reminders_in(notes: Iterable[tuple[str, str]], shown: Table | None) -> Iterator[Reminder]:
+    """Yield the reminders among a table's notes, with the cells of the table as it is ``shown``."""
+    for code, numbers, text in _parsed(notes, REMINDED):
+        indexes = [number - 1 for number in numbers if shown is not None and 0 < number <= len(shown)]
+        for index in indexes:
+            assert shown is not None
+            yield Reminder(code, index, _with_cells(text, {n: c[index] for n, c in shown.texts.items()}))
+        if not indexes:
+            yield Reminder(code, None, _with_cells(text, {}))
+
+
+def by_rule_in(notes: Iterable[tuple[str, str]]) -> Iterator[str]:
+    """Yield what a table's notes say was filled in by rule."""
+    for _code, numbers, note in _parsed(notes, BY_RULE):
+        listed = _(", ").join(map(str, numbers))
+        rows = ngettext("Row {numbers}", "Rows {numbers}", len(numbers)).format(numbers=listed)
+        text = _with_cells(note, {})
+        yield _("{row}: {request}").format(row=rows, request=text) if numbers else text
+
+
+def _parsed(notes: Iterable[tuple[str, str]], wanted: str) -> Iterator[tuple[str, list[int], str]]:
+    for kind, text in notes:
+        if kind == wanted and (match := _NOTE.fullmatch(text)):
+            yield match[1], [int(number[:9]) for number in match[2].split(_AND) if number], match[3]
+
+
+def _with_cells(text: str, cells: Mapping[str, str]) -> str:
+    """Return a note with its row's cells; a clause whose value was not kept is left out."""
+    text = _CELL.sub(lambda name: name[0] if cells.get(name[1]) else _OMITTED, text)
+    whole = translatable_note(text, cells)
+    clauses = re.split("(?<=[，；：。])", text.replace(f"「{_OMITTED}」", _("the text (see the original)")))
+    text = "".join(clause for clause in clauses if _OMITTED not in clause).rstrip("，；：")
+    text = _CELL.sub(lambda name: cells[name[1]], text)
+    if not text:
+        return _("The clerk was given a warning; compare with the original")
+    # A translation has other clauses, so it shows the whole note, with dots for the missing values.
+    return translated_as(text, whole)

@@ -1,0 +1,127 @@
+"""What the earlier submissions of a table mean for a new one: a revert, or a posting not yet signed."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+
+from generator.core.language import _
+from generator.desk.pages.clerk.submitting.same_day_events import content_of, is_same_event
+from generator.desk.pages.views.submission_view import submission_slug
+from generator.desk.stores.follow_ups import FollowUpKind
+from generator.desk.stores.import_cache import ImportedUpload
+from generator.desk.stores.row_drafts import is_typed
+from generator.desk.stores.table_location import TablePath, is_event
+from generator.desk.submission_service import (
+    GitRefusedError,
+    Submission,
+    SubmissionStatus,
+)
+from generator.desk.submissions.submission import SubmissionKind
+from generator.desk.web.app_context import AppContext
+from generator.importer.import_row import numbered_column, rows_in
+from generator.importer.receipts.receipt_changes import key_of
+from generator.read.folders.stored_files import record_key
+from generator.render.parts.roles import role_text
+
+
+def paths_of(imported: ImportedUpload) -> set[str]:
+    """Return the paths that an upload changes."""
+    tables = (*imported.tables, *imported.following)
+    return {table.target.display_path for table in tables}
+
+
+def returning_titles(context: AppContext, paths: Collection[str]) -> list[str]:
+    """Return the titles of those tables that a revert took away; their return is a public correction."""
+    titles = {}
+    for submission in _listed(context, SubmissionKind.TABLES):
+        is_reverted = submission.state is SubmissionStatus.UNDONE and submission.commit
+        if not is_reverted or set(paths).isdisjoint(submission.paths):
+            continue
+        gone = {path for path, now, ours in context.office.tables_of(submission.name) if ours and not now}
+        for path, title in zip(submission.paths, submission.titles, strict=True):
+            if path in paths and path in gone:
+                titles[path] = title
+    return list(titles.values())
+
+
+def earlier_notices(context: AppContext, paths: Collection[str]) -> Iterator[str]:
+    """Yield which of these tables return after a revert, and whose request for a posting would lapse."""
+    for title in returning_titles(context, paths):
+        yield _(
+            "“{title}” was reverted, so submitting it again is a correction and needs a reason. "
+            "If it was online before, villagers will see the differences among the corrections."
+        ).format(title=title)
+    text = _(
+        "The posting days of “{title}” still await the supervisors' signature. "
+        "If this is approved first, they lapse and must be entered again."
+    )
+    for posting in _listed(context, SubmissionKind.POSTING):
+        for path, title in zip(posting.paths, posting.titles, strict=True):
+            if posting.is_open and path in paths:
+                yield text.format(title=title)
+
+
+def returned_before(
+    context: AppContext, submission: Submission, location: TablePath, content: bytes
+) -> tuple[str, bytes] | None:
+    """Return why a table was last returned, and what it held then; None if it was approved since."""
+    path, item = location.display_path, location.item
+    for other in context.submissions():
+        if path not in other.paths or other.name == submission.name or other.moment > submission.moment:
+            continue
+        if other.commit:
+            break
+        if other.state is SubmissionStatus.RETURNED:
+            theirs = content_of(context, other, record_key(path))
+            if is_typed(context.office, submission) and not (
+                context.follow_ups().get(submission_slug(other.name), FollowUpKind.TAKE_UP)
+                or _own_rows(context, submission, location) & _own_rows(context, other, location)
+            ):
+                continue
+            if not (item.is_document and is_event(item)) or is_same_event(item, content, theirs):
+                return other.answer, theirs
+    return None
+
+
+def _own_rows(context: AppContext, submission: Submission, location: TablePath) -> set[tuple[str, ...]]:
+    """Return the keys of the rows that it adds or changes; of one that took the next number, all cells."""
+    path, item = location.display_path, location.item
+    base = rows_in(context.office.bases_of(submission.name).get(path), item, path, location.mappings)
+    before = {key_of(item.schema, row): row for row in base or ()}
+    return {
+        key if key in before or not numbered_column(item) else tuple(row.values())
+        for row in rows_in(content_of(context, submission, record_key(path)), item, path, location.mappings)
+        or ()
+        if row != before.get(key := key_of(item.schema, row))
+    }
+
+
+def period_of(path: str) -> str:
+    """Return a record's path up to its period, which the named files of one period share."""
+    folder, _slash, name = path.rpartition("/")
+    return f"{folder}/{name.partition('.')[0].partition('--')[0]}"
+
+
+def rival_notices(
+    context: AppContext, paths: Collection[str], nil_paths: Collection[str] = ()
+) -> Iterator[str]:
+    """Yield where 本期无 and a named table of the same period meet, of which the other waits too."""
+    text = _(
+        "“{title}” from {role} waits for review too. "
+        "For the same period, one says “nothing to report” and one has content. Ask which is right."
+    )
+    ours = {(period_of(path), path in nil_paths) for path in paths}
+    for other in context.handed_in()[0]:
+        if not other.is_open:
+            continue
+        for path, title in zip(other.paths, other.titles, strict=True):
+            if path not in paths and (period_of(path), path not in other.nil_paths) in ours:
+                yield text.format(role=role_text(other.role), title=title)
+
+
+def _listed(context: AppContext, kind: SubmissionKind) -> list[Submission]:
+    # Without git nothing can be submitted, but the form is still shown.
+    with suppress(GitRefusedError):
+        return context.submissions(kinds=[kind])
+    return []

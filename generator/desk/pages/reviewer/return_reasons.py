@@ -1,0 +1,67 @@
+"""The reasons that a reviewer can tick when she sends a submission back."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from werkzeug.datastructures import MultiDict
+
+from generator.core.language import _
+from generator.desk.pages.reviewer.table_review import TableReview
+from generator.desk.pages.reviewer.table_rows import RowCard
+from generator.desk.pages.views.ticked_reasons import TickedReason
+from generator.desk.web.form_input import TEXT_LIMIT, BadFormError, text_field
+
+_MAX_ABOUT_ROWS = 4
+
+
+@dataclass(frozen=True, slots=True)
+class ReturnReason:
+    """A request to the clerk, about one ``row`` or all of the submission."""
+
+    request: str
+    row: RowCard | None = None
+
+    @property
+    def text(self) -> str:
+        """Return the reason as it is recorded: for good, so without the contents of a row."""
+        return (
+            _("{row}: {request}").format(row=self.row.key, request=self.request) if self.row else self.request
+        )
+
+
+def return_reasons(tables: Sequence[TableReview]) -> list[ReturnReason]:
+    """Return the reasons that fit a submission: those about its unusual rows, then the general ones."""
+    particular = dict.fromkeys(
+        ReturnReason(remark.request, unusual.row)
+        for table in tables
+        for unusual in table.unusual
+        for remark in unusual.remarks
+        if remark.request
+    )
+    general = []
+    for table in tables:
+        if table.sums:
+            general += [TickedReason.WRONG_ENTRY.text, TickedReason.PASSBOOK_DIFFERS.text]
+        elif table.is_list:
+            general += [TickedReason.WRONG_PERSON.text, TickedReason.WRONG_AMOUNT.text]
+        elif not table.is_nil:
+            general += [TickedReason.UNTRUE.text, TickedReason.UNCLEAR.text]
+        else:
+            general.append(TickedReason.NOT_NIL.text)
+        if table.receipts:
+            general.append(TickedReason.BAD_RECEIPT.text)
+    return [*list(particular)[:_MAX_ABOUT_ROWS], *map(ReturnReason, dict.fromkeys(general))]
+
+
+def reason_in(form: MultiDict[str, str]) -> str:
+    """Return the ticked reasons and the written one as one line; raises BadFormError."""
+    parts = (*form.getlist("ticked"), form.get("reason", ""))
+    reason = _("; ").join(part.strip() for part in parts if part.strip())
+    if not reason:
+        raise BadFormError(_("To send it back, write the reason, so that the preparer knows what to fix."))
+    if len(reason) > TEXT_LIMIT:
+        text = _("The ticked and written reasons exceed {limit} characters. Tick fewer, or write less.")
+        raise BadFormError(text.format(limit=TEXT_LIMIT))
+    return text_field({"reason": reason}, "reason")

@@ -1,0 +1,145 @@
+"""What a reviewer is shown of one table."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from generator.check.check_village import check_village
+from generator.core.config.county_config import CountyConfig
+from generator.core.git.queries import NO_VERSIONS
+from generator.core.language import for_user, in_user_language
+from generator.core.values.reading import Reading
+from generator.core.values.resource import Package, Publication
+from generator.desk.pages.clerk.submitting.clerk_reminders import reminders_in
+from generator.desk.pages.reviewer.list_names import names_text
+from generator.desk.pages.reviewer.opening_balance import OpeningNotes, opening_notes
+from generator.desk.pages.reviewer.page_lead import ShownSum, lead_of
+from generator.desk.pages.reviewer.table_rows import RowCard, row_cards
+from generator.desk.pages.reviewer.unusual_rows import Unusual, unusual_in
+from generator.desk.pages.views.diff_view import TableChanges, new_record
+from generator.desk.stores.table_location import TablePath
+from generator.render.data.list_masks import masked
+from generator.render.data.village_data import VillageData, village_data
+from generator.render.readings.record_readings import reading_of
+
+# The kind and the text of each note that a submission has on one table.
+Notes = Sequence[tuple[str, str]]
+
+
+@dataclass(frozen=True, slots=True)
+class TableReview:
+    """One table, document or nil report of a submission.
+
+    ``sums`` and ``sentences`` are the lead of its public page. ``errors`` would keep it off that page.
+    ``reading`` is what a commit of the table would print. ``decided`` lists the clerk's answers.
+    ``text`` is a whole document, and ``changes`` what a correction
+    changes. ``names`` says whether a list's names are displayed. A table ``is_outdated`` once it is approved
+    and has been changed again. ``advice`` is for the reviewer alone. ``page`` is where a document is.
+    ``mended`` is what differs from the version that was ``returned_for`` a reason. A table that merely
+    ``follows`` another has the register's words for that.
+    """
+
+    title: str
+    sentences: tuple[str, ...] = ()
+    sums: tuple[ShownSum, ...] = ()
+    unit: str = ""
+    errors: tuple[str, ...] = ()
+    checked: tuple[str, ...] = ()
+    doubted: tuple[str, ...] = ()
+    unchecked: tuple[str, ...] = ()
+    decided: tuple[str, ...] = ()
+    reading: Reading | None = None
+    by_rule: tuple[str, ...] = ()
+    posting: str = ""
+    names: str = ""
+    advice: str = ""
+    rows: tuple[RowCard, ...] = ()
+    unusual: tuple[Unusual, ...] = ()
+    text: TableChanges | None = None
+    changes: TableChanges | None = None
+    mended: TableChanges | None = None
+    # The published tables that are not submitted, but that the submitted words or mappings change.
+    elsewhere: tuple[TableChanges, ...] = ()
+    returned_for: str = ""
+    follows: str = ""
+    page: str = ""
+    is_list: bool = False
+    is_nil: bool = False
+    is_update: bool = False
+    is_outdated: bool = False
+
+    @property
+    def receipts(self) -> int:
+        """Return how many receipts its rows have."""
+        return sum(len(row.receipts) for row in self.rows)
+
+    @property
+    def signed_before(self) -> list[Unusual]:
+        """Return those of ``unusual`` that are about rows which a correction leaves as they were."""
+        changed = {row.number for row in self.changes.rows} if self.changes else set()
+        return [one for one in self.unusual if changed and one.row and one.row.number not in changed]
+
+
+def checked_data(package: Package, config: CountyConfig, today: date) -> VillageData:
+    """Return a village as its pages would be written from ``package``."""
+    return village_data(check_village(package, config, today), config, NO_VERSIONS)
+
+
+def lines_of(package: Package, location: TablePath) -> list[Publication]:
+    """Return the register's lines about a table."""
+    key = (location.item.name, location.stem)
+    return [line for line in package.publications if (line.item, line.stem) == key]
+
+
+def review_of(
+    village: VillageData,
+    location: TablePath,
+    content: bytes,
+    notes: Notes = (),
+    *,
+    shows_persons: bool = False,
+    is_alone: bool = False,
+) -> TableReview:
+    """Return a table of ``village``; of one that ``is_alone``, without its neighbours, nothing is checked."""
+    item = location.item
+    resource = next(one for one in village.items[item.name] if one.path == location.display_path)
+    summary = village.summaries.get(resource.path)
+    # The sentences of pages cannot be translated afterwards, as findings can.
+    with in_user_language():
+        lead = lead_of(village, resource)
+        reading = None if resource.is_held_back else reading_of(village, resource)
+    shown = None
+    if not item.is_document and (shows_persons or not item.is_private):
+        is_masked = item.is_private and item.names_during != "full"
+        shown = masked(resource.table) if is_masked else resource.table
+    rows = row_cards(shown) if shown is not None else ()
+    opening = OpeningNotes() if is_alone else opening_notes(village, resource)
+    if is_alone:
+        resource = replace(resource, findings=())
+    package, today = village.checked_village.package, village.checked_village.as_of
+    names = names_text(item, location.slug, lines_of(package, location), today)
+    return TableReview(
+        location.title,
+        tuple(one for one in lead.sentences if one != for_user(names)),
+        lead.sums,
+        lead.unit,
+        tuple(finding.message for finding in resource.findings if finding.is_error),
+        checked=opening.checked,
+        doubted=opening.doubted,
+        names=names,
+        reading=reading,
+        unchecked=opening.unchecked,
+        rows=rows,
+        unusual=unusual_in(
+            resource,
+            summary,
+            rows,
+            reminders_in(notes, shown),
+            keeps_receipts=village.config.settings.receipts is not None,
+        ),
+        text=new_record(location, content) if item.is_document else None,
+        page=location.address if item.is_document else "",
+        is_list=item.is_private,
+    )

@@ -1,0 +1,102 @@
+"""The rows of a submitted table, each as a few lines that fit a phone."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from generator.check.receipt_checks import receipts_of
+from generator.compare.changes.rows.manual_changes import MONEY_ROLES
+from generator.core.language import _, join_texts, translate_term
+from generator.core.language.translate import ngettext
+from generator.core.values.receipt import Receipt
+from generator.core.values.table import Table
+from generator.desk.submissions.submission_contents import SubmittedVersions
+from generator.read.registers.party_file import NOBODY, Parties, entry_keys, fit_lines, read_party_lines
+from generator.render.parts.html_tables import TableLayout, format_cell, heading
+
+
+@dataclass(frozen=True, slots=True)
+class RowCard:
+    """One row, counted from 1: what it is about, its amounts, and its other cells as (heading, text).
+
+    ``key`` names the row without telling its contents: 序号 003.
+    """
+
+    number: int
+    key: str
+    title: str
+    amounts: tuple[tuple[str, str], ...]
+    cells: tuple[tuple[str, str], ...]
+    receipts: tuple[Receipt, ...]
+
+
+def row_cards(table: Table) -> tuple[RowCard, ...]:
+    """Return every row of a table, with its cells written as on the public page."""
+    if not len(table):
+        return ()
+    schema = table.schema
+    receipts = receipts_of(table)
+    lead, *fields = TableLayout.of_filled(table).fields
+    keys = [
+        field
+        for field in map(schema.field_named, schema.primary_key)
+        if field.role != "person" and not field.privacy
+    ]
+    cards = []
+    for index, record in enumerate(table.records()):
+        filled = [(field, text) for field in fields if (text := format_cell(field, record[field.name]))]
+        key = join_texts(
+            " ", (translate_term(field.name) + " " + format_cell(field, record[field.name]) for field in keys)
+        )
+        cards.append(
+            RowCard(
+                index + 1,
+                key or _("Row {row}").format(row=index + 1),
+                format_cell(lead, record[lead.name]),
+                tuple((translate_term(f.name), text) for f, text in filled if f.role in MONEY_ROLES),
+                tuple((heading(f), text) for f, text in filled if f.role not in MONEY_ROLES),
+                tuple(receipts.get(index, ())),
+            )
+        )
+    return tuple(cards)
+
+
+def rows_with_parties(
+    rows: Sequence[RowCard], table: Table, parties: SubmittedVersions, year: int
+) -> tuple[tuple[RowCard, ...], str]:
+    """Return the cards of ``table`` with their parties, and the sentence that tells of them."""
+    keys = entry_keys(table)
+    named = fit_lines(read_party_lines(parties.ours, year) or (), keys)[0]
+    stored = {line.key.number: line.parties for line in read_party_lines(parties.before or b"", year) or ()}
+    before: Mapping[int, Parties] = {at: stored.get(key.number, Parties()) for at, key in enumerate(keys)}
+    text = ngettext(
+        "{count} row names a payee, handler or approver. "
+        "Please check them among the rows; they are not published.",
+        "{count} rows name a payee, handler or approver. "
+        "Please check them among the rows; they are not published.",
+        len(named),
+    ).format(count=len(named))
+    if count := sum(any(old) and old != named.get(index) for index, old in before.items()):
+        text += ngettext(
+            "{count} row differs from what is stored.", "{count} rows differ from what is stored.", count
+        ).format(count=count)
+    return with_parties(rows, named, before), text
+
+
+def with_parties(
+    rows: Sequence[RowCard], named: Mapping[int, Parties], before: Mapping[int, Parties]
+) -> tuple[RowCard, ...]:
+    """Return ``rows`` with who is ``named`` beside each, by index, and who was ``before``."""
+
+    def cells(index: int) -> Iterator[tuple[str, str]]:
+        headings = (_("Other party (private)"), _("Handler (private)"), _("Approver (private)"))
+        for title, old, new in zip(
+            headings, before.get(index, NOBODY), named.get(index, NOBODY), strict=True
+        ):
+            if old and old != new:
+                yield title, _("{new} (was {old})").format(new=new or _("(empty)"), old=old)
+            elif new:
+                yield title, new
+
+    return tuple(replace(row, cells=(*row.cells, *cells(row.number - 1))) for row in rows)

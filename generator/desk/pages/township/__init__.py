@@ -1,0 +1,1 @@
+"""The township accountant's screens: a month's packet, handouts and the year's end."""

@@ -1,0 +1,288 @@
+"""The view model of an uploaded sheet: rows, column letters, findings and edits."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+
+from generator.core.language import N_, _, translate_message
+from generator.core.values.item import Field
+from generator.core.values.receipt import receipts_in
+from generator.importer.import_results import ImportedTable
+from generator.read.formats.cells.grid import Cell, Grid, Kind, cell_name, column_name, parse_cell_name
+from generator.read.grids.cell_findings import HIDDEN, CellFinding
+
+PAGE_ROWS = 200
+PAGE_COLUMNS = 40
+_AROUND_LIMIT = 100
+_HEAD_ROWS = 6
+_PLACEHOLDERS = {
+    Kind.UNCOUNTED: N_("(formula without a result)"),
+    Kind.LOST: N_("(number too long, last digits lost)"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class CellView:
+    """One cell: ``state`` is error, warning or ""; ``typed`` is the initial value of its input.
+
+    ``was`` is the text before the clerk's edit, None without an edit. ``choices`` are its
+    column's enum values. ``followed`` is the former value of a formula recalculated after an edit.
+    """
+
+    name: str
+    text: str
+    typed: str
+    state: str
+    messages: tuple[str, ...]
+    was: str | None
+    is_open: bool
+    is_personal: bool
+    is_number: bool
+    choices: tuple[str, ...] = ()
+    followed: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class RowView:
+    """One row; ``left_out`` says why it is no record, ``before`` how many rows above it are not listed.
+
+    ``is_lone`` is set for a row with a single filled cell, such as a title.
+    """
+
+    number: int
+    cells: tuple[CellView, ...]
+    is_hidden: bool
+    state: str
+    left_out: str
+    before: int
+    is_lone: bool
+
+
+@dataclass(frozen=True, slots=True)
+class SheetView:
+    """One of the ``pages`` of a sheet, from row ``first`` on (0: the rows around the findings).
+
+    ``words`` are the values of its enum columns, by column letter.
+    """
+
+    columns: tuple[tuple[str, bool], ...]
+    rows: tuple[RowView, ...]
+    pages: tuple[tuple[int, int], ...]
+    first: int
+    after: int
+    height: int
+    findings_left: int
+    wider: tuple[int, ...]
+    left: int
+    words: tuple[tuple[str, tuple[str, ...]], ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Viewport:
+    """The requested part of a sheet: first row (0: around the findings) and column, open cell or row.
+
+    The page with the row ``focus`` is shown, but that row is not opened.
+    """
+
+    first: int = 0
+    left: int = 0
+    cell: str = ""
+    row: int = 0
+    focus: int = 0
+
+
+def view_sheet(
+    grid: Grid,
+    edits: Mapping[str, str],
+    findings: Sequence[CellFinding],
+    imported_tables: Sequence[ImportedTable],
+    left_out: Mapping[int, str],
+    wanted: Viewport,
+    hides: Callable[[str], bool],
+    recalculated: Grid | None = None,
+) -> SheetView:
+    """Return the view of the uploaded ``grid`` with the clerk's edits, and its formulas ``recalculated``."""
+    uploaded = grid
+    grid = recalculated or grid
+    height, width = _extent(grid)
+    by_cell, by_row = _by_place(findings)
+    choices = _enum_values(imported_tables)
+    records = {r.row for table in imported_tables for r in table.draft.records if r.sheet == grid.name}
+    sheet_cells = _SheetCells(
+        grid=grid,
+        uploaded=uploaded,
+        edits=edits,
+        findings=by_cell,
+        personal_columns=_personal_columns(findings),
+        choices=choices,
+        record_rows=records,
+        hides=hides,
+    )
+    opened = parse_cell_name(wanted.cell)
+    open_row = wanted.row or (opened[0] + 1 if opened else wanted.focus)
+    chosen, first, missing = _chosen_rows(height, sorted(by_row), wanted, open_row)
+    visible_columns = range(wanted.left, min(width, wanted.left + PAGE_COLUMNS))
+    rows = []
+    last = -1
+    for row in chosen:
+        cells = tuple(sheet_cells.view(row, column, wanted) for column in visible_columns)
+        rows.append(
+            RowView(
+                number=row + 1,
+                cells=cells,
+                is_hidden=row in grid.hidden_rows,
+                state=_worst_severity(by_row.get(row, ())),
+                left_out=left_out.get(row + 1, ""),
+                before=row - last - 1,
+                is_lone=sum(bool(cell.text) for cell in cells) == 1,
+            )
+        )
+        last = row
+    return SheetView(
+        columns=tuple((column_name(column), column in grid.hidden_columns) for column in visible_columns),
+        rows=tuple(rows),
+        pages=tuple((start + 1, min(height, start + PAGE_ROWS)) for start in range(0, height, PAGE_ROWS)),
+        first=first,
+        after=height - last - 1,
+        height=height,
+        findings_left=missing,
+        wider=tuple(range(0, width, PAGE_COLUMNS)),
+        left=wanted.left,
+        words=tuple(
+            (column_name(column), choices[column]) for column in visible_columns if column in choices
+        ),
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class _SheetCells:
+    """The cells of a sheet. ``grid`` is the ``uploaded`` grid with its formulas recalculated."""
+
+    grid: Grid
+    uploaded: Grid
+    edits: Mapping[str, str]
+    findings: Mapping[str, Sequence[CellFinding]]
+    personal_columns: set[int]
+    choices: Mapping[int, tuple[str, ...]]
+    record_rows: set[int]
+    hides: Callable[[str], bool]
+
+    def view(self, row: int, column: int, wanted: Viewport) -> CellView:
+        """Return one cell with the clerk's edit and its findings; personal data is hidden."""
+        name = cell_name(row, column)
+        cell_findings = self.findings.get(name, ())
+        cell = self.grid.rows[row][column]
+        is_personal = column in self.personal_columns or any(
+            r.finding.code.startswith("private-") for r in cell_findings
+        )
+        raw = _text(cell)
+        is_hidden = bool(raw.strip()) and (is_personal or self.hides(raw))
+        before = HIDDEN if is_hidden else raw
+        text = before
+        typed = "" if is_hidden else _editable_text(cell)
+        was = None
+        if name in self.edits:
+            is_hidden = is_personal or self.hides(self.edits[name])
+            text = HIDDEN if is_hidden and self.edits[name] else self.edits[name]
+            typed = "" if is_hidden else self.edits[name]
+            was = before
+        state = _worst_severity(cell_findings)
+        saved = self.uploaded.rows[row][column]
+        return CellView(
+            name=name,
+            text=text,
+            typed=typed,
+            state=state,
+            messages=tuple(dict.fromkeys(r.finding.desk_message for r in cell_findings)),
+            was=was,
+            is_open=state == "error" or name == wanted.cell or row + 1 == wanted.row,
+            is_personal=text == HIDDEN,
+            is_number=cell.kind is Kind.NUMBER,
+            choices=self.choices.get(column, ()) if row in self.record_rows else (),
+            followed=None if saved is cell or is_hidden or self.hides(saved.text) else _text(saved),
+        )
+
+
+def _text(cell: Cell) -> str:
+    # A digest means nothing to a reader, and its digits look like a personal number.
+    captions = _("; ").join(receipt.caption for receipt in receipts_in(cell.text))
+    return captions or translate_message(_PLACEHOLDERS.get(cell.kind, cell.text))
+
+
+def _editable_text(cell: Cell) -> str:
+    return "" if cell.kind in (Kind.UNCOUNTED, Kind.LOST, Kind.ERROR) else cell.text
+
+
+def _extent(grid: Grid) -> tuple[int, int]:
+    """Return the number of rows and columns to show: the filled ones, and one more of each."""
+    height = width = 0
+    for number, row in enumerate(grid.rows, start=1):
+        filled = [index for index, cell in enumerate(row) if not cell.is_blank]
+        if filled:
+            height = number
+            width = max(width, filled[-1] + 1)
+    return min(len(grid.rows), height + 1), min(grid.width, width + 1)
+
+
+def _by_place(
+    findings: Sequence[CellFinding],
+) -> tuple[dict[str, list[CellFinding]], dict[int, list[CellFinding]]]:
+    by_cell: dict[str, list[CellFinding]] = {}
+    by_row: dict[int, list[CellFinding]] = {}
+    for finding in findings:
+        position = parse_cell_name(finding.cell)
+        if position is not None:
+            by_cell.setdefault(finding.cell, []).append(finding)
+            by_row.setdefault(position[0], []).append(finding)
+        elif finding.cell.isdigit():
+            by_row.setdefault(int(finding.cell) - 1, []).append(finding)
+    return by_cell, by_row
+
+
+def _personal_columns(findings: Sequence[CellFinding]) -> set[int]:
+    letters = [finding.cell for finding in findings if finding.finding.code == "sheet-personal-column"]
+    positions = (parse_cell_name(f"{name}1") for name in letters)
+    return {position[1] for position in positions if position is not None}
+
+
+def _enum_values(tables: Sequence[ImportedTable]) -> dict[int, tuple[str, ...]]:
+    """Return the values of each enum column, by its index in the sheet."""
+    choices: dict[int, tuple[str, ...]] = {}
+    for table in tables:
+        for column in table.draft.item.schema.fields:
+            for block in table.draft.columns:
+                if column.name in block and (words := allowed_words(column)):
+                    # The village's own books are offered too.
+                    own = (
+                        (one.cells[column.name] for one in table.draft.records) if column.names_books else ()
+                    )
+                    named = (name for name in own if name not in ("", column.default))
+                    choices[block[column.name]] = tuple(dict.fromkeys((*words, *named)))
+    return choices
+
+
+def allowed_words(column: Field) -> tuple[str, ...]:
+    """Return the values of an enum column, or () for any other."""
+    return tuple(str(word) for word in column.constraints.get("enum", ()))
+
+
+def _worst_severity(findings: Sequence[CellFinding]) -> str:
+    if not findings:
+        return ""
+    return "error" if any(finding.finding.is_error for finding in findings) else "warning"
+
+
+def _chosen_rows(
+    height: int, finding_rows: Sequence[int], viewport: Viewport, open_row: int
+) -> tuple[list[int], int, int]:
+    """Return the rows to show, their page's first row (0: an excerpt), and how many finding rows remain."""
+    if height <= PAGE_ROWS:
+        return list(range(height)), 1, 0
+    if not viewport.first and not open_row and finding_rows:
+        listed = list(finding_rows)[:_AROUND_LIMIT]
+        neighbours = {row + step for row in listed for step in (-1, 0, 1)}
+        rows = sorted({*range(_HEAD_ROWS), *neighbours} & set(range(height)))
+        return rows, 0, len(finding_rows) - len(listed)
+    start = (max(viewport.first or open_row, 1) - 1) // PAGE_ROWS * PAGE_ROWS
+    return list(range(min(start, height), min(height, start + PAGE_ROWS))), start + 1, 0

@@ -1,0 +1,137 @@
+"""Makes the desk's templates print messages in the reader's language, and all other text as it is."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from jinja2 import Environment, nodes, pass_context, pass_eval_context
+from jinja2.compiler import CodeGenerator, Frame
+from jinja2.ext import GETTEXT_FUNCTIONS
+from jinja2.filters import make_attrgetter, sync_do_join
+from jinja2.runtime import Context
+from markupsafe import Markup
+
+from generator.core.language.translate import (
+    LazyText,
+    desk_term,
+    for_user,
+    in_user_language,
+    needs_space_after,
+    reader_reads,
+    translate_counted,
+    translate_message,
+    translate_term,
+)
+from generator.core.system.template_messages import EnglishMessages
+from generator.core.values.period import month_name
+from generator.desk.pages.views.ticked_reasons import translatable_reason
+from generator.render.parts.roles import role_text
+
+# HTML that ends inside the value of a form's field.
+_IN_FIELD = re.compile(r'(?:\svalue="[^"]*|<textarea[^>]*>\s*)\Z')
+
+
+def add_wording(environment: Environment) -> None:
+    """Let templates translate their own messages, and the lazy messages that they print, join or format."""
+    environment.add_extension("jinja2.ext.i18n")
+    environment.add_extension(EnglishMessages)
+    environment.install_gettext_callables(_gettext, _ngettext, newstyle=True)  # type: ignore[attr-defined]
+    environment.code_generator_class = _WordingCodeGenerator
+    environment.finalize = _printed
+    environment.filters.update(
+        term=desk_term,
+        said=translate_term,
+        month_name=month_name,
+        role=role_text,
+        reason=translatable_reason,
+        worded=_worded,
+        printed=_printed,
+        join=_join,
+        stored=_stored,
+        labelled=_labelled,
+    )
+    environment.globals["untranslated"] = _untranslated
+
+
+def _gettext(message: str) -> str:
+    return _spaced(message, for_user(translate_message(message)))
+
+
+def _ngettext(singular: str, _plural: str, count: int) -> str:
+    with in_user_language():
+        return _spaced(singular, translate_counted(singular, count))
+
+
+def _spaced(chinese: str, translation: str) -> str:
+    return f"{translation} " if needs_space_after(chinese, translation) else translation
+
+
+def _printed(value: object) -> object:
+    """Translate a lazy message that other text may follow without a separator."""
+    return _spaced(value, for_user(value)) if isinstance(value, LazyText) else value
+
+
+def _worded(value: object) -> object:
+    return for_user(value) if isinstance(value, LazyText) else value
+
+
+def _labelled(term: str) -> Markup:
+    """Return the attribute with which an option shows a term's translation, but still sends the term."""
+    label = for_user(translate_term(term))
+    return Markup() if label == term else Markup(' label="{}"').format(label)
+
+
+def _stored(value: object) -> object:
+    return str(value) if isinstance(value, LazyText) else value
+
+
+@pass_context
+def _untranslated(context: Context, gettext: Callable[..., str], *arguments: object) -> object:
+    with reader_reads(None):
+        return context.call(gettext, *arguments)
+
+
+@pass_eval_context
+def _join(context: nodes.EvalContext, parts: Iterable[Any], mark: str = "", attribute: str = "") -> str:
+    if attribute:
+        parts = map(make_attrgetter(context.environment, attribute), parts)
+    return sync_do_join(context, map(_worded if mark else _printed, parts), mark)
+
+
+class _WordingCodeGenerator(CodeGenerator):
+    """Translates the operands of ``~`` and of ``format``, both of which would drop a message's template.
+
+    The value of a form's field comes back and may be stored, so that value is never translated.
+    """
+
+    def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:
+        for joined in list(node.find_all(nodes.Concat)):
+            joined.nodes = [self._filtered(part, "printed") for part in joined.nodes]
+        for call in list(node.find_all(nodes.Call)):
+            if isinstance(call.node, nodes.Getattr) and call.node.attr == "format":
+                for keyword in call.kwargs:
+                    keyword.value = self._filtered(keyword.value, "worded")
+        for output in list(node.find_all(nodes.Output)):
+            self._keep_field_values(output)
+        super().visit_Template(node, frame)
+
+    def _keep_field_values(self, output: nodes.Output) -> None:
+        html = ""
+        for index, part in enumerate(output.nodes):
+            if isinstance(part, nodes.TemplateData):
+                html += part.data
+            elif _IN_FIELD.search(html):
+                output.nodes[index] = self._field_value(part)
+
+    def _field_value(self, value: nodes.Expr) -> nodes.Expr:
+        if isinstance(value, nodes.Call) and getattr(value.node, "name", "") in GETTEXT_FUNCTIONS:
+            value.args.insert(0, value.node)
+            value.node = nodes.Name("untranslated", "load", lineno=value.lineno, environment=self.environment)
+        return self._filtered(value, "stored")
+
+    def _filtered(self, value: nodes.Expr, name: str) -> nodes.Expr:
+        return nodes.Filter(
+            value, name, [], [], None, None, lineno=value.lineno, environment=self.environment
+        )

@@ -1,0 +1,307 @@
+"""View models for the upload page: tabs, tables and findings.
+
+An upload is a clerk's files with all edits so far. A finding is an error or a warning about a cell. A table's
+``draft`` is its parsed content; ``read_back`` are notes on the values that the importer filled in by rule.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from generator.core.config.county_config import mask_digits
+from generator.core.language import N_, _, join_texts, pgettext, translate_message, translate_term
+from generator.core.values.period import Period
+from generator.core.values.schemes import spelt_name
+from generator.desk.pages.views.diff_view import change_counts
+from generator.desk.pages.views.proof_view import ProofView, proof_of
+from generator.desk.pages.views.row_choices import row_of
+from generator.desk.stores.import_cache import (
+    ROW_QUESTIONS,
+    SIDES_QUESTION,
+    ImportedUpload,
+)
+from generator.desk.stores.uploads import TableHints, Upload
+from generator.desk.web.form_input import scheme_titles, spoken_period
+from generator.importer.import_results import ImportedTable
+from generator.importer.recognise.guessed_categories import UNCONFIRMED_INCOME, side_of
+from generator.importer.staging.import_target import ImportState
+from generator.read.formats.cells.grid import Grid, parse_cell_name
+from generator.read.formats.cells.row_words import Role, answer_word
+from generator.read.grids.cell_findings import TO_CORRECT, CellFinding
+from generator.read.grids.row_data.row_records import Record
+
+PAGE_FINDINGS = 40
+OPEN_CATEGORIES = ("sheet-category-unsure", UNCONFIRMED_INCOME)
+CATEGORY_DOUBTS = (*OPEN_CATEGORIES, "category-unstated")
+_STATES = {
+    ImportState.NEW: (N_("New period"), "new"),
+    ImportState.SAME: (N_("Same as what is published, no need to submit it again"), "same"),
+    ImportState.REPLACED: (N_("Replaces what is already there"), "replaced"),
+    ImportState.HELD: (N_("Can be submitted once errors are fixed"), "held"),
+}
+# Further findings after which the clerk is asked for a sheet's village, item and period.
+_IDENTITY_CODES = frozenset(
+    {"period-kind", "period-outside", "item-not-applicable", "schema-not-valid", "sheet-twice"}
+)
+ALLOWED_ANSWERS = {
+    "sheet-households": (Role.OTHER,),
+    "sheet-month-differs": (Role.ENTRY,),
+    "sheet-opening-earlier": (Role.OPENING,),
+    "sheet-note-meaning": (Role.OTHER,),
+    "sheet-total-name": (Role.TOTAL,),
+    "sheet-row-ended": (Role.ENTRY,),
+    "sheet-remark-meaning": (Role.ENTRY,),
+    "sheet-party-is-village": (Role.ENTRY,),
+    "sheet-debt-side": (Role.ENTRY, Role.OTHER),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Tab:
+    """One sheet of one file; a file that cannot be opened has one tab without a grid."""
+
+    file: str
+    number: int
+    sheet: str
+    title: str
+    grid: Grid | None
+    findings: tuple[CellFinding, ...]
+    is_hidden: bool = False
+    read_back: tuple[CellFinding, ...] = ()
+
+    @property
+    def errors(self) -> int:
+        """Return how many errors this sheet has."""
+        return sum(finding.finding.is_error for finding in self.findings)
+
+    @property
+    def warnings(self) -> int:
+        """Return how many warnings this sheet has."""
+        return len(self.findings) - self.errors
+
+
+def tabs_of(imported: ImportedUpload) -> list[Tab]:
+    """Return the sheets of all files, in their order."""
+    tabs = []
+    several = len(imported.upload.files) > 1
+    read_back = imported.report.read_back()
+    for number, file in enumerate(imported.upload.files):
+        cell_findings = [finding for name, finding in imported.findings if name == file]
+        workbook = imported.report.workbooks.get(file)
+        grids = [grid for grid in workbook.grids if grid.name != TO_CORRECT] if workbook else []
+        of_file = tuple(finding for finding in cell_findings if not finding.sheet)
+        if not grids:
+            tabs.append(Tab(file, number, "", file, None, of_file))
+        for index, grid in enumerate(grids):
+            of_sheet = tuple(finding for finding in cell_findings if finding.sheet == grid.name)
+            name = mask_digits(grid.name)
+            title = file if len(grids) == 1 else f"{file} · {name}" if several else name
+            findings = (*of_file, *of_sheet) if index == 0 else of_sheet
+            by_rule = tuple(r for source, r in read_back if source == file and r.sheet in ("", grid.name))
+            tabs.append(Tab(file, number, grid.name, title, grid, findings, grid.is_hidden, by_rule))
+    return tabs
+
+
+def filled_by_rule(tab: Tab) -> list[str]:
+    """Return what was filled in by rule, each once; the categories that are unsure are marked instead."""
+    findings = (cell_finding.finding for cell_finding in tab.read_back)
+    return list(dict.fromkeys(found.desk_message for found in findings if found.code not in OPEN_CATEGORIES))
+
+
+@dataclass(frozen=True, slots=True)
+class TableView:
+    """One recognised table: its title, its source and its state."""
+
+    title: str
+    file: str
+    sheet: str
+    rows: int
+    state: str
+    kind: str
+    detail: str
+    is_private: bool
+    proof: ProofView | None = None
+
+
+def recognised_tables(imported: ImportedUpload) -> list[TableView]:
+    """Return a view of each recognised table."""
+    return [_table(table, imported.upload) for table in imported.report.placed]
+
+
+def _table(table: ImportedTable, upload: Upload) -> TableView:
+    draft = table.draft
+    title, kind = _STATES[table.state]
+    state = translate_message(title)
+    if table.replaces_nil:
+        state = _("Corrects the earlier nil report")
+        kind = "replaced"
+    if table.update:
+        state = _("Update")
+        kind = "new"
+    if table.target.display_path in upload.given_up:
+        state = _("Already submitted, or no longer to be submitted")
+        kind = "same"
+    detail = (
+        pgettext("clauses", ", ").join(change_counts(table.target.difference))
+        if table.state == ImportState.REPLACED
+        else ""
+    )
+    title = join_texts(
+        " ",
+        (
+            draft.village.name,
+            draft.period.title,
+            draft.item.batch_title(draft.slug) if draft.item.schemes else translate_term(draft.item.title),
+        ),
+    )
+    proof = None if upload.document is not None else proof_of(table, upload)
+    rows = len(draft.records)
+    return TableView(title, table.file, draft.sheet, rows, state, kind, detail, draft.item.is_private, proof)
+
+
+@dataclass(frozen=True, slots=True)
+class FindingView:
+    """One finding with its cell; ``hint`` is "" when the previous finding has the same hint.
+
+    ``is_in_picture`` is set when the cell came from a picture, whose crop can be shown. A question
+    ``asks_row``, or asks the sense of the debit and credit headings in ``sides``. Where only some roles
+    can answer it, they are its ``answers``.
+    """
+
+    cell: str
+    column: str
+    message: str
+    hint: str
+    is_error: bool
+    is_in_picture: bool = False
+    asks_row: bool = False
+    sides: tuple[str, ...] = ()
+    answers: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class FindingsView:
+    """A page of findings, errors first; ``before`` and ``after`` are where the neighbouring pages begin."""
+
+    listed: tuple[FindingView, ...]
+    first: int
+    total: int
+    before: int | None
+    after: int | None
+
+
+def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> FindingsView:
+    """Return the findings of a sheet from the ``first`` on."""
+    findings = sorted(tab.findings, key=_order) if tab else []
+    # Both headings are marked in the grid, but they are one question.
+    first_by_sides = {
+        _debit_credit_headings(cell_finding): cell_finding for cell_finding in reversed(findings)
+    }
+    findings = [
+        cell_finding
+        for cell_finding in findings
+        if not _debit_credit_headings(cell_finding)
+        or first_by_sides[_debit_credit_headings(cell_finding)] is cell_finding
+    ]
+    first = first if first < len(findings) else 0
+    listed = []
+    last_hint = ""
+    for cell_finding in findings[first : first + PAGE_FINDINGS]:
+        view = finding_view(cell_finding, tab)
+        # Consecutive findings with the same hint show it once.
+        listed.append(replace(view, hint="") if view.hint == last_hint else view)
+        last_hint = view.hint
+    after = first + PAGE_FINDINGS
+    return FindingsView(
+        tuple(listed),
+        first,
+        len(findings),
+        max(0, first - PAGE_FINDINGS) if first else None,
+        after if after < len(findings) else None,
+    )
+
+
+def finding_view(cell_finding: CellFinding, tab: Tab | None) -> FindingView:
+    """Return one finding of a sheet with the ways to answer it."""
+    finding = cell_finding.finding
+    ocr_cells = tab.grid.seen if tab is not None and tab.grid is not None else {}
+    return FindingView(
+        cell_finding.cell,
+        finding.place.heading or finding.place.column or "",
+        finding.desk_message,
+        finding.desk_hint,
+        finding.is_error,
+        is_in_picture=finding.is_error and parse_cell_name(cell_finding.cell) in ocr_cells,
+        asks_row=finding.code in ROW_QUESTIONS,
+        sides=_debit_credit_headings(cell_finding),
+        answers=tuple(map(answer_word, ALLOWED_ANSWERS.get(finding.code, ()))),
+    )
+
+
+def _debit_credit_headings(finding: CellFinding) -> tuple[str, ...]:
+    if finding.finding.code != SIDES_QUESTION:
+        return ()
+    # The finding's values are quoted for a shell.
+    return tuple(str(finding.finding.facts[side]).strip('"') for side in ("debit", "credit"))
+
+
+def _order(finding: CellFinding) -> tuple[bool, str, int, str]:
+    position = parse_cell_name(finding.cell)
+    row = position[0] + 1 if position else int(finding.cell) if finding.cell.isdigit() else 0
+    return (not finding.finding.is_error, finding.finding.code, row, finding.cell)
+
+
+@dataclass(frozen=True, slots=True)
+class IdentityView:
+    """The village, item and period given for a sheet; ``is_asked`` when the clerk must supply them.
+
+    ``period`` and ``name`` are as she says them. ``names`` are the county's schemes; ``periods`` those to
+    choose from where only the period is open.
+    """
+
+    hints: TableHints
+    is_asked: bool
+    period: str = ""
+    name: str = ""
+    names: tuple[str, ...] = ()
+    periods: tuple[Period, ...] = ()
+
+
+def identity_view(imported: ImportedUpload, tab: Tab) -> IdentityView:
+    """Return the form for a sheet's village, item and period."""
+    hints = imported.upload.hints_of(tab.file, tab.sheet)
+    titles = scheme_titles(imported.snapshot)
+    choices = next(filter(None, (found.finding.facts.get("choices") for found in tab.findings)), "")
+    periods = tuple(map(Period.parse, str(choices).split()))
+    name = titles.get(hints.slug) or spelt_name(hints.slug) or hints.slug
+    is_asked = any(map(is_about_identity, tab.findings))
+    return IdentityView(hints, is_asked, spoken_period(hints.period), name, tuple(titles.values()), periods)
+
+
+def is_about_identity(finding: CellFinding) -> bool:
+    """Return whether a finding is answered by giving a sheet's village, item or period."""
+    code = finding.finding.code
+    return code in _IDENTITY_CODES or code.startswith(("sheet-item-", "sheet-village-", "sheet-period-"))
+
+
+def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, str, str]]:
+    """Yield each entry of doubtful category, its summary without our citations, and a likelier category."""
+    guesses = {}
+    for found in (*tab.findings, *tab.read_back):
+        if found.finding.code in CATEGORY_DOUBTS:
+            facts = found.finding.facts
+            guesses[row_of(found.cell), facts.get("value"), facts.get("side")] = str(facts.get("likely", ""))
+    category, lead = (table.draft.item.schema.name_of(role) for role in ("category", "lead"))
+    if not (guesses and category and lead):
+        return
+    for record in table.draft.records:
+        is_here = (record.file, record.sheet) == (tab.file, tab.sheet)
+        # The checks, which doubt own words, do not quote them.
+        is_own = table.draft.item.schema.field_named(category).is_own(record.cells[category])
+        guess = (None, None) if is_own else (record.cells[category], side_of(record))
+        if is_here and (key := (record.row + 1, *guess)) in guesses:
+            summary = record.cells[lead]
+            for offer in (offer for offer in table.links if offer.is_accepted and offer.is_of(record)):
+                summary = summary.replace(f"（{offer.choice.name}）", "")
+            yield record, summary, guesses[key]

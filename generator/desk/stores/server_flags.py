@@ -1,0 +1,81 @@
+"""Fetches the red flags that the server's build has made, where they match the desk's own clone."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+
+from generator.admin.server.desk_gate import FLAGS
+from generator.audit.flags.flag_log import read_flag_log
+from generator.audit.flags.record_index import IndexedRecord
+from generator.audit.pages.worklist import ExaminedVillage
+from generator.compare.versions.history_cache import PackedHistory
+from generator.core.config.county_config import CountyConfig
+from generator.core.system.cache_database import DamagedCacheError, open_copy
+from generator.core.system.run_program import run_program
+from generator.core.values.village import Village
+from generator.desk.stores.keyed_cache import KeyedCache
+from generator.publish.builder.digests import config_digest
+from generator.publish.builder.flag_cache import FlagCache
+from generator.publish.builder.flag_inputs import HashedFiles, flag_inputs, hash_files
+from generator.read.folders.find_files import list_files
+
+# This many slugs fit into one request to the gate.
+_BATCH = 50
+FlagsAndIndex = tuple[ExaminedVillage, Sequence[IndexedRecord]]
+
+
+@dataclass(frozen=True, slots=True)
+class VillageInputs:
+    """What a village's flags depend on in the desk's clone. ``stats`` changes with any of its files."""
+
+    config: CountyConfig
+    village: Village
+    day: date
+    history: PackedHistory
+    stats: object
+
+
+class ServerFlags:
+    """Asks the server through the command ``gate``, which is empty on a desk without a server."""
+
+    def __init__(self, gate: Sequence[str]) -> None:
+        self._gate = gate
+        self._files: KeyedCache[HashedFiles] = KeyedCache(1, lambda _files: 0)
+
+    def matching(self, villages: Sequence[VillageInputs]) -> Mapping[str, FlagsAndIndex]:
+        """Return, by slug, the flags of those villages that the server has built from the same inputs."""
+        found: dict[str, FlagsAndIndex] = {}
+        if not self._gate or not villages:
+            return found
+        setup = config_digest(villages[0].config.root)
+        for start in range(0, len(villages), _BATCH):
+            batch = {one.village.slug: one for one in villages[start : start + _BATCH]}
+            answer = run_program([*self._gate, FLAGS, *batch])
+            if answer.returncode:
+                break
+            with suppress(DamagedCacheError), open_copy(answer.stdout) as database:
+                asked = (one.village for one in batch.values())
+                cache = FlagCache(database, villages[0].day, villages[0].config, asked)
+                found |= {slug: own for slug, one in batch.items() if (own := self._load(cache, one, setup))}
+        return found
+
+    def _load(self, cache: FlagCache, inputs: VillageInputs, setup: str) -> FlagsAndIndex | None:
+        village, config = inputs.village, inputs.config
+        files = self._files.get(
+            village.slug,
+            (config, village, inputs.stats),
+            lambda: hash_files(village, list_files(village, config), config),
+        )
+        _commits, timeline = inputs.history.part()
+        digest = flag_inputs(files, timeline, config, setup, inputs.day)
+        if not cache.is_made_from(village.slug, digest, timeline.logged):
+            return None
+        examined = cache.load(village.slug)
+        index = cache.load_index(village.slug)
+        if not isinstance(examined, ExaminedVillage) or not isinstance(index, tuple):
+            return None
+        # The server's copy of the questions and answers refers to folders of the server's clone.
+        return examined._replace(log=read_flag_log(village, config, inputs.day)), index

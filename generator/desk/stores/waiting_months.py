@@ -1,0 +1,80 @@
+"""Finds the submissions that a new month's opening balance rests on, and that are not approved."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+
+from generator.check.derived_cells import complete_package
+from generator.core.values.resource import Package
+from generator.core.values.village import Village
+from generator.desk.stores.county_cache import CountySnapshot
+from generator.desk.stores.table_location import TablePath, parse_table_path
+from generator.desk.submission_service import (
+    GitRefusedError,
+    Submission,
+    SubmissionService,
+)
+from generator.importer.recognise.last_balances import closings_in
+from generator.importer.staging.preview_checks import StagedTable, with_staged
+from generator.read.folders.find_files import LEDGER
+
+
+@dataclass(frozen=True, slots=True)
+class WaitingMonths:
+    """A county's ledgers that are handed in; ``paths`` are always those of one upload or submission."""
+
+    office: SubmissionService
+    snapshot: CountySnapshot
+    package_of: Callable[[Village], Package]
+
+    def beside(self, paths: Collection[str], among: Iterable[Submission] | None = None) -> list[Submission]:
+        """Return the submissions of other months of the same ledgers; by default, those that wait."""
+        folders = tuple(path[: path.rindex("/") + 1] for path in paths if f"/{LEDGER}/" in path)
+        # Without git nothing can be submitted, but a sheet can still be checked.
+        with suppress(GitRefusedError):
+            among = self.office.waiting() if among is None and folders else among
+        near = (one for one in among or () if any(path.startswith(folders) for path in one.paths))
+        return [one for one in near if set(one.paths).isdisjoint(paths)]
+
+    def before(
+        self, paths: Collection[str], among: Iterable[Submission] | None = None
+    ) -> Iterator[tuple[Submission, Village, list[StagedTable]]]:
+        """Yield each of those that decides what a new month opens with, its village, and its ledgers."""
+        others = self.beside(paths, among)
+        ours = [month for path in paths if others and (month := self._month(path))]
+        for other in others:
+            versions = self.office.tables_of(other.name)
+            theirs = [(month, text) for path, _now, text in versions if text and (month := self._month(path))]
+            tables = [month.staged(text) for month, text in theirs]
+            if theirs and _rests_on(ours, tables, self.package_of(theirs[0][0].village)):
+                yield other, theirs[0][0].village, tables
+
+    def tables_before(self, paths: Collection[str]) -> dict[Village, tuple[StagedTable, ...]]:
+        """Return the waiting ledgers against which each village's new months are checked."""
+        found: dict[Village, tuple[StagedTable, ...]] = {}
+        for _other, village, tables in self.before(paths):
+            found[village] = (*found.get(village, ()), *tables)
+        return found
+
+    def _month(self, path: str) -> TablePath | None:
+        location = parse_table_path(path, self.snapshot)
+        return location if location and location.item.name == LEDGER else None
+
+
+def _rests_on(ours: Sequence[TablePath], tables: Sequence[StagedTable], package: Package) -> bool:
+    package = replace(package, resources=tuple(package.of_item(LEDGER)))
+    published = {one.stem for one in package.resources}
+    new = (one for one in ours if one.village == package.village and one.stem not in published)
+    month = min(new, key=lambda one: one.period.start, default=None)
+    if month is None or any(table.period.end >= month.period.start for table in tables):
+        return False
+    return _opening(month, package) != _opening(month, with_staged(package, tables, ()))
+
+
+def _opening(month: TablePath, package: Package) -> object:
+    """Return the last day of the books before ``month``, and their balances on it."""
+    ends = (one.period.end for one in package.resources if one.period.end < month.period.start)
+    closings = closings_in(lambda _village: complete_package(package))
+    return max(ends, default=None), closings(month.village, month.item, month.period)

@@ -1,0 +1,157 @@
+"""The data classes that the web app and the submission service exchange."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from enum import StrEnum
+from pathlib import Path
+
+from generator.core.values.village import Village
+from generator.importer.staging.table_csv import RowsDiff
+
+
+@dataclass(frozen=True, slots=True)
+class SubmittedTable:
+    """One submitted table: its path, its content, and the version that it is based on.
+
+    ``seen`` is the SHA-256 of the target file when the clerk's upload began ("" where there was none).
+    ``register`` holds the cells of its line in publications.csv by column, less the reviewer's, or is empty
+    if it needs no line. ``notes`` (kind, text) tell the reviewer how its amounts were reconciled.
+    A table from a form ``includes`` the version that the form showed; if that one waits, this replaces it.
+    ``parties`` is a ledger's private file of payees, handlers and approvers, if that changes.
+    """
+
+    village: Village
+    item: str
+    stem: str
+    path: Path
+    content: bytes
+    seen: str
+    register: Mapping[str, str]
+    notes: tuple[tuple[str, str], ...] = ()
+    includes: bytes | None = None
+    parties: bytes | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class NewSubmission:
+    """The tables that a clerk submits together, with the clerk's role and the reason for a correction.
+
+    ``beside`` holds the mapping files (confirmed layouts of sheets) that go with them, by path.
+    ``on_named`` is called with the submission's name and paths, before any reviewer can see the submission.
+    """
+
+    tables: tuple[SubmittedTable, ...]
+    role: str
+    reason: str = ""
+    beside: Mapping[Path, bytes] = field(default_factory=dict)
+    on_named: Callable[[str, Sequence[str]], None] | None = None
+
+
+class SubmissionStatus(StrEnum):
+    """The status of a submission."""
+
+    WAITING = "waiting"  # for a second person
+    STALE = "stale"  # its base version has changed, or a newer submission replaces it
+    LANDED = "landed"  # approved and merged
+    RETURNED = "returned"  # to the clerk, by a reviewer
+    UNDONE = "undone"  # withdrawn before approval, or reverted after it
+
+
+class SubmissionKind(StrEnum):
+    """What a submission asks a reviewer to sign. The two that bring no tables are called requests."""
+
+    TABLES = "tables"
+    POSTING = "posting"  # when and where approved tables went up on the notice board
+    REVERT = "revert"  # of an approved submission
+
+
+ONLY_TABLES = (SubmissionKind.TABLES,)
+EVERY_KIND = tuple(SubmissionKind)
+
+
+@dataclass(frozen=True, slots=True)
+class Submission:
+    """A stored submission: ``name`` is its branch, ``titles`` describe its tables.
+
+    ``paths`` are display paths. ``reviewer`` (a role) and ``commit`` are "" until approval. ``answer`` is the
+    reason for a rejection or revert, and ``moment`` the time of the last change of status. ``withdrawn_by``
+    is the role that withdrew it while it waited, if that is not its author's; ``replaced_by`` is that of
+    a waiting submission which was handed in over it.
+    """
+
+    name: str
+    titles: tuple[str, ...]
+    paths: tuple[str, ...]
+    role: str
+    reason: str
+    moment: datetime
+    state: SubmissionStatus
+    reviewer: str = ""
+    commit: str = ""
+    answer: str = ""
+    withdrawn_by: str = ""
+    replaced_by: str = ""
+    # Those of ``paths`` that are declared 本期无.
+    nil_paths: tuple[str, ...] = ()
+    # The other roles whose rows a form has merged into it.
+    earlier_roles: tuple[str, ...] = ()
+    # It was withdrawn only because a later one holds its rows.
+    is_merged: bool = False
+    kind: SubmissionKind = SubmissionKind.TABLES
+    # Of a request: for each path, the name of the approved submission that brought it.
+    about: tuple[str, ...] = ()
+    # The first day, last day and place of a posting, and whether they replace those on record.
+    posting: tuple[str, ...] = ()
+    is_again: bool = False
+
+    @property
+    def is_request(self) -> bool:
+        """Return whether it is a posting or a revert."""
+        return self.kind is not SubmissionKind.TABLES
+
+    @property
+    def roles(self) -> tuple[str, ...]:
+        """Return all who prepared it, the one who handed it in last."""
+        return (*self.earlier_roles, self.role)
+
+    @property
+    def is_open(self) -> bool:
+        """Return whether it is still to be decided or withdrawn."""
+        return self.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
+
+    @property
+    def is_sent_back(self) -> bool:
+        """Return whether somebody else has ended its wait, so that its author has to hear of it."""
+        return self.state is SubmissionStatus.RETURNED or bool(self.withdrawn_by)
+
+
+@dataclass(frozen=True, slots=True)
+class Conflict:
+    """A table that cannot be submitted or approved, because another person changed the same period.
+
+    ``theirs`` is the current content, ``difference`` leads from theirs to ours, and ``who`` is a role.
+    """
+
+    path: str
+    title: str
+    who: str
+    theirs: bytes | None
+    ours: bytes
+    difference: RowsDiff
+
+
+@dataclass(frozen=True, slots=True)
+class Reviewer:
+    """A person who may sign off: ``name`` is the principal in site_config/allowed_signers.
+
+    ``places`` are the folders below content/ that they cover; ``has_key`` is true if their key is
+    on this machine.
+    """
+
+    name: str
+    role: str
+    places: tuple[str, ...]
+    has_key: bool = False

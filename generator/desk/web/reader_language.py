@@ -1,0 +1,88 @@
+"""The language in which each person reads the desk.
+
+Every request computes with lazy messages, which are Chinese text that keeps its template. Caches, drafts and
+commits are therefore the same for all readers. A text is translated only on its way to the browser.
+"""
+
+from __future__ import annotations
+
+from contextlib import ExitStack
+from datetime import timedelta
+
+import flask
+from flask import Blueprint, Flask, abort, g, redirect, request
+from werkzeug.wrappers import Response
+
+from generator.core.config.translations import load_language
+from generator.core.language.languages import ENGLISH, SOURCE
+from generator.core.language.translate import for_user, reader_reads, user_language
+from generator.desk.web.app_context import current_context
+from generator.desk.web.form_input import local_target
+
+# Apart from the session, so that the choice holds before signing in and after signing out.
+_COOKIE = "cunwu-language"
+_KEPT_FOR = timedelta(days=365)
+# Each language is offered under its own name, which is never translated.
+_NAMES = {SOURCE: "中文", "zh-Hant": "繁體", ENGLISH: "English"}
+
+languages = Blueprint("languages", __name__)
+
+
+def add_languages(app: Flask) -> None:
+    """Let the application answer each request in its reader's language. Call it before adding other hooks."""
+    app.before_request(_enter_language)
+    app.teardown_request(_leave_language)
+    app.context_processor(_template_globals)
+    app.register_blueprint(languages)
+
+
+def flash(message: str) -> None:
+    """Show ``message`` on the reader's next page. The session's cookie cannot keep a message's template."""
+    flask.flash(for_user(message))
+
+
+@languages.get("/language/<code>")
+def choose(code: str) -> Response:
+    """Remember a language in this browser, and return to the page on which it was chosen."""
+    if code not in _offered_codes():
+        abort(404)
+    page = (request.referrer or "").removeprefix(request.host_url.removesuffix("/"))
+    response = redirect(local_target(request.args.get("next") or page))
+    response.set_cookie(
+        _COOKIE, code, max_age=_KEPT_FOR, secure=request.is_secure, httponly=True, samesite="Lax"
+    )
+    return response
+
+
+def _county_code() -> str:
+    return current_context().counties.last().config.settings.language or SOURCE
+
+
+def _offered_codes() -> list[str]:
+    return list(dict.fromkeys((SOURCE, ENGLISH, _county_code())))
+
+
+def _enter_language() -> None:
+    code = request.cookies.get(_COOKIE, "")
+    if code not in _offered_codes():
+        code = _county_code()
+    language = None if code == SOURCE else load_language(current_context().root, code)
+    g.language_scope = ExitStack()
+    g.language_scope.enter_context(reader_reads(language))
+
+
+def _leave_language(_error: BaseException | None) -> None:
+    if scope := g.pop("language_scope", None):
+        scope.close()
+
+
+def _template_globals() -> dict[str, object]:
+    language = user_language()
+    current = language.code if language else SOURCE
+    others = [code for code in _offered_codes() if code != current]
+    return {
+        "page_language": language.code if language else "zh-CN",
+        "other_languages": {code: _NAMES[code] for code in others},
+        # The answer to a form cannot be opened again by its address.
+        "after_choice": None if request.method == "GET" else "/",
+    }

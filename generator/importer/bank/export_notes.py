@@ -1,0 +1,116 @@
+"""Reads what a bank's export says outside its lines: account, days, pages, balances and totals."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from contextlib import suppress
+from decimal import Decimal
+
+from generator.core.system.lazy_regex import lazy_regex
+from generator.importer.bank.export import Export, LooseFigure
+from generator.importer.bank.named_days import named_days, without_days
+from generator.read.formats.cells.date_parser import read_day
+from generator.read.formats.cells.grid import Cell
+
+FIGURE = lazy_regex(r"\d+(?:,\d{3})*(?:\.\d+)?")
+_STATED = lazy_regex(
+    rf"([\u4e00-\u9fff]+)[^\d\-|\u4e00-\u9fff]{{0,8}}\|?\s*(-?{FIGURE.pattern})(?![\d年./-]|,\d)"
+    r"(?:[\s|]*([笔条])(?!数))?"
+)
+# Words that say no more than that a figure sums up the lines.
+_SUMMING = "(?:[总合累共]计?|汇总|有|交易|发生|记录|金?额|[笔条]?数)"
+_OF_SIDE = lazy_regex(rf"(?:(收入|贷方?|存入|转入)|支出|借方?|支取|转出){_SUMMING}*$")
+_LABEL = lazy_regex(r"\D*(?:[数额号名称期种别计间]|收入|支出|开户行):?")
+_ASIDE_OF_LABEL = lazy_regex(r"\[[A-Za-z .'()/-]*\]|\((?:人民币)?[元笔]\)")
+_DAY = r"((?:19|20)\d\d(?:[-/.年]\d\d?[-/.月]\d\d?日?|\d{4}))(?!\d)"
+_SPAN = lazy_regex(rf"(?<!\d){_DAY}(?: [\d:]+)?[\s|]*[-~—–至到]+[\s|]*{_DAY}")
+_BOUND = lazy_regex(rf"(?:起始|开始|结束|终止|截止)(?:日期?|时间)[\s:|]*{_DAY}")
+_NUMBER = lazy_regex(r"(?<!对方)(?:[账帐卡]号|账户(?!.{0,2}余额))[^\d|]{0,6}\|?\s*(\d[\d *-]{5,}\d)")
+_HOLDER = lazy_regex(r"(?<!对方)(?:户名|(?:账户|客户|单位)名称)[\s:|]*([^\s|]+)")
+_PAGE = lazy_regex(
+    r"第\s*(\d+)\s*页[\s,/|]*共\s*(\d+)\s*页"
+    r"|(?:第|页[码次数]?[\s:|]*|(?i:page)[\s:]*|(?<![^|]))(\d{1,3})\s*(?:/|of)\s*(\d{1,3})(?![\d/])"
+)
+# Numbers that say nothing of how much an export holds.
+_ASIDE = lazy_regex(
+    rf"{_DAY}|\d{{4}}年(?:\d\d?月)?|\d\d?:\d\d(?::\d\d)?|[\d.]+\s*(?:%|个?工作日|[日天月组号])|(?<![\d.,])\d[.、)](?!\d)"
+    r"|第\s*1\s*页|共\s*1\s*页"
+)
+_LABELLED = lazy_regex(
+    r"(?:[号码员]|电话|热线|致电|拨打|客服|机构|网点|利率|时间|日期|期间|月份|年度|地址|开户行|户名|名称|币[种别]|次数)+"
+    r"[\s:|]*[^\s|;]+"
+)
+# A value behind its label. Unless one of them speaks of money, lines or pages, it describes the account.
+_PAIR = lazy_regex(r"[\u4e00-\u9fff]{2,}\s*[:|][\s|]*[^\s|;]*\d[^\s|;]*(?:[\s|]+[笔条页元])?")
+_MEASURED = lazy_regex("[额余结存款金资币元收支入出借贷付取发生计总共累初末前上笔条页张行项数录细]")
+# Forms spread a short label over the width of a long one.
+_SPREAD = lazy_regex(r"(?<![\u4e00-\u9fff])[\u4e00-\u9fff](?: +[\u4e00-\u9fff])+(?![\u4e00-\u9fff])")
+
+
+def beside_labels(rows: Sequence[Sequence[Cell]]) -> list[Cell]:
+    """Return a row of labels over a row of their values as one row, each label before its value."""
+    pairs = [pair for pair in zip(rows[0], rows[-1], strict=True) if not all(x.is_blank for x in pair)]
+    are_labels = [[bool(_LABEL.fullmatch(row_text([cell]))) for cell in pair] for pair in pairs]
+    is_pair = len(pairs) > 1 and all(upper and not lower for upper, lower in are_labels)
+    return [cell for pair in pairs if not pair[1].is_blank for cell in pair] if is_pair else []
+
+
+def cell_text(cell: Cell) -> str:
+    """Return a cell's text; banks write ="0012" or '0012 to keep it from being taken for a number."""
+    return cell.text.strip().lstrip("='`").strip('"').strip()
+
+
+def row_text(cells: Sequence[Cell]) -> str:
+    """Return the filled cells between bars, without translations and units of their labels."""
+    text = "|".join(cell_text(cell) for cell in cells if not cell.is_blank)
+    text = _ASIDE_OF_LABEL.sub("", unicodedata.normalize("NFKC", text))
+    return _SPREAD.sub(lambda label: label[0].replace(" ", ""), text)
+
+
+def _stated_name(label: str, unit: str) -> str:
+    """Return which of the export's own figures has this label, or ""."""
+    if re.search("(?:期初|上期|上月|起始|月初)(?:余额|结余|结转)$", label):
+        return "opening"
+    if re.search("(?:期末|月末)(?:余额|结余)$", label):
+        return "closing"
+    is_count = unit or re.search("[笔条]数|记录数", label)
+    side = _OF_SIDE.search(label)
+    if side is None or re.search("[年日]|小计", label):
+        return "count" if is_count and re.fullmatch(f"{_SUMMING}{{2,}}|总?共|[合总]计", label) else ""
+    name = "in" if side[1] else "out"
+    return f"{name} count" if is_count else name if re.search("[总计额](?!.*数)", label) else ""
+
+
+def read_note(export: Export, cells: Sequence[Cell], row: int, *, is_head: bool) -> bool:
+    """Note what a row outside the lines says, and return whether it states a figure."""
+    text = row_text(cells)
+    if not re.search("[本当]日|日小?计|小计", text):
+        export.named_days += named_days(text, row)
+    export.numbers.update(_NUMBER.findall(text))
+    export.holder = export.holder or "".join(_HOLDER.findall(text)[:1])
+    text = re.sub(r"(共\s*\d+\s*页)[\s,/|]*(第\s*\d+\s*页)", r"\2\1", text)
+    export.pages.update((int(a or c), int(b or d)) for a, b, c, d in _PAGE.findall(text))
+    with suppress(ValueError):
+        export.days += [read_day(day, None) for span in _SPAN.findall(text) for day in span]
+        export.days += [read_day(day, None) for day in _BOUND.findall(text)]
+    is_stating = False
+    if "本页" not in text:
+        for match in _STATED.finditer(text):
+            if name := _stated_name(match[1], match[3]):
+                export.state(name, Decimal(match[2].replace(",", "")))
+                text = text.replace(match[0], "#", 1)
+                is_stating = True
+    text = without_days(_NUMBER.sub("#", text))
+    for pattern in (_PAGE, _ASIDE, _LABELLED):
+        text = pattern.sub("#", text)
+    if is_head:
+        text = _PAIR.sub(lambda pair: pair[0] if _MEASURED.search(pair[0]) else "#", text)
+    if "本页" in text or "小计" in text:
+        text = re.sub(r"\d+[\s|]*[笔条]|[笔条]数[\s:|]*\d+", "#", text)
+    if "年累计" not in text:
+        for cell in re.split(r"(?<=[\d#])\|", text):
+            figures = (Decimal(written.replace(",", "")) for written in FIGURE.findall(cell))
+            export.loose += (LooseFigure(row, len(export.lines), x, cell) for x in figures if x)
+    return is_stating

@@ -1,0 +1,262 @@
+"""Finds the order and sense in which an export's balances follow, and holds it against its own figures."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from itertools import accumulate, pairwise, product
+
+from generator.check.bank_marks.lines import BankError, ColumnsError
+from generator.check.books.village_books import months_between
+from generator.check.figures import money
+from generator.core.language import _
+from generator.core.values.period import Period
+from generator.core.values.table import ZERO
+from generator.importer.bank.export import Export, ExportLine
+
+_Reading = tuple[Decimal, list[ExportLine]]
+
+
+@dataclass(frozen=True, slots=True)
+class ProvedExport:
+    """Lines from the oldest on, whose balances follow. A page may yet be missing at an unproved end.
+
+    ``strange`` is the first row with a figure that nothing accounts for, or 0.
+    """
+
+    opening: Decimal
+    lines: Sequence[ExportLine]
+    months: Sequence[Period]
+    is_start_proved: bool
+    is_end_proved: bool
+    strange: int
+
+
+def prove_export(export: Export, openings: Callable[[Period], Sequence[Collection[Decimal]]]) -> ProvedExport:
+    """Return the export in order and with income positive; raises BankError.
+
+    ``openings`` gives the balances with which a month starts: by the statements on file, and by the ledger.
+    """
+    stated = export.stated
+    has_balances = any(line.balance is not None for line in export.lines)
+    if not export.lines and not (export.days and {"opening", "closing"} & stated.keys()):
+        raise BankError(
+            _(
+                "The statement has no transactions. For such a month, import a statement "
+                "that shows its date range and balance, or export it together with the adjacent months"
+            )
+        )
+    if export.lines and not has_balances and not {"opening", "closing"} <= stated.keys():
+        raise ColumnsError(
+            _(
+                "The statement has no balances, so its completeness cannot be verified; "
+                "export it with balances"
+            )
+        )
+    months = _months(export)
+    _require_all_pages(export)
+    readings = [(_opening(lines, export), lines) for lines in _readings(export)]
+    doubts = [_doubts(opening, lines, export) for opening, lines in readings]
+    # Where every reading has a break, the message is about the one with the fewest.
+    best = [reading for reading, own in zip(readings, doubts, strict=True) if own == min(doubts)]
+    opening, lines = best[0] if any(min(doubts)) else _by_evidence(best, export, *openings(months[0]))
+    if broken := next(_breaks(opening, lines), None):
+        problem = _(
+            "The balance in row {line} does not follow from the previous transaction (the difference is "
+            "{amount} yuan). A page or some lines are missing; export the statement again"
+        )
+        raise BankError(problem.format(line=broken[0].row, amount=money(abs(broken[1]))))
+    if problem := next(_contradictions(opening, lines, export), ""):
+        raise BankError(problem)
+    is_counted = any(
+        names <= stated.keys() for names in ({"in", "out"}, {"count"}, {"in count", "out count"})
+    )
+    return ProvedExport(
+        opening,
+        lines,
+        months,
+        is_counted or "opening" in stated,
+        is_counted or "closing" in stated,
+        next(_strange_rows(opening, lines, export), 0),
+    )
+
+
+def _by_evidence(
+    readings: Sequence[_Reading], export: Export, on_file: Collection[Decimal], booked: Collection[Decimal]
+) -> _Reading:
+    """Return the one of several sound readings that holds: no balance before it shows a first line's side."""
+    rivals = list({frozenset((x.row, x.amount) for x in one[1]): one for one in readings[::-1]}.values())
+    totals = [sum(export.stated.get(side, ())) for side in ("in", "out")]
+    joined = [x for x in rivals if x[0] and x[0] in on_file]
+    summed = [x for x in rivals if [sum(max(s * y.amount, ZERO) for y in x[1]) for s in (1, -1)] == totals]
+    as_booked = [x for x in rivals if x[0] in booked]
+    # The ledger is what is being checked: it may fill the bank's silence, but never overrule its words.
+    is_named = export.names_sides and (readings[0] in as_booked or not as_booked)
+    for fitting in (rivals, joined, summed, readings[:is_named], [] if export.names_sides else as_booked):
+        if len(fitting) == 1:
+            return fitting[0]
+    problem = _(
+        "It is unclear whether row {line} is income or an expense, because there is no earlier balance "
+        "to compare it with. Export the statement together with the previous month"
+    )
+    raise BankError(problem.format(line=readings[0][1][0].row))
+
+
+def _strange_rows(opening: Decimal, lines: Sequence[ExportLine], export: Export) -> Iterator[int]:
+    """Yield the rows of figures that are no balance, no count of the lines, and no sum of those beside."""
+    if not export.loose:
+        return
+    balances = {abs(x) for x in accumulate((line.amount for line in lines), initial=opening)}
+    sides = [
+        list(accumulate((max(sign * line.amount, ZERO) for line in export.lines), initial=ZERO))
+        for sign in (1, -1)
+    ]
+    known = list(map(set, sides))
+    counts = {len(lines), *Counter(x.amount > 0 for x in lines).values()}
+    for one in export.loose:
+        is_sum = any(
+            not sums.isdisjoint((side[one.place] - one.figure, side[one.place] + one.figure))
+            for side, sums in zip(sides, known, strict=True)
+        )
+        is_count = one.figure in counts and not set(one.cell).isdisjoint("笔条数")
+        # The balance of the day of printing may differ from the stated one.
+        is_later = "余额" in one.cell and "closing" in export.stated
+        if not (is_sum or is_count or is_later or one.figure in balances):
+            yield one.row
+
+
+def _months(export: Export) -> list[Period]:
+    days = [line.day for line in export.lines]
+    first = min(days + export.days)
+    last = max(days + export.days)
+    months = list(months_between(first, last))
+    if len(set(export.days)) > 1 and (min(export.days), max(export.days)) != (
+        months[0].start,
+        months[-1].end,
+    ):
+        problem = _(
+            "The statement runs from {first} to {last}, not whole months; "
+            "export it from the first day of a month to the last"
+        )
+        raise BankError(problem.format(first=min(export.days), last=max(export.days)))
+    return months
+
+
+def _require_all_pages(export: Export) -> None:
+    pages = {page for page, _count in export.pages}
+    count = max((n for _page, n in export.pages), default=0)
+    if len(pages) < count:
+        page = next(page for page in range(1, count + 1) if page not in pages)
+        raise BankError(
+            _("The statement has {count} pages and lacks page {page}; export it again").format(
+                count=count, page=page
+            )
+        )
+    serials = export.serials
+    if serials and max(serials) > len(serials):
+        serial = next(number for number in range(1, len(serials) + 2) if number not in serials)
+        raise BankError(
+            _("The statement lacks a page or some lines from number {serial} on; export it again").format(
+                serial=serial
+            )
+        )
+
+
+def _readings(export: Export) -> Iterator[list[ExportLine]]:
+    """Yield the lines in each order and sense that banks write, the most usual first."""
+    written = export.lines
+    orders = [sorted(lines, key=lambda line: line.day) for lines in (written, written[::-1])]
+    # Interest may be dated before the line above it.
+    orders += [x for x in (written, written[::-1]) if x not in orders and _months_ascend(x)]
+    if min((line.amount for line in written if line.is_outward), default=0) > 0:
+        # Payments carry a minus as well as their column or flag.
+        yield from ([_signed(x, -1 if x.is_outward else x.amount) for x in lines] for lines in orders)
+    yield from orders
+    yield from ([_signed(line, -line.amount) for line in lines] for lines in orders)
+    is_open = written and (not export.names_sides or "opening" in export.stated)
+    if not is_open or not all(line.amount > 0 and line.balance is not None for line in written):
+        return
+    # One column without signs.
+    for lines, first in product(orders, (Decimal(1), Decimal(-1))):
+        moves = ((one.balance or ZERO) - (last.balance or ZERO) for last, one in pairwise(lines))
+        yield list(map(_signed, lines, (first, *moves)))
+
+
+def _signed(line: ExportLine, sign: Decimal | int) -> ExportLine:
+    return replace(line, amount=line.amount.copy_sign(sign))
+
+
+def _months_ascend(lines: Sequence[ExportLine]) -> bool:
+    return all(one.day.replace(day=1) <= other.day for one, other in pairwise(lines))
+
+
+def _opening(lines: Sequence[ExportLine], export: Export) -> Decimal:
+    for line, moved in zip(lines, accumulate(line.amount for line in lines), strict=True):
+        if line.balance is not None:
+            return line.balance - moved
+    return (export.stated.get("opening") or export.stated["closing"])[0]
+
+
+def _breaks(balance: Decimal, lines: Sequence[ExportLine]) -> Iterator[tuple[ExportLine, Decimal]]:
+    for line in lines:
+        balance += line.amount
+        if line.balance is not None and line.balance != balance:
+            yield line, line.balance - balance
+            balance = line.balance
+
+
+def _doubts(opening: Decimal, lines: Sequence[ExportLine], export: Export) -> tuple[int, bool]:
+    return sum(1 for _break in _breaks(opening, lines)), any(_contradictions(opening, lines, export))
+
+
+def _contradictions(opening: Decimal, lines: Sequence[ExportLine], export: Export) -> Iterator[str]:
+    """Yield where the lines differ from the stated figures, which may be given by page or by month."""
+    balances = list(accumulate((line.amount for line in lines), initial=opening))
+    stated = export.stated
+    for name, own, problem in (
+        (
+            "opening",
+            opening,
+            _(
+                "The statement gives an opening balance of {stated} yuan, but its lines begin at {own} yuan: "
+                "the first page or lines are missing"
+            ),
+        ),
+        (
+            "closing",
+            balances[-1],
+            _(
+                "The statement gives a closing balance of {stated} yuan, but its lines end at {own} yuan: "
+                "the last page or lines are missing"
+            ),
+        ),
+    ):
+        strange = sorted(set(stated.get(name, ())) - set(balances))
+        if strange or own not in stated.get(name, (own,)):
+            yield problem.format(stated=money((strange or stated[name])[0]), own=money(own))
+    amounts = [line.amount for line in lines]
+    income = [x for x in amounts if x > 0]
+    expense = [-x for x in amounts if x < 0]
+    figures = {name: {abs(sum(found, ZERO)), abs(found[-1])} for name, found in stated.items()}
+    # A reversal may be written as a negative figure of its own side, so the totals are compared net.
+    if "in" in figures and "out" in figures:
+        net = {abs(one - other) for one in figures["in"] for other in figures["out"]}
+        is_short = abs(sum(amounts, ZERO)) not in net or min(*figures["in"], *figures["out"]) > min(
+            sum(income), sum(expense)
+        )
+    else:
+        is_short = any(
+            figures[side].isdisjoint((sum(income), sum(expense))) for side in {"in", "out"} & set(figures)
+        )
+    counts = figures.get("count") or {
+        a + b for a in figures.get("in count", ()) for b in figures.get("out count", ())
+    }
+    if len(alone := {"in count", "out count"} & set(figures)) == 1:
+        is_short |= figures[alone.pop()].isdisjoint((len(income), len(expense)))
+    if is_short or (counts and min(counts) > max(len(lines), len(export.serials))):
+        yield _(
+            "The lines do not add up to the statement's own totals or count: "
+            "a page or some lines are missing; export it again"
+        )

@@ -1,0 +1,118 @@
+"""Extracts "label: value" pairs such as 主持人：村主任, from text and from form-like tables."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from datetime import date
+
+from generator.core.config.catalogue.describe_field import kind_of
+from generator.core.language import _
+from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.item import DisclosureItem, Field
+from generator.importer.account.source_lines import UNDERSTOOD
+from generator.importer.documents.fields.document_reading import DocumentReading
+from generator.read.documents.prose.days import (
+    DAY,
+    ISSUED,
+    day_in,
+    is_of_other_event,
+    is_signers,
+    label_stem,
+)
+from generator.read.formats.office.text_blocks import Paragraph
+
+_LABELLED = lazy_regex(r"([^:：，。；\s]{1,14}|\w\s+\w)\s*[:：]\s*(.+)", re.DOTALL)
+# Where the next label of a line begins. A label has no digits: 9:30 is a time.
+_NEXT = lazy_regex(r"[\s;；，,]+(?=[^\W\d]{1,8}\s*[:：])|(?<=\w)(?=记录[人员]?[:：])")
+_CLOCK = lazy_regex(r"(?:星期.|周.|[上中下]午|晚上?|[0-9时点分半整至:：()（）\s。-])*")
+
+
+def _fields_by_label(item: DisclosureItem) -> dict[str, Field]:
+    names: dict[str, Field] = {}
+    for column in reversed(item.schema.fields):
+        names |= dict.fromkeys(map(label_stem, (*column.aliases, column.name)), column)
+    # 会议地点 and 会议日 have one stem, so a whole name comes first.
+    names |= {word + column.name: column for column in item.schema.fields for word in ("", *column.fillers)}
+    main = item.schema.name_of("date")
+    # In minutes, 时间 is the day of the meeting; in a notice it is that of what is announced.
+    if main and main.endswith("日"):
+        return dict.fromkeys(("时间", "日期"), item.schema.field_named(main)) | names
+    return names
+
+
+def is_form(item: DisclosureItem, rows: Sequence[Sequence[str]]) -> bool:
+    """Return whether a table has labels down its first column; one in its heading alone is chance."""
+    names = _fields_by_label(item)
+    return sum(bool(row) and label_stem(row[0]) in names for row in rows) >= min(2, len(rows))
+
+
+def take_labels(reading: DocumentReading, forms: set[int], signed: date | None) -> None:
+    """Fill fields from labelled values; ``forms`` are the block indexes of rows of form-like tables."""
+    names = _fields_by_label(reading.item)
+    lines = [
+        (index, _cell_pairs(line, names) if index in forms else _pairs(line))
+        for index, line in reading.unassigned_lines()
+    ]
+    body = reading.item.schema.name_of("text")
+    is_labelled = any(label == body for _index, pairs in lines for label, _text in pairs)
+    if reading.item.schema.name_of("date") == ISSUED and not forms and not is_labelled:
+        # In a letter, 日期 and 变更 are about its subject, and every line stays where it is.
+        return
+    for index, pairs in lines:
+        if index in forms and not any(text for _label, text in pairs):
+            reading.dispositions[index] = (UNDERSTOOD, _("empty field"))
+            continue
+        used = [_take(reading, index, label, text, names, signed) for label, text in pairs]
+        if used and all(used) and index in reading.values_by_block:
+            reading.consumed_by[index] = [name for name, _text in reading.values_by_block[index]]
+
+
+def _take(
+    reading: DocumentReading,
+    index: int,
+    label: str,
+    text: str,
+    names: Mapping[str, Field],
+    signed: date | None,
+) -> bool:
+    """Fill the field of a label, and return whether the pair was consumed completely."""
+    stem = label if label in names else label_stem(label)
+    # 会议通知 is 通知, but the longer label says more than the field.
+    longer = next((column for name, column in names.items() if len(name) > 1 and stem.endswith(name)), None)
+    column = names.get(stem) or (None if is_of_other_event(label) else longer)
+    if column is None or not text:
+        return is_signers(f"{label}：{text}") or (column is not None and not text)
+    is_consumed = stem in names or column.role in ("lead", "text") or stem.removeprefix("会议") in names
+    words = DAY.findall(text) if column.type == "date" else []
+    day = day_in(words[0], signed if column.role == "date" else None) if len(words) == 1 else None
+    if day:
+        rest = text.replace(words[0], "")
+        is_consumed = is_consumed and (
+            not rest.strip() or (column.role == "date" and bool(_CLOCK.fullmatch(rest)))
+        )
+    elif column.type == "date" and stem not in names:
+        return False
+    return reading.quote(index, column.name, day.isoformat() if day else text) and is_consumed
+
+
+def _pairs(line: Paragraph) -> list[tuple[str, str]]:
+    """Return the labels and values of a line; words without a label have an empty one."""
+    if line.cells and not all(_LABELLED.fullmatch(text) for text in line.cells if text):
+        return []
+    parts = [part for text in line.cells or (line.text,) for part in _NEXT.split(text) if part]
+    matches = [_LABELLED.fullmatch(part) for part in parts]
+    return [(m[1], m[2]) if m else ("", part) for m, part in zip(matches, parts, strict=True)]
+
+
+def _cell_pairs(line: Paragraph, names: Mapping[str, Field]) -> list[tuple[str, str]]:
+    cells = list(line.cells)
+    column = names.get(cells[0])
+    if column is not None and len(cells) == 3 and cells[2].startswith(kind_of(column)):
+        # The third column of our blank form says how to fill in the second.
+        return [(cells[0], cells[1])]
+    cells = [text for text in cells if text] if sum(map(bool, cells)) == 2 else cells
+    pairs = [
+        (cells[n], "".join(cells[n + 1 : n + 2])) for n in range(0, len(cells), 2) if any(cells[n : n + 2])
+    ]
+    return [pair if pair[1] or label_stem(pair[0]) in names else ("", pair[0]) for pair in pairs]

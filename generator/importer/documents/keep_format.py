@@ -1,0 +1,125 @@
+"""Writes a corrected document in the format of its file: YAML, Markdown, plain text or a tally's CSV."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+
+from generator.core.config.strict_yaml.yaml_document import read_yaml
+from generator.core.config.strict_yaml.yaml_reader import read_spans
+from generator.core.language import _
+from generator.core.values.item import DisclosureItem
+from generator.read.documents.document_file import known_values
+from generator.read.documents.document_keys import field_for, main_list
+from generator.read.documents.document_yaml import document_text, fields_of, rows_of
+from generator.read.documents.full_form import full_form
+from generator.read.editing.edit_document import edited_document
+from generator.read.editing.next_version import EditError
+from generator.read.folders.stored_files import format_of
+from generator.read.formats.cells.article_numbers import UNNUMBERED, usual_label
+from generator.read.formats.csv_text import format_csv, split_table
+from generator.read.formats.decode_text import decode_or_none, encoded_like
+
+_Fields = Mapping[str, str]
+# Each replacement is tried by reading the whole file again.
+_MOST_REPLACED = 12
+
+
+def in_format_of(name: str, existing: bytes, item: DisclosureItem, fields: _Fields) -> bytes | None:
+    """Return the file ``name`` so that it reads back as exactly ``fields``; None if its format cannot.
+
+    Raises EditError if the file would lose a comment or an extra key.
+    """
+
+    def read(text: str) -> _Fields:
+        return fields_of(item, text.encode(), name)
+
+    stored = decode_or_none(existing) or ""
+    for text in _versions(stored, name, item, fields, read):
+        if read(text) == fields:
+            return encoded_like(text, existing)
+    return None
+
+
+def _versions(
+    stored: str, name: str, item: DisclosureItem, fields: _Fields, read: Callable[[str], _Fields]
+) -> Iterator[str]:
+    """Yield the texts that the file may get, beginning with those that change it least."""
+    if format_of(name) == "yaml":
+        yield edited_document(stored, item, read(stored), fields)
+    yield _edited(stored, fields, read)
+    if _has_other_text(stored, name, item, read(stored)):
+        why = _("its comments, totals or extra columns do not fit the new content")
+        raise EditError(name, why, _("Make this change in the file itself"))
+    if format_of(name) == "yaml":
+        yield document_text(item, fields).content.decode()
+    elif format_of(name) == "csv":
+        yield _tally(item, fields)
+    else:
+        yield from _texts(item, fields)
+
+
+def _has_other_text(stored: str, name: str, item: DisclosureItem, fields: _Fields) -> bool:
+    """Return whether a readable document has text that is not among its ``fields``, or their names."""
+    if not fields:
+        return False
+    if format_of(name) == "yaml":
+        record = full_form(read_yaml(stored), item.schema, item.parts, name).value
+        return bool(read_spans(stored)[1]) or known_values(record, item.schema, item.parts) != record
+    table = split_table(stored) if format_of(name) == "csv" else None
+    if table is None:
+        return False
+    _separator, rows, heading = table
+    # A row without a candidate is a total or a note, and a column without a field is the clerk's own.
+    part = main_list(item.parts)
+    names = {row.get(name) for row in rows_of(fields, part) for name in item.parts[part].primary_key}
+    schemas = (item.schema, *item.parts.values())
+
+    def is_known(label: str) -> bool:
+        return not label.strip() or any(field_for(label, schema) for schema in schemas)
+
+    other_rows = (row for row in rows[heading + 1 :] if names.isdisjoint(map(str.strip, row)))
+    return not all(map(is_known, rows[heading])) or not all(is_known(row[0]) for row in other_rows if row)
+
+
+def _edited(text: str, fields: _Fields, read: Callable[[str], _Fields]) -> str:
+    """Return ``text`` with changed values replaced where they stand, so that its layout stays."""
+    old = read(text)
+    changed = [key for key in old if old[key] != fields.get(key)] if old.keys() == fields.keys() else []
+    if len(changed) <= _MOST_REPLACED:
+        for key in changed:
+            wrong = fields.items() - read(text).items()
+            places = re.finditer(re.escape(old[key]), text)
+            tries = (f"{text[: place.start()]}{fields[key]}{text[place.end() :]}" for place in places)
+            text = next((one for one in tries if fields.items() - read(one).items() < wrong), text)
+    return text
+
+
+def _texts(item: DisclosureItem, fields: _Fields) -> Iterator[str]:
+    """Yield the articles as text below the other fields, and then all of them as front matter."""
+    part = main_list(item.parts)
+    head = {key: text for key, text in fields.items() if not key.startswith(f"{part}.")}
+    names = [item.parts[part].name_of(role) or "" for role in ("chapter", "number", "label", "lead", "text")]
+    blocks = []
+    for row in rows_of(fields, part):
+        chapter, number, label, title, text = (row.get(name, "") for name in names)
+        label = label or (usual_label(int(number)) if number.isdecimal() else "")
+        opening = f"{'' if label == UNNUMBERED else label} {f'【{title}】' if title else ''}"
+        blocks += [f"## {line}" for line in chapter.splitlines()] + f"{opening}{text}".strip().splitlines()
+    yield "\n\n".join((f"---\n{document_text(item, head).content.decode()}---", *blocks)) + "\n"
+    yield f"---\n{document_text(item, fields).content.decode()}---\n"
+
+
+def _tally(item: DisclosureItem, fields: _Fields) -> str:
+    """Return a row for each candidate, with the cells of its round and post in further columns."""
+    part = main_list(item.parts)
+    rows = rows_of(fields, part)
+    for name, schema in item.parts.items():
+        if name != part:
+            for other in rows_of(fields, name):
+                for row in rows:
+                    if all(row.get(key) == other.get(key) for key in schema.primary_key):
+                        row.update(other)
+    columns = list(dict.fromkeys(name for row in rows for name in row))
+    head = [(field.name, fields[field.name]) for field in item.schema.fields if field.name in fields]
+    return format_csv([*head, columns, *([row.get(name, "") for name in columns] for row in rows)])

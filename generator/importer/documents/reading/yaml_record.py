@@ -1,0 +1,95 @@
+"""Reads a file that is a record already, so that its keys are never taken for prose."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from generator.core.values.finding import Finding, Place
+from generator.core.values.item import DisclosureItem
+from generator.core.values.village import Village
+from generator.read.documents.document_file import read_document
+from generator.read.documents.document_keys import names_list
+from generator.read.documents.document_yaml import fields_of
+from generator.read.folders.stored_files import format_of
+from generator.read.formats.csv_text import format_csv
+from generator.read.formats.decode_text import decode_or_none
+from generator.read.formats.office.text_blocks import Block, DocumentTable, Paragraph
+from generator.read.formats.yaml_table import size_problem, yaml_table
+from generator.read.tables.table_reader import TableReader
+
+
+class YamlRecord(NamedTuple):
+    """A file read as a record of ``item``: its form fields, and what could not be read."""
+
+    item: DisclosureItem
+    fields: dict[str, str]
+    findings: list[Finding]
+
+    @property
+    def title(self) -> str:
+        """Return what the record calls itself, or ""."""
+        return self.fields.get(self.item.schema.name_of("lead") or "", "")
+
+    @property
+    def errors(self) -> list[Finding]:
+        """Return the findings that prevent the record from being stored."""
+        return [finding for finding in self.findings if finding.is_error]
+
+
+def is_yaml(name: str) -> bool:
+    """Return whether a file is named as YAML."""
+    return format_of(name) == "yaml"
+
+
+def is_yaml_document(name: str, content: bytes, items: Iterable[DisclosureItem], named: str) -> bool:
+    """Return whether a file is YAML, and not a table; ``named`` is the item that the clerk chose, or ""."""
+    if not is_yaml(name):
+        return False
+    text = decode_or_none(content) or ""
+    table = yaml_table(text)
+    if table is None:
+        return size_problem(text) is None
+    documents = [item for item in items if item.is_document]
+    if named:
+        return any(item.name == named for item in documents)
+    # A document may consist of one list, such as the candidates of an election.
+    return any(names_list(table.title or "", part, item.schema) for item in documents for part in item.parts)
+
+
+def read_record(
+    file: str, content: bytes, items: Iterable[DisclosureItem], named: str, village: Village | None
+) -> YamlRecord | None:
+    """Return the file as a record of the item that has most of its fields; ``named`` decides a tie."""
+    read = [(item, fields_of(item, content)) for item in items if item.is_document]
+    most = max((len(fields) for _item, fields in read), default=0)
+    best = [(item, fields) for item, fields in read if len(fields) == most]
+    if len(best) > 1:
+        best = [(item, fields) for item, fields in best if item.name == named]
+    if not best:
+        return None
+    item, fields = best[0]
+    findings = _findings(item, content, file, village)
+    # --set may yet fill an empty field, and the draft is checked again.
+    return YamlRecord(item, fields, [finding for finding in findings if finding.code != "cell-required"])
+
+
+def read_tally(item: DisclosureItem, blocks: Sequence[Block], village: Village | None) -> YamlRecord | None:
+    """Return a table and the lines above it as they would be committed as CSV; None for any other text."""
+    lines = [(block.text,) for block in blocks[:-1] if isinstance(block, Paragraph)]
+    table = blocks[-1] if len(blocks) == len(lines) + 1 else None
+    if "csv" not in item.other_formats or not isinstance(table, DocumentTable):
+        return None
+    content = format_csv([*lines, *table.rows]).encode()
+    sheet_rows: dict[int | None, int] = dict(enumerate(table.sheet_rows, len(lines) + 1))
+    findings = [
+        replace(one, place=Place("", sheet_rows.get(one.place.line)))
+        for one in _findings(item, content, ".csv", village)
+    ]
+    return YamlRecord(item, fields_of(item, content, ".csv"), findings)
+
+
+def _findings(item: DisclosureItem, content: bytes, file: str, village: Village | None) -> list[Finding]:
+    parts = {name: TableReader(schema) for name, schema in item.parts.items()}
+    return read_document(content, file, TableReader(item.schema), parts, village=village)[2]

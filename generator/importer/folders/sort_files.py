@@ -1,0 +1,229 @@
+"""Classifies a folder's files before the import: by village and period, and as duplicates."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from pathlib import Path
+
+from generator.core.values.finding import Finding
+from generator.core.values.period import Period
+from generator.core.values.village import Village
+from generator.importer.documents.identify_document import identify_document, is_document_text
+from generator.importer.documents.reading.text_source import SourceError, read_source
+from generator.importer.recognise.draft_table import RecognisedWorkbook
+from generator.importer.recognise.identity.path_parts import PathPart, read_part
+from generator.importer.recognise.import_context import ImportContext
+from generator.importer.recognise.recognise_tables import recognise_tables
+from generator.importer.recognise.skipped_sheets import row_of_nothing
+from generator.importer.recognise.table_identity import (
+    CountyIndex,
+    GivenIdentity,
+    UnidentifiedTableError,
+    village_of,
+)
+from generator.importer.workbooks.open_file import open_workbook
+from generator.read.folders.source_file import read_bytes
+from generator.read.formats.cells.grid import Grid, Workbook
+from generator.read.formats.cells.title_dates import find_dates, period_of, times_of
+from generator.read.formats.office.text_blocks import Paragraph
+
+_TITLE_ROWS = 3
+# The findings of a sheet that does not say of which year it is.
+_UNDATED = frozenset({"sheet-period-absent", "sheet-date-year"})
+
+
+@dataclass(frozen=True, slots=True)
+class FolderFile:
+    """A file to import: ``name`` is what the report calls it, ``folders`` are those it is in."""
+
+    path: Path
+    name: str
+    folders: tuple[str, ...]
+
+    def content(self) -> bytes | Finding:
+        """Return the bytes, or why they cannot be read."""
+        return read_bytes(str(self.path), self.name)
+
+
+@dataclass(frozen=True, slots=True)
+class SortedFile:
+    """The classification of one file.
+
+    ``given`` is the identity that its folders suggest, ``periods`` likewise for single sheets. The import
+    checks both against ``parts``, the parsed names on the path. Files with equal ``digest`` have the same
+    content for the same villages and periods.
+    """
+
+    file: FolderFile
+    given: GivenIdentity
+    periods: Mapping[str, Period]
+    villages: tuple[Village, ...] = ()
+    first_day: date = date.max
+    digest: str = ""
+    parts: tuple[PathPart, ...] = ()
+
+
+def sort_file(file: FolderFile, given_identity: GivenIdentity, context: ImportContext) -> SortedFile:
+    """Return whose and of what time a file is; what is wrong with it is left for the import to report."""
+    components = tuple(read_part(name, context.directory) for name in (*file.folders, file.path.stem))
+    return replace(_sorted(file, components, given_identity, context), parts=components)
+
+
+def _sorted(
+    file: FolderFile, components: Sequence[PathPart], requested: GivenIdentity, context: ImportContext
+) -> SortedFile:
+    content = file.content()
+    index = context.directory
+    if isinstance(content, Finding):
+        return SortedFile(file, requested, {})
+    requested = _with_folders(requested, file, components)
+    from_folders = replace(requested, village=requested.village or _village_of_folders(components))
+    if is_document_text(file.name, content, index, requested.item):
+        return _sorted_document(file, content, requested, from_folders, index)
+    workbook = open_workbook(content, file.name)[0]
+    found = recognise_tables(workbook, requested, context)
+    # A sheet that names a village outside the county must not be given the village of its folder.
+    is_foreign = any(finding.finding.code == "sheet-village-unknown" for finding in found.findings)
+    given = requested if is_foreign else from_folders
+    if given.village is not None and {d.village for d in found.drafts} != {given.village}:
+        found = recognise_tables(workbook, given, context)
+    periods = _periods_from_path(workbook, found, components)
+    named = [*(draft.village for draft in found.drafts), *(sheet.village for sheet in found.trial_sheets)]
+    villages = tuple(dict.fromkeys(filter(None, (given.village, *named))))
+    covered = sorted([*(draft.period for draft in found.drafts), *periods.values()], key=lambda p: p.start)
+    identity = (
+        [v.slug for v in villages],
+        [p.text for p in covered],
+        # Equal files of which nothing was recognised may still be of different times.
+        [(p.spans, sorted(p.months)) for p in components if not covered and (p.spans or p.months)],
+        [(d.item.name, d.slug) for d in found.drafts],
+    )
+    digest = _digest(identity, _cells(workbook) if found.drafts or periods else content)
+    return SortedFile(file, given, periods, villages, covered[0].start if covered else date.max, digest)
+
+
+def _with_folders(
+    requested: GivenIdentity, file: FolderFile, components: Sequence[PathPart]
+) -> GivenIdentity:
+    """Return ``requested`` with the file's folders, divided after the last one that names a place."""
+    places = [
+        place for place, component in enumerate(components[:-1]) if component.villages or component.townships
+    ]
+    inner = max(places, default=0) + 1
+    return replace(requested, folders=file.folders[inner:], outer_folders=file.folders[:inner])
+
+
+def _periods_from_path(
+    workbook: Workbook, found: RecognisedWorkbook, components: Sequence[PathPart]
+) -> dict[str, Period]:
+    """Return the period that the file's path gives to each sheet that does not state its own."""
+    findings = [*found.findings, *(finding for draft in found.drafts for finding in draft.findings)]
+    undated = {finding.sheet for finding in findings if finding.finding.code in _UNDATED}
+    parsed_sheets = {draft.sheet for draft in found.drafts}
+    undated |= {
+        g.name for g in workbook.grids if g.name not in parsed_sheets and row_of_nothing(g) is not None
+    }
+    return {
+        g.name: period for g in workbook.grids if g.name in undated and (period := _period_of(components, g))
+    }
+
+
+def _sorted_document(
+    file: FolderFile, content: bytes, given: GivenIdentity, from_folders: GivenIdentity, index: CountyIndex
+) -> SortedFile:
+    try:
+        blocks = read_source(file.name, content, "")
+        village_of(index, given, [block.text for block in blocks[:1] if isinstance(block, Paragraph)])
+    except SourceError:
+        blocks = ()
+    except UnidentifiedTableError as error:
+        from_folders = given if error.code == "sheet-village-unknown" else from_folders
+    village = from_folders.village or identify_document(file.name, blocks, index)[1]
+    villages = (village,) if village else ()
+    return SortedFile(file, from_folders, {}, villages, digest=_digest([v.slug for v in villages], content))
+
+
+def _village_of_folders(components: Sequence[PathPart]) -> Village | None:
+    """Return the village of the innermost folder, or else of the file; townships tell namesakes apart."""
+    townships = {township for component in components for township in component.townships}
+    named = next(
+        (
+            component.villages
+            for component in (*reversed(components[:-1]), components[-1])
+            if component.villages
+        ),
+        (),
+    )
+    villages = [village for village in named if not townships or village.township in townships]
+    return villages[0] if len(villages) == 1 else None
+
+
+def _period_of(components: Sequence[PathPart], grid: Grid) -> Period | None:
+    """Return the one period that a sheet's titles and names leave, given the first year on its path."""
+    years = ({day.year for span in component.spans for day in span} for component in components)
+    year = next((min(found) for found in years if len(found) == 1), None)
+    if year is None:
+        return None
+    rows = ([cell.text for cell in row if cell.text] for row in grid.rows[:_TITLE_ROWS])
+    titles = [row[0] for row in rows if len(set(row)) == 1]
+    dates = [
+        *(component.dates for component in components),
+        *map(find_dates, (f"{year}年", grid.name, *titles)),
+    ]
+    # 2023/03.xlsx
+    dates += (
+        find_dates(f"{component.name}月")
+        for component in components[1:]
+        if component.name.isdecimal() and not component.spans
+    )
+    # Other years are left out here, so that the import names them as the cause.
+    fitting = times_of([replace(found, years=(year,)) for found in dates], None).fitting
+    if len(fitting) != 1 or fitting[0].start.year != year:
+        return None
+    months = next((component.months for component in reversed(components) if component.months), None)
+    if months and fitting[0].kind == "year":  # 2021/1-6月.xlsx
+        first, last = (Period.parse(f"{year}-{month:02d}") for month in (min(months), max(months)))
+        return period_of((first.start, last.end)) or fitting[0]
+    return fitting[0]
+
+
+def _cells(workbook: Workbook) -> object:
+    """Return what a workbook shows, which stays the same when it is saved again or in another format."""
+    contents = []
+    for grid in workbook.grids:
+        hidden = map(sorted, (grid.hidden_rows, grid.hidden_columns))
+        texts = [[cell.exact or cell.text for cell in row] for row in grid.rows]
+        contents.append((texts, grid.is_hidden, *hidden, sorted(grid.struck), sorted(grid.red)))
+    return contents
+
+
+def _digest(*values: object) -> str:
+    return hashlib.sha256(ascii(values).encode()).hexdigest()
+
+
+def without_copies(files: Sequence[SortedFile]) -> tuple[list[SortedFile], dict[str, str]]:
+    """Return the files to import, and for each copy the name of the file that stands for it."""
+    originals: dict[str, SortedFile] = {}
+    copies = {}
+    # 副本 and (1) make a name longer.
+    for entry in sorted(files, key=lambda entry: (len(entry.file.name), entry.file.name)):
+        original = originals.setdefault(entry.digest or entry.file.name, entry)
+        if original is not entry:
+            copies[entry.file.name] = original.file.name
+    return list(originals.values()), dict(sorted(copies.items()))
+
+
+def village_batches(files: Sequence[SortedFile]) -> Iterator[list[SortedFile]]:
+    """Yield the files of one village at a time, oldest first; a file of several villages joins theirs."""
+    joined: dict[str, frozenset[str]] = {}
+    for entry in files:
+        folders = frozenset().union(*(joined.get(v.folder, {v.folder}) for v in entry.villages))
+        joined |= dict.fromkeys(folders, folders)
+    batches: dict[str, list[SortedFile]] = {}
+    for entry in sorted(files, key=lambda entry: (entry.first_day, entry.file.name)):
+        key = min(joined[entry.villages[0].folder]) if entry.villages else ""
+        batches.setdefault(key, []).append(entry)
+    yield from (batches[key] for key in sorted(batches, key=lambda key: (not key, key)))

@@ -1,0 +1,57 @@
+"""The options of an import. A table's *identity* is its item, village and period."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.village import Village
+from generator.importer.links.link_entries import (
+    LinkKey,
+)
+from generator.importer.receipts.receipt_changes import ReceiptChange
+from generator.importer.recognise.identity.own_words import IdentityCheck
+from generator.importer.recognise.table_identity import GivenIdentity
+from generator.importer.staging.preview_checks import StagedTable
+from generator.importer.staging.verdict import GivenFigure
+from generator.read.formats.cells.row_words import Role
+from generator.read.grids.proposals.propose_mappings import Proposal
+
+
+@dataclass(frozen=True, slots=True)
+class ImportOptions:
+    """The caller's choices for one import.
+
+    ``asked`` is the identity requested for all sheets but those in ``sheets``, keyed by file and sheet name;
+    ``cell_edits`` are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared``
+    confirms that a person has compared the OCR result with the pictures. ``rows`` say what a row is, by file,
+    sheet and cell; ``figures`` are read from the passbook or the payment order. ``links`` are the
+    answers about what entries belong to; with None, the guesses are reported as findings.
+    """
+
+    asked: GivenIdentity = field(default_factory=GivenIdentity)
+    confirmed: ColumnMapping = field(default_factory=ColumnMapping)
+    sheets: Mapping[tuple[str, str], GivenIdentity] = field(default_factory=dict)
+    cell_edits: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    receipts: Sequence[ReceiptChange] = ()
+    replaces: bool = False
+    writes: bool = True
+    has_compared: bool = False
+    rows: Mapping[tuple[str, str, str], Role] = field(default_factory=dict)
+    figures: Sequence[GivenFigure] = ()
+    keeps_folders: bool = False  # keep folders in file names, to tell equal names apart
+    masks_names: bool = False  # mask names mentioned with an illness, welfare or a child
+    files: Mapping[str, GivenIdentity] = field(default_factory=dict)  # in place of ``asked``, by file
+    check_identity: IdentityCheck | None = None
+    links: Mapping[LinkKey, bool] | None = None
+    has_own_files: bool = False  # the files are our records, whose balances follow the edits
+    has_typed_period: bool = False  # the period was not offered by a form
+    renews_commitments: bool = False  # an unchanged list is a correction if no commitment matches it
+    reverted: Callable[[str], bytes | None] | None = None  # by display path, a table that was taken back
+    waiting: Mapping[Village, tuple[StagedTable, ...]] = field(default_factory=dict)  # unapproved months
+    confirms_income: bool = False  # a guessed category of income is only written once the clerk confirms it
+    keeps_packages: bool = False  # fill the report's ``packages``, which take much memory
+    accepted: Sequence[int | str] = ()  # the accepted proposals, each as N, as "SHEET:N" or by its key
+    # Returns the proposals of a file that is already in its village's folder, and None for any other.
+    stored_proposals: Callable[[], list[Proposal] | None] = lambda: None

@@ -1,0 +1,231 @@
+"""The outcome of an import: the state of each table, and the findings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from pathlib import Path
+from string import digits
+
+from generator.compare.changes.rows.table_diff import CellChange
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.finding import Finding, Place
+from generator.core.values.reading import Reading
+from generator.core.values.receipt import ROLE
+from generator.core.values.resource import Package, RegisterKind, WordLine
+from generator.core.values.village import Village
+from generator.importer.account.cell_dispositions import CellSpan
+from generator.importer.account.source_lines import SourceLine
+from generator.importer.links.link_entries import LinkOffer
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.staging.import_target import ImportState, TargetFile
+from generator.importer.staging.preview_checks import StagedTable
+from generator.importer.staging.register_entry import DraftRegisterLine, register_line_text
+from generator.importer.staging.table_csv import header_of
+from generator.importer.staging.verdict import TableVerdict
+from generator.read.formats.cells.grid import BLANK, Workbook, parse_cell_name
+from generator.read.grids.cell_findings import HIDDEN, CellFinding, SkippedCells
+
+
+@dataclass(slots=True)
+class ImportedTable:
+    """A parsed table (``draft``) and the outcome of importing it.
+
+    ``hidden`` are the cells (record, column) that must not be shown. ``register`` is its line of
+    publications.csv, ``entry`` that line's cells, and ``is_registered`` whether the line is written.
+    A table with a typed row ``includes`` the version that the row was put into; ``update`` says what is new
+    in it, if it corrects nothing.
+    A ledger has the ``last_closings`` of its accounts, and ``links`` to the things that its entries name;
+    ``parties`` is its private file of payees, handlers and approvers, if that changes.
+    """
+
+    file: str
+    draft: ParsedTable
+    target: TargetFile
+    state: ImportState
+    findings: list[CellFinding] = field(default_factory=list)
+    hidden: set[tuple[int, str]] = field(default_factory=set)
+    register: str = ""
+    is_registered: bool = False
+    entry: DraftRegisterLine | None = None
+    verdict: TableVerdict = field(default_factory=TableVerdict)
+    includes: bytes | None = None
+    update: str = ""
+    last_closings: Mapping[tuple[str, ...], Decimal] = field(default_factory=dict)
+    links: tuple[LinkOffer, ...] = ()
+    parties: TargetFile | None = None
+    words: tuple[WordLine, ...] = ()  # what the clerk has just answered about its own words
+    retyped: set[int] = field(default_factory=set)  # the lines of a document's source that were typed over
+    reading: Reading | None = None  # set by ``add_readings``, for a report that prints it
+    edited: bytes | None = None  # the existing file with the rows of ``target``, set by ``edit_files``
+
+    @property
+    def staged(self) -> StagedTable:
+        """Return the file that would be written."""
+        draft, target = self.draft, self.target
+        return StagedTable(draft.item, draft.period, draft.slug, target.display_path, self.file_content())
+
+    @property
+    def is_proved(self) -> bool:
+        """Return whether the table is 已核对: its amounts reconcile, and no error blocks it."""
+        errors = (finding.finding.code for finding in self.findings if finding.finding.is_error)
+        is_doubted = any(not code.startswith(("seal-", "sheet-differs")) for code in errors)
+        return self.state != ImportState.HELD and not is_doubted and self.verdict.is_proved
+
+    @property
+    def replaces_nil(self) -> bool:
+        """Return whether this is the first table of a period that was published as 本期无."""
+        kind = self.entry.cells.get("类型") if self.entry else None
+        return self.state == ImportState.NEW and kind == RegisterKind.CORRECTED
+
+    @property
+    def receipt_changes(self) -> list[CellChange]:
+        """Return the changed cells if a table differs from the stored one in nothing but its receipts."""
+        found, schema = self.target.difference, self.draft.item.schema
+        if self.state != ImportState.REPLACED or replace(found, changed=()):
+            return []
+        cells = [cell for row in found.changed_cells(schema) for cell in row]
+        return cells if all(cell.column == schema.name_of(ROLE) for cell in cells) else []
+
+    @property
+    def sheets(self) -> tuple[tuple[str, str], ...]:
+        """Return the file and name of each sheet that this table comes from."""
+        return self.draft.parts or ((self.file, self.draft.sheet),)
+
+    @property
+    def is_sound(self) -> bool:
+        """Return whether the table may be written."""
+        return self.state in (ImportState.NEW, ImportState.SAME, ImportState.REPLACED)
+
+    def report(self, code: str, **facts: object) -> None:
+        """Add the finding ``code`` on the whole table."""
+        self.findings.append(CellFinding(Finding.of(code, Place(self.file), **facts), self.draft.sheet))
+
+    def hold(self, *reasons: Finding) -> None:
+        """Keep the table from being written and registered."""
+        self.state = ImportState.HELD
+        self.entry = None
+        self.register = ""
+        self.is_registered = False
+        self.findings[:] = [one for one in self.findings if one.finding.code != "sheet-register-open"]
+        self.findings += (CellFinding(reason, self.draft.sheet) for reason in reasons)
+
+    def file_content(self) -> bytes:
+        """Return the bytes to store."""
+        return self.target.content if self.edited is None else self.edited
+
+    def rows(self) -> list[dict[str, str]]:
+        """Return the records with the target file's columns; hidden cells hold a placeholder."""
+        names = header_of(self.target.content)
+        return [
+            {name: HIDDEN if (index, name) in self.hidden else record.cells[name] for name in names}
+            for index, record in enumerate(self.draft.records)
+        ]
+
+
+@dataclass(frozen=True, slots=True)
+class ImportedDocument:
+    """A document with its fields and source lines; ``table`` has its file, state and findings."""
+
+    table: ImportedTable
+    fields: Mapping[str, str]
+    lines: tuple[SourceLine, ...]
+
+
+@dataclass(slots=True)
+class EmptyPeriod:
+    """A period of which a sheet says 本期无: its line of publications.csv, and whether that is written."""
+
+    file: str
+    draft: ParsedTable
+    entry: DraftRegisterLine
+    is_registered: bool = False
+
+    @property
+    def register(self) -> str:
+        """Return the line as it appears in the register."""
+        return register_line_text(self.entry)
+
+
+@dataclass(slots=True)
+class ImportReport:
+    """The imported tables, and the findings on files and sheets.
+
+    ``placed`` has a result for each recognised table, whether it is written or held back.
+    ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
+    or the encoding of a text. ``workbooks`` are the uploaded sheets without the clerk's edits, plus the
+    columns that they lack; ``confirmed`` are the mapping files that change. ``following`` are stored tables
+    whose balances change as a result; their ``draft`` has no records. ``dispositions`` says
+    what became of every filled cell.
+    """
+
+    placed: list[ImportedTable] = field(default_factory=list)
+    findings: list[tuple[str, CellFinding]] = field(default_factory=list)
+    skipped: list[tuple[str, SkippedCells]] = field(default_factory=list)
+    forms: dict[str, str] = field(default_factory=dict)
+    workbooks: dict[str, Workbook] = field(default_factory=dict)
+    confirmed: dict[Path, bytes] = field(default_factory=dict)
+    nothing: list[EmptyPeriod] = field(default_factory=list)
+    following: list[ImportedTable] = field(default_factory=list)
+    documents: list[ImportedDocument] = field(default_factory=list)
+    dispositions: list[tuple[str, CellSpan]] = field(default_factory=list)
+    waiting: Mapping[Village, tuple[StagedTable, ...]] = field(default_factory=dict)  # as in the options
+    trial_files: set[str] = field(default_factory=set)  # the files that have a trial balance
+    # The mappings that the clerk has just accepted or given, by file and sheet.
+    new_mappings: dict[tuple[str, str], ColumnMapping] = field(default_factory=dict)
+    # Each village's records from before the import, so that ``add_readings`` need not read them again.
+    packages: dict[Village, Package] = field(default_factory=dict, repr=False, compare=False)
+
+    def all_findings(self) -> list[tuple[str, CellFinding]]:
+        """Return every error and reminder once, with the file that it is about."""
+        return [(file, finding) for file, finding in self._findings() if not finding.is_read_back]
+
+    def read_back(self) -> list[tuple[str, CellFinding]]:
+        """Return the notices of what was filled in or left out automatically, each with its file."""
+        return [(file, finding) for file, finding in self._findings() if finding.is_read_back]
+
+    def in_own_cells(self, findings: Iterable[tuple[str, CellFinding]]) -> list[tuple[str, CellFinding]]:
+        """Return ``findings`` for printing, without the letter of any column that the import added."""
+        widths = {
+            (file, grid.name): min(grid.added, default=grid.width)
+            for file, workbook in self.workbooks.items()
+            for grid in workbook.grids
+        }
+        cited = []
+        for file, finding in findings:
+            letters = finding.cell.rstrip(digits)
+            position = parse_cell_name(f"{letters}1")
+            width = widths.get((file, finding.sheet))
+            if position is not None and width is not None and position[1] >= width:
+                cited.append((file, replace(finding, cell=finding.cell.removeprefix(letters))))
+            else:
+                cited.append((file, finding))
+        return cited
+
+    def workbook_to_mark(self, file: str) -> Workbook:
+        """Return a file's sheets without the balances that we computed: a re-import would trust them."""
+        computed = {
+            (record.sheet, record.row, index)
+            for table in self.placed
+            for record in table.draft.records
+            if record.file == file and not record.has_balance
+            for index, name in record.added.items()
+            if name == table.draft.item.schema.name_of("balance")
+        }
+        workbook = self.workbooks[file]
+        grids = (
+            grid.with_cells({p[1:]: BLANK for p in computed if p[0] == grid.name}) for grid in workbook.grids
+        )
+        return replace(workbook, grids=tuple(grids))
+
+    def _findings(self) -> list[tuple[str, CellFinding]]:
+        of_tables = [
+            (finding.file or table.file, finding) for table in self.placed for finding in table.findings
+        ]
+        return list(dict.fromkeys([*self.findings, *of_tables]))
+
+    @property
+    def has_errors(self) -> bool:
+        """Return whether any finding is an error."""
+        return any(finding.finding.is_error for _file, finding in self.all_findings())

@@ -1,0 +1,109 @@
+"""The things and meetings from which a clerk picks what an entry belongs to."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import NamedTuple
+
+from generator.check.books.links import links_of
+from generator.check.books.meetings import meetings_of
+from generator.check.books.village_books import Books
+from generator.check.phrases import wording
+from generator.core.language import _, join_texts, translate_term
+from generator.core.language.translate import translated_as
+from generator.core.values.nature import Nature
+from generator.subjects.finance.rows import LedgerEntry
+
+MEETING = "决议"
+# For a county that sets no ``large_expense``.
+_LARGE = Decimal(5000)
+# So much of a summary must stand in the minutes.
+_LIKELY = 0.5
+_DUE_ANYWAY = ("干部报酬", "误工补贴", "水电费", "税费", "利息")
+
+
+def link_word(word: str) -> str:
+    """Return the word that a citation begins with, such as 合同, for translation when it is printed."""
+    # As a term of the schemas, 项目 is the column "Item".
+    return translated_as(word, _("Project")) if word == "项目" else translate_term(word)
+
+
+class LinkChoice(NamedTuple):
+    """A thing or a meeting: ``word`` is 合同, 项目 or 决议. One that ``is_likely`` is our guess."""
+
+    word: str
+    key: str
+    title: str
+    is_likely: bool = False
+    has_meeting: bool = False
+    is_remembered: bool = False
+
+    @property
+    def name(self) -> str:
+        """Return what a form sends to choose it."""
+        return f"{self.word} {self.key}"
+
+    @property
+    def label(self) -> str:
+        """Return how a list shows it."""
+        key = () if self.word == MEETING else (self.key,)
+        return join_texts(" ", (self.kind, *key, self.title))
+
+    @property
+    def kind(self) -> str:
+        """Return ``word`` as a person reads it."""
+        return link_word(self.word)
+
+    @property
+    def role(self) -> str:
+        """Return the role of the column that states it."""
+        return "meeting" if self.word == MEETING else "link"
+
+    @property
+    def cell(self) -> str:
+        """Return what that column then holds."""
+        return self.key if self.word == MEETING else self.name
+
+
+def link_choices(books: Books, entry: LedgerEntry) -> list[LinkChoice]:
+    """Return what is still to be stated of ``entry``, likeliest first."""
+    links = links_of(books)
+    link = links[entry]
+    candidates = () if link.refs else links.candidates(entry)
+    choices = [
+        LinkChoice(*thing.ref, thing.name, thing in link.things, bool(meetings_of(books).of_thing(thing)))
+        for thing in candidates
+    ]
+    if _lacks_meeting(books, entry):
+        meetings = meetings_of(books).in_time(entry.day)[::-1]
+        shares = {
+            one: wording.share_named(wording.matter_of(entry.summary), one.title + one.text)
+            for one in meetings
+        }
+        meetings.sort(key=lambda one: -shares[one])
+        choices += (
+            LinkChoice(MEETING, one.ref, f"{one.day} {one.title}", shares[one] >= _LIKELY) for one in meetings
+        )
+    return sorted(choices, key=lambda choice: not choice.is_likely)
+
+
+def is_worth_asking(books: Books, entry: LedgerEntry) -> bool:
+    """Return whether ``entry`` names a thing, whose money recurs, or is large and lacks a link."""
+    link = links_of(books)[entry]
+    is_large = entry.amount > books.config.settings.thresholds.get("large_expense", _LARGE)
+    evidence = 0 if link.refs else max(link.evidence.values(), default=0)
+    if not is_large:
+        # An equal amount alone weighs 1.
+        return entry.amount > 0 and evidence > 1 and bool(link.things)
+    return evidence > 0 or _lacks_meeting(books, entry)
+
+
+def _lacks_meeting(books: Books, entry: LedgerEntry) -> bool:
+    link = links_of(books)[entry]
+    if (
+        entry.is_income
+        or link.category in _DUE_ANYWAY
+        or link.nature not in (None, Nature.LENT, Nature.INVESTED)
+    ):
+        return False
+    return not link.named_meeting and not (link.stated_things and link.meetings)

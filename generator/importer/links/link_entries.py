@@ -1,0 +1,264 @@
+"""Offers a ledger's entries the things and meetings that they may belong to, and writes what is confirmed.
+
+Under a schema without the column 关联, a thing is cited in the summary: 「（项目 2026-02）」.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from generator.check.books.links import links_of
+from generator.check.books.meetings import meetings_of
+from generator.check.books.things import things_of
+from generator.check.books.village_books import Books
+from generator.importer.links.link_choices import MEETING, LinkChoice, is_worth_asking, link_choices
+from generator.importer.recognise.answers.saved_answers import ItemAnswers
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.recognise.published_rows import CITATION, Cells, agreed, rows_like
+from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.grids.row_data.row_answers import wording_of
+from generator.read.grids.row_data.row_records import Record
+from generator.subjects.finance.citations import bracketed_refs, read_refs
+from generator.subjects.finance.rows import LedgerEntry
+
+# File, sheet and ``LinkOffer.name_of`` a choice.
+LinkKey = tuple[str, str, str]
+MOST_QUESTIONS = 3
+_ROLES = ("link", "meeting")
+# How answers.yaml spells the topic of each role, and the answer "none of these".
+_TOPICS = {"link": "关联", "meeting": MEETING}
+_NONE = "无"
+
+
+@dataclass(frozen=True, slots=True)
+class LinkOffer:
+    """An entry as the sheet has it, what it may belong to, and the clerk's answer if there is one.
+
+    An accepted choice stands first. An answer that ``is_earlier``, published or remembered, holds until she
+    says otherwise. An open offer holds things and meetings, an answered one either.
+    """
+
+    record: Record
+    choices: tuple[LinkChoice, ...]
+    is_accepted: bool | None = None
+    is_earlier: bool = False
+
+    @property
+    def choice(self) -> LinkChoice:
+        """Return the accepted choice, or else the likeliest."""
+        return self.choices[0]
+
+    def name_of(self, choice: LinkChoice) -> str:
+        """Return how a form names a choice within its sheet."""
+        return f"{self.record.row + 1}.{self.record.block} {choice.name}"
+
+    def key_of(self, choice: LinkChoice) -> LinkKey:
+        """Return the key of an answer about a choice."""
+        return self.record.file, self.record.sheet, self.name_of(choice)
+
+    def is_of(self, record: Record) -> bool:
+        """Return whether this offer is about the entry that ``record`` was made from."""
+        own = self.record
+        return (own.file, own.sheet, own.row, own.block) == (
+            record.file,
+            record.sheet,
+            record.row,
+            record.block,
+        )
+
+    def answered(self, name: str | None, *, is_earlier: bool = False) -> LinkOffer:
+        """Return the offer with the choice called ``name``, or with none; as it is for any other name."""
+        choices = tuple(sorted(self.choices, key=lambda choice: choice.name != name))
+        is_known = name in (_NONE, choices[0].name)
+        return LinkOffer(self.record, choices, name != _NONE, is_earlier) if is_known else self
+
+
+def with_published_links(draft: ParsedTable, published: Mapping[str, Sequence[Cells]]) -> ParsedTable:
+    """Return a ledger with the links that its entries are ``published`` with, and that its sheet lacks."""
+    schema = draft.item.schema
+    day = schema.name_of("date") or ""
+    lead = schema.name_of("lead") or ""
+    columns = [name for name in map(schema.name_of, _ROLES) if name]
+    by_day: dict[str, list[Record]] = {}
+    for record in draft.records:
+        by_day.setdefault(record.cells.get(day, ""), []).append(record)
+    records = []
+    for record in draft.records:
+        when = record.cells.get(day, "")
+        rows = rows_like(record, published.get(when, ()), schema, by_day[when])
+        unstated = (name for name in columns if not record.cells[name])
+        kept = {name: cell for name in unstated if (cell := agreed(row.get(name, "") for row in rows))}
+        if (summary := agreed(row[lead] for row in rows)) and summary.startswith(f"{record.cells[lead]}（"):
+            kept[lead] = summary
+        records.append(replace(record, cells={**record.cells, **kept}) if kept else record)
+    return replace(draft, records=tuple(records))
+
+
+@dataclass(frozen=True, slots=True)
+class LinkQuestions:
+    """Links the entries of ``draft``, which stands in ``books``; ``sheet`` has them as the clerk wrote them.
+
+    ``answers`` are those of this upload, ``published`` the rows that it corrects.
+    """
+
+    draft: ParsedTable
+    sheet: Sequence[Record]
+    books: Books
+    answers: Mapping[LinkKey, bool]
+    remembered: ItemAnswers
+    published: Mapping[str, Sequence[Cells]]
+
+    def settle(self) -> tuple[ParsedTable, tuple[LinkOffer, ...]]:
+        """Return the ledger with the accepted links, and all offers, answered or not."""
+        records = list(self.draft.records)
+        offers = []
+        asked = 0
+        learnt: dict[tuple[str, str], str] = {}
+        entries = [one for one in self.books.ledger.entries if one.row.resource.stem == self.draft.stem]
+        for entry in sorted(entries, key=lambda one: -one.amount):
+            at = entry.row.index
+            kept = list(self._kept(entry))
+            for offer in kept:
+                offers.append(offer.answered(self._answer(offer), is_earlier=True))
+                if not offers[-1].is_accepted:
+                    records[at] = self._without(records[at], offer.choice)
+            if not (choices := self._recalled(entry, self._choices(entry))):
+                continue
+            answered = list(self._answered(entry, choices, learnt))
+            is_known = kept or (answered and answered[0].is_earlier)
+            if not is_known and asked < MOST_QUESTIONS and is_worth_asking(self.books, entry):
+                asked += 1
+                offers += [] if answered else [LinkOffer(self.sheet[at], choices)]
+            for offer in answered:
+                offers.append(offer)
+                if offer.is_accepted:
+                    records[at] = self._with(records[at], offer.choice)
+        for key, answer in learnt.items():
+            self.remembered.learn(*key, answer)
+        offers.sort(key=lambda offer: offer.record.row)
+        return self._categorised(entries, records), tuple(offers)
+
+    def _categorised(self, entries: Sequence[LedgerEntry], records: list[Record]) -> ParsedTable:
+        """Return the ledger of ``records``, in which a link decides a category that nobody has stated."""
+        column = self._column("category")
+        for entry in entries:
+            record = records[entry.row.index]
+            cell = record.cells.get(self._column("link"))
+            refs = read_refs(cell) if cell else bracketed_refs(record.cells[self._column("lead")])
+            if not (refs and column in record.left_to_link) or self._is_published(record):
+                continue
+            things = things_of(self.books).meant(refs, entry.day)
+            category = agreed(one.category for one in things if one.is_booked_as(entry, entry.category))
+            if category in self.draft.item.suggested.get("income" if entry.is_income else "expense", ()):
+                cells = {**record.cells, column: category}
+                records[entry.row.index] = replace(record, cells=cells, inferred=record.inferred - {column})
+        return replace(self.draft, records=tuple(records))
+
+    def _recalled(self, entry: LedgerEntry, choices: tuple[LinkChoice, ...]) -> tuple[LinkChoice, ...]:
+        """Mark the thing that she picked in an earlier month, if no other fits better, and its meeting."""
+        picked = self.remembered.saved.get(_TOPICS["link"], {}).values()
+        evidence = links_of(self.books)[entry].evidence
+        best = max(evidence.values(), default=0)
+        name = agreed(str(one.ref) for one in evidence if evidence[one] == best and str(one.ref) in picked)
+        names = (name, self.remembered.answer(MEETING, name))
+        return tuple(one._replace(is_remembered=one.name in names) for one in choices)
+
+    def _answered(
+        self, entry: LedgerEntry, choices: Sequence[LinkChoice], learnt: dict[tuple[str, str], str]
+    ) -> Iterator[LinkOffer]:
+        """Yield what is answered of an entry's thing and of its meeting; add new answers to ``learnt``."""
+        is_named = choices[0].is_likely and choices[0].role == "link"
+        # A wording has no figures, so that of 1 号门面 is also that of 2 号门面.
+        subject = f"{wording_of(entry.summary)}|{choices[0].name if is_named else entry.amount}"
+        for role, topic in _TOPICS.items():
+            offer = LinkOffer(self.sheet[entry.row.index], tuple(one for one in choices if one.role == role))
+            if not offer.choices:
+                continue
+            if not self._is_published(self.draft.records[entry.row.index]):
+                offer = offer.answered(self.remembered.answer(topic, subject), is_earlier=True)
+            if answer := self._answer(offer):
+                offer = offer.answered(answer)
+                learnt[topic, subject] = answer
+            if offer.is_accepted is not None:
+                yield offer
+            if offer.is_accepted and not offer.choice.has_meeting:
+                # Its meeting holds for the thing's later payments, however they are worded.
+                subject = offer.choice.name
+
+    def _column(self, role: str) -> str:
+        return self.draft.item.schema.name_of(role) or ""
+
+    def _is_published(self, record: Record) -> bool:
+        rows = self.published.get(record.cells[self._column("date")], ())
+        return bool(rows_like(record, rows, self.draft.item.schema))
+
+    def _choices(self, entry: LedgerEntry) -> tuple[LinkChoice, ...]:
+        """Return the choices that the schema has a place for."""
+        longest = self.draft.item.schema.field_named(self._column("lead")).constraints.get("maxLength")
+
+        def is_citable(choice: LinkChoice) -> bool:
+            cited = f"（{choice.name}）"
+            return bool(self.books.citations(cited)) and not (
+                longest and len(entry.summary + cited) > longest
+            )
+
+        return tuple(
+            one for one in link_choices(self.books, entry) if self._column(one.role) or is_citable(one)
+        )
+
+    def _kept(self, entry: LedgerEntry) -> Iterator[LinkOffer]:
+        """Yield an accepted offer for each link that an entry has from its published version."""
+        written = self.sheet[entry.row.index]
+        link, meeting = (
+            "" if written.cells.get(self._column(role)) else entry.row.role(role) for role in _ROLES
+        )
+        cited = (
+            name
+            for name in CITATION.findall(entry.summary)
+            if name not in written.cells[self._column("lead")]
+        )
+        choices = []
+        # Also a link to nothing, so that she can take it back.
+        for ref in read_refs(link or ";".join(cited)):
+            names = (thing.name for thing in things_of(self.books).named(ref, entry.day))
+            choices.append(LinkChoice(*ref, next(names, ref.key)))
+        if meeting:
+            titles = (f"{one.day} {one.title}" for one in meetings_of(self.books).named(meeting, entry.day))
+            choices.append(LinkChoice(MEETING, meeting, next(titles, meeting)))
+        return (LinkOffer(written, (choice,), is_accepted=True, is_earlier=True) for choice in choices)
+
+    def _answer(self, offer: LinkOffer) -> str | None:
+        """Return the name of what she chose in this import, at the desk or with --map."""
+        summary = normalise_label(offer.record.cells[self._column("lead")])
+        given = {
+            (column, normalise_label(cell))
+            for (column, text), cell in self.remembered.given.items()
+            if normalise_label(text) == summary
+        }
+        for choice in offer.choices:
+            if (
+                self.answers.get(offer.key_of(choice))
+                or (self._column(choice.role), normalise_label(choice.cell)) in given
+            ):
+                return choice.name
+        is_refused = any(
+            offer.key_of(one) in self.answers or (self._column(one.role), _NONE) in given
+            for one in offer.choices
+        )
+        return _NONE if is_refused else None
+
+    def _with(self, record: Record, choice: LinkChoice) -> Record:
+        lead = self._column("lead")
+        column = self._column(choice.role)
+        cell = {column: choice.cell} if column else {lead: f"{record.cells[lead]}（{choice.name}）"}
+        return replace(record, cells={**record.cells, **cell})
+
+    def _without(self, record: Record, choice: LinkChoice) -> Record:
+        lead = self._column("lead")
+        column = self._column(choice.role)
+        cells = {**record.cells, lead: record.cells[lead].replace(f"（{choice.name}）", "")}
+        if column:
+            refs = map(str, read_refs(cells[column]) if choice.role == "link" else ())
+            cells[column] = "；".join(ref for ref in refs if ref not in (choice.name, choice.key))
+        return replace(record, cells=cells)

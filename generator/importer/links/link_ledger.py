@@ -1,0 +1,55 @@
+"""Sets an imported ledger among its village's records, so that its entries can be linked to them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from generator.check.books.meetings import MEETING_ITEMS
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.finding import Finding, Place
+from generator.core.values.resource import Package
+from generator.importer.links.link_entries import LinkOffer
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.staging.import_target import path_of
+from generator.importer.staging.preview_checks import StagedTable, with_staged
+from generator.importer.staging.table_csv import csv_content
+from generator.read.grids.cell_findings import CellFinding
+from generator.subjects.finance.citations import ITEM_OF
+
+LINKED_ITEMS = frozenset((*ITEM_OF.values(), *MEETING_ITEMS))
+
+
+def linkable_package(
+    ledger: ParsedTable, others: Iterable[ParsedTable], package: Package, config: CountyConfig
+) -> Package | None:
+    """Return ``ledger`` with the things and meetings, stored or among ``others``; None if none matter."""
+    stored = tuple(one for one in package.resources if one.item.name in LINKED_ITEMS)
+    drafts = list(others)
+    columns = [ledger.item.schema.name_of(role) or "" for role in ("link", "meeting")]
+    if not (stored or drafts or any(one.cells.get(name) for one in ledger.records for name in columns)):
+        return None
+    staged = (
+        StagedTable(
+            one.item,
+            one.period,
+            one.slug,
+            config.display_path(path),
+            csv_content(one.item.schema, one.rows, ()),
+        )
+        for one in (ledger, *drafts)
+        if (path := path_of(one, config))
+    )
+    return with_staged(replace(package, resources=stored), staged, ())
+
+
+def offer_findings(ledger: ParsedTable, offers: Iterable[LinkOffer]) -> Iterator[CellFinding]:
+    """Yield the open guesses, as the command line shows them."""
+    for offer in offers:
+        record, choice = offer.record, offer.choice
+        column = ledger.item.schema.name_of(choice.role)
+        if column and offer.is_accepted is None and choice.is_likely:
+            finding = Finding.of(
+                "sheet-link-likely", Place(record.file, record.row + 1), column=column, value=choice.cell
+            )
+            yield CellFinding(finding, record.sheet, is_routine=True)

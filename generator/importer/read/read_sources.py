@@ -1,0 +1,131 @@
+"""Opens the files of an import, and parses each of their tables into a *draft* (an unsaved table)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field, replace
+
+from generator.core.config.county_config import CountyConfig, printable
+from generator.core.values.finding import Finding
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_run import ImportRun
+from generator.importer.read.balance_formulas import with_balance_formulas
+from generator.importer.read.cell_edits import with_edits
+from generator.importer.recognise.answers.given_rows import answers_for
+from generator.importer.recognise.identity.own_words import own_words
+from generator.importer.recognise.join_tables import closings_before
+from generator.importer.recognise.last_balances import (
+    closings_after,
+)
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.recognise.recognise_tables import recognise_tables
+from generator.importer.recognise.table_identity import GivenIdentity
+from generator.importer.recognise.trial_sheets import TrialSheet
+from generator.importer.workbooks.open_file import holds_anything, open_workbook
+from generator.read.formats.cells.grid import Grid, Workbook
+from generator.read.formats.decode_text import decode_or_none, encoded_like
+from generator.read.grids.cell_findings import CellFinding
+
+
+@dataclass(slots=True)
+class ParsedSources:
+    """The drafts found so far, each with the name of its file.
+
+    ``pictures`` are the sheets that were read by OCR and that no person has compared with the original yet,
+    keyed by file and sheet name.
+    """
+
+    drafts: list[tuple[str, ParsedTable]] = field(default_factory=list)
+    pictures: dict[tuple[str, str], Grid] = field(default_factory=dict)
+    trial_sheets: list[TrialSheet] = field(default_factory=list)
+
+
+def read_sources(sources: Iterable[tuple[str, bytes | Finding]], run: ImportRun) -> ParsedSources:
+    """Return the drafts of all files, and add the findings on files and sheets to the report."""
+    parsed = ParsedSources()
+    sources = list(sources)
+    run = replace(run, context=replace(run.context, has_several_sheets=len(sources) > 1))
+    for name, content in sources:
+        file = printable(name if run.options.keeps_folders else name.replace("\\", "/").rpartition("/")[2])
+        if isinstance(content, Finding):
+            run.report.findings.append((file, CellFinding(content)))
+            continue
+        workbook = _open(file, content, run)
+        _parse_workbook(file, workbook, parsed, run)
+    return parsed
+
+
+def _open(file: str, content: bytes, run: ImportRun) -> Workbook:
+    """Return a file's workbook, and record it in the report."""
+    if run.options.has_own_files and (text := decode_or_none(content)):
+        # A published record keeps its reading, even if a new file with the same bytes would be a tie.
+        content = encoded_like(text, content)
+    workbook, findings = open_workbook(content, file)
+    if run.options.has_own_files:
+        workbook = _with_following_balances(workbook, run.options, run.config)
+    if workbook.form:
+        run.report.forms[file] = workbook.form
+    run.report.workbooks[file] = workbook
+    run.report.findings += [(file, finding) for finding in findings]
+    return workbook
+
+
+def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: ImportRun) -> None:
+    """Add the drafts of one workbook to ``parsed``."""
+    options = run.options
+    report = run.report
+    rows, unplaced = answers_for(workbook, options.rows)
+    report.findings += [(file, finding) for finding in unplaced]
+    context = replace(run.context, rows=rows)
+    if not options.asked.sheet and sum(map(holds_anything, workbook.grids)) > 1:
+        context = replace(context, has_several_sheets=True)
+    for edited, identity in _edited_workbooks(workbook, options):
+        if not options.has_compared:
+            parsed.pictures |= {(file, grid.name): grid for grid in edited.grids if grid.seen}
+        closings = run.context.closings
+        if any(grid.seen for grid in edited.grids):
+            # The next page of a photographed print-out begins where the one before it ended.
+            closings = closings_after(parsed.drafts, closings)
+        closings = closings_before([draft for _file, draft in parsed.drafts], closings)
+        recognised = recognise_tables(edited, identity, replace(context, closings=closings))
+        report.dispositions += [(file, span) for span in recognised.dispositions]
+        report.findings += [(file, finding) for finding in recognised.findings]
+        report.skipped += [(file, skipped) for skipped in recognised.skipped]
+        parsed.trial_sheets += recognised.trial_sheets
+        for draft in recognised.drafts:
+            report.skipped += [(file, skipped) for skipped in draft.skipped]
+            parsed.drafts.append((file, _with_checked_identity(draft, edited, identity, options)))
+
+
+def _with_following_balances(workbook: Workbook, options: ImportOptions, config: CountyConfig) -> Workbook:
+    grids = []
+    for grid in workbook.grids:
+        given = options.sheets.get((workbook.file, grid.name), options.asked)
+        item = config.catalogue.governing(given.item, given.period) if given.item and given.period else None
+        grids.append(with_balance_formulas(grid, item) if item else grid)
+    return replace(workbook, grids=tuple(grids))
+
+
+def _edited_workbooks(workbook: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
+    """Yield the edited workbook, or each sheet separately when single sheets have a given identity."""
+    edits = {
+        (sheet, cell): text
+        for (file, sheet, cell), text in options.cell_edits.items()
+        if file == workbook.file
+    }
+    workbook = with_edits(workbook, edits) if edits else workbook
+    identity = options.files.get(workbook.file, options.asked)
+    if not any(file == workbook.file for file, _sheet in options.sheets):
+        yield workbook, identity
+        return
+    for grid in workbook.grids:
+        yield replace(workbook, grids=(grid,)), options.sheets.get((workbook.file, grid.name), identity)
+
+
+def _with_checked_identity(
+    draft: ParsedTable, workbook: Workbook, identity: GivenIdentity, options: ImportOptions
+) -> ParsedTable:
+    if options.check_identity is None:
+        return draft
+    errors = options.check_identity(workbook.file, draft, own_words(draft, workbook, len(identity.folders)))
+    return replace(draft, findings=(*draft.findings, *(CellFinding(error, draft.sheet) for error in errors)))

@@ -1,0 +1,81 @@
+"""Reads the invoices in uploaded files, before these are cleaned."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+
+from generator.core.config.county_config import mask_digits, printable
+from generator.core.values.finding import Finding, FindingError, Place
+from generator.importer.receipts.invoice_xml import excerpt_pdf
+from generator.importer.receipts.shown_invoice import harmless, is_of_person, read_receipt
+from generator.privacy.redact.receipt_format import PDF, Bar, form_of
+from generator.read.formats.invoices.invoice import Invoice, by_number
+
+
+@dataclass(frozen=True, slots=True)
+class UploadedFile:
+    """A file that is to become a receipt, with its original name and a short caption.
+
+    ``bars`` are the rectangles that are blacked out before the file is stored. ``invoices`` are those that
+    its original held, or None while it has not been read; one that ``has_code`` shows a QR code. One that
+    ``is_converted`` is no longer in the format that its name says; ``excerpt_of`` is the format of the
+    original for which an excerpt stands, and the clerk ``is_asked`` first if that is a private person's.
+    """
+
+    name: str
+    content: bytes
+    caption: str
+    bars: tuple[Bar, ...] = ()
+    invoices: tuple[Invoice, ...] | None = None
+    has_code: bool = False
+    is_converted: bool = False
+    excerpt_of: str = ""
+    is_asked: bool = False
+
+    @property
+    def shown_name(self) -> str:
+        """Return its name as a message may print it."""
+        return mask_digits(printable(self.name.replace("\\", "/").rpartition("/")[2]))
+
+
+def with_invoices(files: Sequence[UploadedFile]) -> tuple[list[UploadedFile], list[Finding]]:
+    """Return ``files`` with their invoices, and a finding in place of each file that is refused.
+
+    A file that may not be shown adds to the one that shows its invoice, or else an excerpt stands for it.
+    """
+    shown = []
+    data = list[tuple[UploadedFile, Invoice, str]]()
+    findings = []
+    for file in files:
+        try:
+            if file.invoices is not None:
+                shown.append(file)
+                continue
+            invoices, has_code, form = read_receipt(file.name, file.content)
+            data += ((file, invoice, form) for invoice in invoices if form)
+            shown += () if form else (replace(file, invoices=invoices, has_code=has_code),)
+        except FindingError as problem:
+            findings.append(Finding.of(problem.code, Place(file.shown_name), **problem.facts))
+    for file, invoice, form in data:
+        same = [at for at, one in enumerate(shown) if invoice.number in numbers_of(one.invoices or ())]
+        for at in same:
+            shown[at] = replace(shown[at], invoices=by_number((*(shown[at].invoices or ()), invoice)))
+        if not same:
+            shown.append(replace(file, invoices=(invoice,), excerpt_of=form))
+    return [one for file in shown for one in _as_shown(file)], findings
+
+
+def numbers_of(invoices: Iterable[Invoice]) -> frozenset[str]:
+    """Return the numbers of ``invoices``."""
+    return frozenset(invoice.number for invoice in invoices)
+
+
+def _as_shown(file: UploadedFile) -> list[UploadedFile]:
+    invoices = file.invoices or ()
+    is_asked = file.excerpt_of in ("", PDF) and any(map(is_of_person, invoices))
+    if file.is_converted or not (file.excerpt_of or is_asked):
+        return [replace(file, invoices=tuple(map(harmless, invoices)))]
+    form = file.excerpt_of or form_of(file.content)
+    file = replace(file, excerpt_of=form, is_converted=True, is_asked=is_asked)
+    return [replace(file, content=excerpt_pdf(one, form), invoices=(harmless(one),)) for one in invoices]

@@ -1,0 +1,96 @@
+"""The importer's proposals for the columns that their headings leave open; the clerk sees each of them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass
+
+from generator.core.language import _
+from generator.importer.recognise.columns.area_units import read_areas
+from generator.importer.recognise.columns.dropped_columns import check_dropped_columns
+from generator.importer.recognise.columns.guessed_columns import (
+    take_guesses,
+    take_monthly_sum,
+    take_names,
+    take_product,
+)
+from generator.importer.recognise.columns.other_columns import compare_sums_in_words, village_column
+from generator.importer.recognise.columns.rate_columns import (
+    doubt_amounts,
+    place_monthly_sum,
+    place_rates,
+    settle_worded_rates,
+)
+from generator.importer.recognise.columns.rival_columns import settle_rivals
+from generator.importer.recognise.filling.list_groups import read_groups_in_addresses
+from generator.importer.recognise.layouts.category_columns import join_category_columns
+from generator.importer.recognise.meanings.payment_states import (
+    ask_if_proposed,
+    report_states,
+)
+from generator.importer.recognise.meanings.remark_meanings import REMARKS, report_remarks
+from generator.importer.recognise.row_batches import RowBatches
+from generator.read.formats.cells.header_names import is_serial
+from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
+from generator.read.grids.columns.supplements import add_paid_supplement
+
+
+@dataclass(slots=True)
+class ColumnAdviser:
+    """Settles columns by their cells and by the item's arithmetic; ``finish_plan`` gives the constants."""
+
+    finish_plan: Callable[[ColumnPlan], Mapping[str, str]] = lambda _plan: {}
+    batches: RowBatches | None = None
+
+    def choose(self, draft: BlockDraft) -> Collection[int]:
+        """Choose among rivals, take guesses, and convert areas."""
+        if self.batches is not None:
+            _leave_batch_columns(draft, self.batches)
+        place_rates(draft)
+        join_category_columns(draft)
+        settle_rivals(draft)
+        take_product(draft)
+        take_monthly_sum(draft)
+        take_guesses(draft)
+        take_names(draft)
+        settle_worded_rates(draft)
+        place_rates(draft)  # a guess may be a rate too
+        place_monthly_sum(draft)
+        doubt_amounts(draft)
+        ask_if_proposed(draft)
+        add_paid_supplement(draft)
+        return read_areas(draft)
+
+    def finish(self, draft: BlockDraft, villages: int | None) -> int | None:
+        """Ask about the columns and remarks that may change what a row's figures mean."""
+        villages = village_column(draft) if villages is None else villages
+        read_groups_in_addresses(draft)
+        check_dropped_columns(draft)
+        vocabulary = draft.vocabulary
+        by_index = {label.column: label for label in draft.labels}
+        for column in draft.columns:
+            label = by_index[column.index]
+            is_remark = column.field.type == "string" and not (column.field.role or is_serial(column.field))
+            if is_remark and not vocabulary.is_confirmed(label.upper, label.lower):
+                report_states(draft, label)
+            if column.field.name in REMARKS:
+                report_remarks(draft, label)
+        # The clerk may have excluded the column for an earlier sheet, so check these rows' statuses anyway.
+        for label in draft.labels:
+            if vocabulary.is_left_out(label.upper, label.lower):
+                report_states(draft, label, "sheet-state-passed")
+        compare_sums_in_words(draft)
+        return villages
+
+    def constants(self, plan: ColumnPlan) -> Mapping[str, str]:
+        """Return what titles and saved answers give the fields that the sheet lacks."""
+        return self.finish_plan(plan)
+
+
+def _leave_batch_columns(draft: BlockDraft, batches: RowBatches) -> None:
+    """Set aside the columns that are used when an export is split into lists."""
+    for label in list(draft.unplaced):
+        if label.column in batches.columns:
+            draft.leave(label, _("used to sort the rows into months and batches"))
+        elif label.column == batches.persons_column:
+            draft.leave(label, _("used only in the welfare lists"))

@@ -1,0 +1,67 @@
+"""Takes payee, handler and approver from those columns of a ledger that no field has taken."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from generator.core.language import _
+from generator.importer.recognise.item_reading import ItemReading
+from generator.read.formats.cells.grid import Grid, column_name
+from generator.read.formats.cells.header_names import Vocabulary
+from generator.read.formats.cells.party_headings import PAYEE, PAYER, PLACES, party_headed
+from generator.read.grids.columns.column_plan import ColumnPlan
+from generator.read.grids.heading.split_tables import SheetTable
+from generator.read.grids.layouts.ditto_marks import DITTO_MARKS
+from generator.read.grids.row_data.row_records import Record
+from generator.read.registers.party_file import joined_names, party_name
+
+
+def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: Vocabulary) -> dict[int, int]:
+    """Return the party in each such column, the surest first, and note in ``plan`` what becomes of them."""
+    taken = {column.index for block in plan.blocks for column in block.columns} | set(grid.hidden_columns)
+    found = sorted(
+        (party, label.column)
+        for label in table.heading.labels
+        if label.column not in taken
+        and not vocabulary.is_left_out(label.upper, label.lower)
+        and (party := party_headed(vocabulary.answer(label.text) or label.text) or party_headed(label.lower))
+        and any(not grid.rows[row][label.column].is_blank for row in table.rows)
+    )
+    names = {column_name(column) for _party, column in found}
+    why = _("the payee, handler and approver are not included in the public table")
+    plan.skipped = [replace(s, why=why) if s.row is None and s.column in names else s for s in plan.skipped]
+    plan.findings = [
+        one
+        for one in plan.findings
+        if one.finding.code not in ("sheet-heading-left", "sheet-heading-unknown")
+        or one.cell.rstrip("0123456789") not in names
+    ]
+    return {column: party for (_rank, party), column in found}
+
+
+def with_parties(reading: ItemReading, columns: dict[int, int]) -> Iterator[Record]:
+    """Yield each record with its parties; merged cells and ditto marks repeat the name above."""
+    grid = reading.grid
+    names: dict[int, list[str]] = {}
+    for column in columns:
+        merged = {row for m in grid.merges if m.left == column for row in range(m.top + 1, m.bottom + 1)}
+        above = ""
+        names[column] = []
+        for row, cells in enumerate(grid.rows):
+            text = cells[column].text.strip()
+            is_repeated = text in DITTO_MARKS or row in merged
+            if text and not is_repeated:
+                above = "" if party_headed(text) else party_name(text)
+            names[column].append(above if text or is_repeated else "")
+    for record in reading.records:
+        block = reading.plan.blocks[record.block]
+        parties = dict[int, list[str]]()
+        # The other party of an income is who paid it: its 收款人 is the village's own cashier.
+        is_income = bool(record.cells.get(reading.item.schema.name_of("income") or ""))
+        for column, party in columns.items():
+            if block.first <= column <= block.last and 0 <= record.row < len(grid.rows):
+                is_ours = party == (PAYEE if is_income else PAYER)
+                name = "" if is_ours else names[column][record.row]
+                parties.setdefault(PLACES[party], []).append(name)
+        yield replace(record, parties={at: joined_names(at, own) for at, own in parties.items()})

@@ -1,0 +1,212 @@
+"""Reads a sheet with the mapping saved for its headings, and proposes one if its columns are unclear."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import cache
+
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.item import DisclosureItem, TableSchema
+from generator.core.values.mapped_item import mapped_schema
+from generator.core.values.village import Village
+from generator.importer.recognise.draft_table import RecognisedWorkbook
+from generator.importer.recognise.import_context import SheetContext
+from generator.importer.recognise.parsed_table import AssumedDirection, ParsedTable
+from generator.importer.recognise.sheet_proposals import SheetProposals
+from generator.read.formats.cells.grid import Grid
+from generator.read.formats.cells.header_names import DEBIT, Vocabulary, heading_set
+from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.grids.cell_findings import CellFinding
+from generator.read.grids.columns.mapped_direction import direction_of
+from generator.read.grids.columns.mapped_headings import heads_people, mapping_for, top_rows
+from generator.read.grids.proposals.column_kinds import ColumnKind, ledger_columns
+from generator.read.grids.proposals.propose_mappings import (
+    Proposal,
+    is_mapping_question,
+    is_one_stray_column,
+    propose_mappings,
+    totals_of,
+)
+from generator.read.registers.mapping_file import merged, target_names
+
+
+def read_mapped(
+    grid: Grid,
+    item: DisclosureItem,
+    village: Village | None,
+    sheet: SheetContext,
+    result: RecognisedWorkbook,
+    read: Callable[[SheetContext, RecognisedWorkbook], None],
+) -> None:
+    """Add a sheet's tables to ``result`` by calling ``read``, a second time if a proposal is accepted."""
+    context = sheet.context
+    earlier = list(result.drafts)
+    choice = SheetProposals(grid, sheet)
+    saved = context.headed(village, item.name) if village else ()
+    schema = mapped_schema(item.schema, saved)
+
+    def is_currency_open() -> bool:
+        # Nothing is written for a sheet without a village, so its proposals may name any currency.
+        return not schema.currency and (village is None or context.is_currency_open(village, item.name))
+
+    def attempt(mapping: ColumnMapping) -> RecognisedWorkbook:
+        # The earlier sheets' drafts give this one its opening balances.
+        found = RecognisedWorkbook(list(earlier))
+        read(_with_mapping(sheet, mapping), found)
+        del found.drafts[: len(earlier)]
+        return found
+
+    def propose(settled: ColumnMapping) -> list[Proposal]:
+        if (stored := context.stored_proposals()) is not None:
+            return stored
+        answers = merged(context.confirmed(village, item.name), ColumnMapping(settled.columns))
+        proposals = propose_mappings(
+            grid, schema, sheet.asked.period, answers, may_set_currency=is_currency_open()
+        )
+        return [one for one in proposals if not any(map(context.hides, one.mapping.headings))]
+
+    def ask(proposals: Sequence[Proposal]) -> list[CellFinding]:
+        attempts = [attempt(one.mapping) for one in proposals]
+        tried = list(map(_with_imported_totals, proposals, attempts))
+        covers = frozenset(
+            (draft.village.slug, draft.period.text) for one in attempts for draft in one.drafts
+        )
+        if not tried:
+            return []
+        return [replace(choice.question(tried, is_currency_open=is_currency_open()), covers=covers)]
+
+    given = context.confirmed(None, item.name).columns
+    mapping = mapping_for(top_rows(grid) if saved else (), saved, Vocabulary(item.schema))
+    if mapping.headings:
+        mapping = merged(mapping, ColumnMapping(given))
+    found = attempt(mapping)
+    to_save = None
+    assumed = None
+    if item.is_ledger and not item.is_private:
+        questions = _questions(found, item)
+        proposals = []
+        if questions:
+            proposals = propose(mapping)
+        elif any(one.finding.code == "sheet-date" for one in _errors(found)) and is_currency_open():
+            # Later on, one missing day is a typo. In a village's first ledger it may be a habit.
+            proposals = [one for one in propose(mapping) if "date" in one.mapping.optional]
+        elif mapping.headings and context.accepted:
+            proposals = propose(ColumnMapping())  # a new answer overrides the saved one
+        if to_save := choice.accepted(proposals):
+            found = attempt(to_save)
+        elif questions and not proposals and not _has_dates(grid, schema):
+            found.drafts[:] = map(_asking_only_for_dates, found.drafts)
+        elif questions or (proposals and (choice.number or _errors(found))):
+            if not is_one_stray_column([one.finding for one in questions], proposals):
+                # Most other errors follow from the unknown columns, and go away with them.
+                remaining = _errors(attempt(proposals[0].mapping)) if proposals else ()
+                answered = frozenset(one.identity for one in _errors(found))
+                answered -= {one.identity for one in remaining if one not in questions}
+                found.findings += (replace(one, answers=answered) for one in ask(proposals))
+                found.findings += _new_village_questions(remaining, found)
+        else:
+            if given and found.drafts:
+                to_save = _answered(grid, found.drafts[0], mapping, sheet)
+            side = direction_of(mapping, item.schema)
+            if side and item.schema.name_of(side) not in given.values():
+                assumed = AssumedDirection(side, cache(lambda: ask(propose(ColumnMapping()))))
+    result.drafts += [replace(draft, mapping=to_save, assumed_direction=assumed) for draft in found.drafts]
+    result.findings += found.findings
+    result.skipped += found.skipped
+    result.dispositions += found.dispositions
+
+
+def _has_dates(grid: Grid, schema: TableSchema) -> bool:
+    return any(column.kind is ColumnKind.DATES for column in ledger_columns(grid, schema))
+
+
+def _asking_only_for_dates(draft: ParsedTable) -> ParsedTable:
+    """Return a ledger that has no dates with only that error. Proposals need the dates."""
+    day = draft.item.schema.name_of("date")
+    errors = [one for one in draft.findings if one.finding.is_error]
+    missing = (one for one in errors if one.finding.code == "sheet-column-missing")
+    question = next((one for one in missing if one.finding.place.column == day), None)
+    if question is None:
+        return draft
+    later = frozenset(one.identity for one in errors if one is not question)
+    findings = (replace(one, answers=later) if one is question else one for one in draft.findings)
+    return replace(draft, findings=tuple(findings))
+
+
+def _with_imported_totals(proposal: Proposal, found: RecognisedWorkbook) -> Proposal:
+    """Return a proposal with the totals of the import, which also reads file names and saved answers."""
+    if proposal.totals is None or not found.drafts:
+        return proposal
+    if any(one.finding.place.column == proposal.schema.name_of("lead") for one in _errors(found)):
+        return replace(proposal, totals=None)  # a row whose description is unreadable may pass for a total
+    records = [record for draft in found.drafts for record in draft.records]
+    return replace(proposal, totals=totals_of(records))
+
+
+def _with_mapping(sheet: SheetContext, mapping: ColumnMapping) -> SheetContext:
+    """Return a context in which ``mapping`` overrides the answers that were saved for any sheet."""
+    if not mapping.headings:
+        return sheet
+
+    def confirmed(village: Village | None, item: str) -> ColumnMapping:
+        # A currency that the clerk has just given is kept, so that the reader compares it with the ledger's.
+        return merged(sheet.context.confirmed(village, item), replace(mapping, currency=""))
+
+    return replace(sheet, context=replace(sheet.context, confirmed=confirmed), mapping=mapping)
+
+
+def _questions(found: RecognisedWorkbook, item: DisclosureItem) -> list[CellFinding]:
+    """Return a sheet's errors that a proposal can answer."""
+    return [one for one in _errors(found) if is_mapping_question(one.finding, item.schema)]
+
+
+def _new_village_questions(remaining: Sequence[CellFinding], found: RecognisedWorkbook) -> list[CellFinding]:
+    """Return the question about the village that would follow a proposal, so one command can answer both."""
+    asked = {one.identity for one in _errors(found)}
+    return [
+        one for one in remaining if one.finding.code == "sheet-village-absent" and one.identity not in asked
+    ]
+
+
+def _errors(found: RecognisedWorkbook) -> list[CellFinding]:
+    findings = [*found.findings, *(one for draft in found.drafts for one in draft.findings)]
+    return [one for one in findings if one.finding.is_error]
+
+
+def _answered(
+    grid: Grid, draft: ParsedTable, saved: ColumnMapping, sheet: SheetContext
+) -> ColumnMapping | None:
+    """Return the mapping that lets a commit read the sheet as this import did; None if it needs none."""
+    schema = draft.item.schema
+    headings = tuple(one.heading for one in ledger_columns(grid, schema))
+    # "Debit" is a mark in the rows, and is answered like a heading.
+    topics = (*headings, DEBIT)
+    is_answered = heading_set(topics) & heading_set(sheet.context.confirmed(None, draft.item.name).columns)
+    if not is_answered or any(map(sheet.context.hides, headings)):
+        return None
+    plain = Vocabulary(schema)
+    answers = Vocabulary(
+        schema, merged(sheet.context.confirmed(draft.village, draft.item.name), saved).columns
+    )
+    columns = {}
+    for heading in topics:
+        name = answers.answer(heading)
+        if name is None and not plain.field_called(heading):
+            name = _guessed_field(heading, draft, plain)
+        if name is not None and name in target_names([draft.item]) and not heads_people(heading, plain):
+            columns[heading] = name
+    # The files that the importer writes have only known headings, and no mapping may change their meaning.
+    if not columns or all(map(plain.field_called, headings)):
+        return None
+    return replace(saved, columns=columns, headings=headings)
+
+
+def _guessed_field(heading: str, draft: ParsedTable, vocabulary: Vocabulary) -> str | None:
+    """Return the field that the importer chose for a column, unless that is a single amount's direction."""
+    name = draft.headings.get(normalise_label(heading)) or None
+    sides = {field.name for field in vocabulary.sides.values()}
+    names = list(draft.headings.values())
+    if names.count(name or "") > 1 or (name in sides and not sides.issubset(names)):
+        return None
+    return name

@@ -1,0 +1,63 @@
+"""Finds the published entry that a row of a corrected ledger stands for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from decimal import Decimal
+
+from generator.compare.changes.rows.text_table import cell_number
+from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.item import TableSchema
+from generator.core.values.table import Table
+from generator.privacy.detectors.placeholders import has_masked_name
+from generator.read.grids.row_data.row_records import Record
+
+Cells = Mapping[str, str]
+# What the desk may have added to a summary.
+CITATION = lazy_regex(r"（(\w+ [A-Za-z0-9-]+)）")
+
+
+def rows_by_day(tables: Iterable[Table]) -> dict[str, list[Cells]]:
+    """Return the rows of ledgers by the text of their day."""
+    rows: dict[str, list[Cells]] = {}
+    for table in tables:
+        for index, day in enumerate(table.texts.get(table.schema.name_of("date") or "", ())):
+            rows.setdefault(day, []).append({name: column[index] for name, column in table.texts.items()})
+    return rows
+
+
+def rows_like(
+    record: Record, published: Sequence[Cells], schema: TableSchema, records: Sequence[Record] = ()
+) -> list[Cells]:
+    """Return those of the ``published`` rows of its day that ``record`` may stand for.
+
+    They have its summary. Of several, it is the one with the same amounts, else those that no other of that
+    day's ``records`` stands for.
+    """
+    lead = schema.name_of("lead") or ""
+    money = [name for role in ("income", "expense") if (name := schema.name_of(role))]
+
+    def summary(cells: Cells) -> str:
+        return CITATION.sub("", cells.get(lead, ""))
+
+    def amounts(cells: Cells) -> list[Decimal]:
+        return [cell_number(cells.get(name, "")) for name in money]
+
+    own = summary(record.cells)
+    own_amounts = amounts(record.cells)
+    old = [row for row in published if summary(row) == own]
+    if not old:
+        return [row for row in published if has_masked_name(row[lead]) and amounts(row) == own_amounts]
+    new = [other for other in records if summary(other.cells) == own]
+    same = [row for row in old if amounts(row) == own_amounts]
+    twins = [other for other in new if amounts(other.cells) == own_amounts]
+    if same and len(same) == len(twins):
+        # Only their order tells equal payments apart.
+        return [row for row, twin in zip(same, twins, strict=True) if twin is record]
+    return same or [row for row in old if all(amounts(row) != amounts(one.cells) for one in new)] or old
+
+
+def agreed(cells: Iterable[str]) -> str:
+    """Return the text that all ``cells`` have, or ""."""
+    texts = set(cells)
+    return texts.pop() if len(texts) == 1 else ""

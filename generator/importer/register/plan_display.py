@@ -1,0 +1,138 @@
+"""Decides on which days imported lists of persons show their names, and which may not be displayed."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, timedelta
+from functools import cache
+from pathlib import Path
+
+from generator.check.calendar.obligations import least_display, nil_lines
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import _
+from generator.core.values.finding import Severity
+from generator.core.values.resource import ONLINE, Package, RegisterKind, postings_of
+from generator.importer.import_results import ImportedTable, ImportReport
+from generator.importer.recognise.identity.stated_scheme import UNKNOWN_SCHEME, repeats
+from generator.importer.register.edit_register import Statement, StatementError, with_statement
+from generator.importer.staging.import_target import ImportState
+from generator.importer.staging.register_entry import register_path
+from generator.read.package_reader import PackageReader
+from generator.read.registers.english_register import empty_register
+
+_USUAL_DAYS = 15  # where no statute sets a minimum
+_SETTLED = ("seal-missing", "seal-stale")
+
+
+def plan_displays(
+    report: ImportReport, config: CountyConfig, *, today: date, until: date | None, replaces: bool
+) -> dict[Path, bytes]:
+    """Return the registers that give the report's lists their days; hold all back if one has an error.
+
+    Raises StatementError for what may be no correction of a stored list, unless the clerk ``replaces`` it.
+    """
+    for table in report.placed:
+        # Only a person can give the reason for a correction, where the county asks for one.
+        is_correction = table.state == ImportState.REPLACED and table.entry and "说明" in table.entry.missing
+        settled = _SETTLED if is_correction and until is None else (*_SETTLED, "sheet-register-open")
+        # Without its name, one subsidy would replace another of the same period.
+        table.findings = [
+            replace(one, finding=replace(one.finding, severity=Severity.ERROR))
+            if one.finding.code == UNKNOWN_SCHEME
+            else one
+            for one in table.findings
+            if one.finding.code not in settled
+        ]
+        table.is_registered = False
+    if report.has_errors:
+        for table in report.placed:
+            table.state = ImportState.HELD
+        return {}
+    read_package = cache(PackageReader(config).read_package)
+    registers: dict[Path, bytes] = {}
+    for table in report.placed:
+        draft = table.draft
+        package = read_package(table.draft.village)
+        if not replaces:
+            _require_no_twin(table, package)
+            _require_same_list(table, package)
+        if statement := _statement(table, package, config, today, until):
+            path = register_path(draft, config)
+            empty = empty_register(config.catalogue.register.schema, config.settings.language)
+            registers[path] = with_statement(
+                registers.get(path, package.register or empty),
+                config.display_path(path),
+                item=draft.item,
+                stem=draft.stem,
+                statement=statement,
+                catalogue=config.catalogue,
+            )
+    return registers
+
+
+def _require_no_twin(table: ImportedTable, package: Package) -> None:
+    """Raise StatementError where a list that gained or lost its scheme's name would be published twice."""
+    draft = table.draft
+    if table.state != ImportState.NEW:
+        return
+    for other in package.of_item(draft.item.name):
+        if other.period == draft.period and not (other.slug and draft.slug) and repeats(draft, other):
+            text = _(
+                "Most rows in this list are also in {path}. If it is a correction of that list, "
+                "use the same subsidy name; if it is a different list, add --replace"
+            )
+            raise StatementError(text.format(path=other.path))
+
+
+def _require_same_list(table: ImportedTable, package: Package) -> None:
+    draft, changes = table.draft, table.target.difference
+    if any(one.stem == draft.stem and one.is_forgotten for one in package.of_item(draft.item.name)):
+        raise StatementError(
+            _(
+                "This list has been displayed before, but the earlier version is no longer available "
+                "for comparison. If this is a correction, add --replace"
+            )
+        )
+    is_unnamed = draft.item.schemes and not draft.slug
+    if is_unnamed and len(changes.added) + len(changes.changed) == len(draft.records):
+        raise StatementError(
+            _(
+                "This period already has a list, with no rows in common with this one. "
+                "If this is a correction, add --replace; if it is for another scheme, add --slug CODE"
+            )
+        )
+
+
+def _statement(
+    table: ImportedTable, package: Package, config: CountyConfig, today: date, until: date | None
+) -> Statement | None:
+    """Return what the register lacks of a list's display: the sheet's own days, or else days online."""
+    draft, footer = table.draft, table.draft.footer
+    lines = [one for one in package.publications if (one.item, one.stem) == (draft.item.name, draft.stem)]
+    last = next(reversed(postings_of(lines)), None)
+    if last is not None and last.posted_to is not None:
+        if until in (None, last.posted_to):
+            return None
+        if last.location == ONLINE and today <= last.posted_to and last is lines[-1]:
+            return Statement(posted_to=until)
+    start = max(today, footer.posted_from or today)
+    days = least_display(draft.item, draft.village.kind, config, start)[0] or _USUAL_DAYS
+    online = Statement(
+        posted_from=start, posted_to=until or start + timedelta(days=days - 1), location=ONLINE
+    )
+    if last is not None:
+        return replace(online, kind=RegisterKind.CORRECTED, note=_("Displayed again"))
+    cells = table.entry.cells if table.entry is not None else {}
+    was_nil = any(one.stem in (draft.stem, draft.period.text) for one in nil_lines(package, draft.item.name))
+    is_posted = footer.posted_from is not None and footer.posted_to is not None and until is None
+    return replace(
+        online,
+        kind=RegisterKind.CORRECTED if was_nil else "",
+        prepared_by=footer.prepared_by,
+        reviewed_by=footer.reviewed_by,
+        reviewed_on=footer.reviewed_on if footer.reviewed_by else None,
+        posted_from=footer.posted_from if is_posted else start,
+        posted_to=footer.posted_to if is_posted else online.posted_to,
+        location=cells.get("地点", "") if is_posted else ONLINE,
+        note=cells.get("说明", ""),
+    )

@@ -1,0 +1,116 @@
+"""Formats the section of an import report that covers text documents.
+
+A document is a disclosure stored as YAML, read from a Word file or text; its ``parts`` are the tables inside
+it. A source line's disposition is what became of it: used (TAKEN), understood as a title or signature, left
+out, or not yet assigned (OPEN).
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from generator.check.reports.reading_text import reading_lines
+from generator.core.language import N_, _, join_texts, ngettext, translate_message, translate_term
+from generator.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
+from generator.importer.import_results import ImportedDocument, ImportedTable
+from generator.read.documents.document_yaml import given_name, rows_of
+
+_STATES = {
+    "new": N_("wrote {path}"),
+    "same": N_("{path} is unchanged"),
+    "replaced": N_("replaced {path}"),
+    "different": N_("{path} not written: it already exists with different content"),
+    "held": N_("{path} not written: first fix the errors above"),
+}
+_DRY_STATES = _STATES | {"new": N_("would write {path}"), "replaced": N_("would replace {path}")}
+_MAX_VALUE_LENGTH = 60
+_MAX_MISSING_LISTED = 8
+
+
+def identity_facts(table: ImportedTable) -> dict[str, object]:
+    """Return what ``--format json`` says of every record: whose it is, where it goes, and its state."""
+    draft = table.draft
+    return {
+        "village": draft.village.slug,
+        "item": draft.item.name,
+        "period": draft.period.text,
+        "slug": draft.slug,
+        "path": table.target.display_path,
+        "state": table.state,
+    }
+
+
+def document_facts(document: ImportedDocument) -> dict[str, object]:
+    """Return what ``--format json`` says of a document; the lines of its text are never quoted."""
+    table, draft = document.table, document.table.draft
+    return {
+        "file": table.file,
+        "sheet": draft.sheet,
+        **identity_facts(table),
+        "register": table.register,
+        "fields": _printable_fields(document),
+        "account": [
+            {"line": line.number, "fate": line.disposition, "fields": list(line.fields), "why": line.why}
+            for line in document.lines
+        ],
+    }
+
+
+def _printable_fields(document: ImportedDocument) -> dict[str, str]:
+    """Return the fields by the names that --set takes; none if something personal was found in them."""
+    if document.table.hidden:
+        return {}
+    return {given_name(name): text for name, text in document.fields.items()}
+
+
+def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> Iterator[str]:
+    """Yield the outcome of each document, what was read, and what became of the lines of its text."""
+    for document in documents:
+        table, draft = document.table, document.table.draft
+        text = translate_message((_DRY_STATES if is_dry else _STATES)[table.state]).format(
+            path=table.target.display_path
+        )
+        title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
+        yield _("{title}: {text}").format(title=title, text=text)
+        if table.reading:
+            yield from ("  " + line for line in reading_lines(table.reading))
+        for name, text in _printable_fields(document).items():
+            if "." not in name:
+                words = " ".join(text.split())
+                cut = words if len(words) <= _MAX_VALUE_LENGTH else f"{words[:_MAX_VALUE_LENGTH]}…"
+                yield "  " + _("{title}: {text}").format(title=name, text=cut)
+        for list_name in draft.item.parts:
+            if count := len(rows_of(document.fields, list_name)):
+                yield "  " + _("{title}: {text}").format(
+                    title=list_name, text=ngettext("{count} row", "{count} rows", count).format(count=count)
+                )
+        missing = [finding.cell for finding in table.findings if finding.finding.code == "cell-required"]
+        if missing:
+            options = " ".join(f"--set {name}=…" for name in missing[:_MAX_MISSING_LISTED])
+            yield "  " + _("Fill in the missing or uncertain fields with: {options}").format(options=options)
+        elif document.lines and table.state != "same" and (lead := draft.item.schema.name_of("lead")):
+            yield "  " + _("Compare with the original; to change a field: {options}").format(
+                options=f"--set {lead}=…" + ("" if is_dry or not table.is_sound else " --replace")
+            )
+        twice = [finding.cell for finding in table.findings if finding.finding.code == "key-duplicate"]
+        for list_name in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
+            yield "  " + _(
+                'If no counts were recorded for “{part}”, leave it empty with --set "{part}=无"; '
+                'drop one row with --set "{part}.2=无"'
+            ).format(part=list_name)
+        dispositions = Counter(line.disposition for line in document.lines)
+        counts = {
+            disposition: dispositions[disposition] for disposition in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)
+        }
+        if document.lines:
+            yield "  " + _(
+                "Paragraphs in the original: {count} ({taken} imported, {understood} recognised as titles, "
+                "signatures or similar, {left_out} left out, {open} unassigned)"
+            ).format(count=len(document.lines), **counts)
+        for line in document.lines:
+            if line.disposition == LEFT_OUT:
+                what = "" if line.is_text else line.text
+                yield "  " + _("Left out paragraph {number}{what}: {why}").format(
+                    number=line.number, what=what, why=line.why
+                )

@@ -1,0 +1,55 @@
+"""Gives each imported record the reading that a commit of its file would print."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date
+
+from generator.check.check_village import check_village
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.reading import Reading
+from generator.core.values.resource import Package
+from generator.core.values.village import Village
+from generator.importer.import_results import ImportedTable, ImportReport
+from generator.importer.staging.import_target import ImportState
+from generator.importer.staging.preview_checks import with_staged
+from generator.importer.staging.verdict import Witness
+from generator.read.package_reader import PackageReader
+from generator.render.readings.record_readings import Readings
+
+
+def add_readings(report: ImportReport, config: CountyConfig, as_of: date) -> None:
+    """Set the ``reading`` of each record that neither an error nor personal data holds back."""
+    by_village: dict[Village, dict[str, ImportedTable]] = {}
+    documents = (document.table for document in report.documents)
+    for table in (*report.following, *report.placed, *documents):
+        if table.state != ImportState.HELD:
+            by_village.setdefault(table.draft.village, {})[table.target.display_path] = table
+    for village, tables in by_village.items():
+        staged = (replace(table.staged, words=table.words) for table in tables.values())
+        stored = report.packages.get(village) or PackageReader(config).read_package(village)
+        encodings = {path: report.forms.get(table.file, "") for path, table in tables.items()}
+        package = _with_encodings(with_staged(stored, staged, ()), encodings)
+        checked = check_village(package, config, as_of)
+        for reading in Readings(tables, config).of_village(checked):
+            table = tables[reading.path]
+            table.reading = _for_report(reading, table)
+
+
+def _with_encodings(package: Package, encodings: Mapping[str, str]) -> Package:
+    """Give the imported records, which are written in UTF-8, the encodings of the clerk's files."""
+    resources = (
+        replace(resource, encoding=encodings[resource.path]) if resource.path in encodings else resource
+        for resource in package.resources
+    )
+    return replace(package, resources=tuple(resources))
+
+
+def _for_report(reading: Reading, table: ImportedTable) -> Reading:
+    """Return ``reading`` without what the import's report already says about the clerk's sheet."""
+    witnesses = {witness for sums in table.verdict.tallies for witness in sums.witnesses}
+    # The sheet or the passbook may confirm a balance that the stored file leaves out.
+    if not reading.is_closing_written and witnesses & {Witness.BALANCE, Witness.GIVEN}:
+        reading = replace(reading, is_closing_written=None)
+    return replace(reading, warnings=())

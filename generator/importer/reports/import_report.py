@@ -1,0 +1,458 @@
+"""Formats the report of an import, as JSON or as text.
+
+The ``*_facts`` functions return JSON objects, the ``*_lines`` functions text. In a report, ``placed`` are the
+recognised tables (a ``draft`` is the parsed content), ``following`` the existing ones whose balances are
+recomputed, ``nothing`` the periods with nothing to report, and ``read_back`` the values filled in by rule. A
+cell's disposition says whether it was imported; the ``account_*`` functions report these. A table is proved
+if its sums agree with a total, a balance or a bank figure. The register is publications.csv.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from string import ascii_uppercase
+from typing import Any
+
+from generator.check.reports.finding_json import finding_as_dict
+from generator.check.reports.finding_text import SHOWN_ALIKE, finding_lines
+from generator.check.reports.reading_text import reading_lines
+from generator.core.language import (
+    N_,
+    NP_,
+    _,
+    join_texts,
+    ngettext,
+    pgettext,
+    translate_message,
+    translate_term,
+)
+from generator.core.language.counts import finding_counts
+from generator.core.values.finding import Finding
+from generator.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan
+from generator.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
+from generator.importer.reports.document_report import (
+    document_facts,
+    document_lines,
+    identity_facts,
+)
+from generator.importer.staging.import_target import ImportState
+from generator.importer.staging.register_entry import proposed_line
+from generator.importer.staging.table_csv import Row
+from generator.importer.staging.verdict import TableSums
+from generator.read.formats.decode_text import NAMES
+from generator.read.grids.cell_findings import CellFinding, without_answered
+
+_MAX_ROWS_LISTED = 10
+_FORMS = {"picture": N_("picture"), **NAMES}
+
+
+def report_facts(report: ImportReport) -> dict[str, object]:
+    """Return what ``--format json`` prints."""
+    return {
+        "rows": [row for imported in report.placed for row in imported.rows()],
+        "findings": [
+            _finding_json(file, finding) for file, finding in report.in_own_cells(report.all_findings())
+        ],
+        "skipped": [
+            {
+                "file": file,
+                "sheet": skipped.sheet,
+                "row": skipped.row,
+                "column": skipped.column,
+                "why": skipped.why,
+                "amounts": dict(skipped.amounts),
+            }
+            for file, skipped in report.skipped
+        ],
+        "files": [{"file": file, "form": form} for file, form in report.forms.items()],
+        "tables": [_table_json(imported) for imported in report.placed],
+        "nothing": [
+            {
+                "file": empty.file,
+                "sheet": empty.draft.sheet,
+                "village": empty.draft.village.slug,
+                "item": empty.draft.item.name,
+                "period": empty.draft.period.text,
+                "register": empty.register,
+                "registered": empty.is_registered,
+            }
+            for empty in report.nothing
+        ],
+        "filled": [
+            _finding_json(file, finding) | {"severity": "note"}
+            for file, finding in report.in_own_cells(report.read_back())
+        ],
+        "account": account_facts(report),
+        **following_facts(report),
+        "documents": [document_facts(document) for document in report.documents],
+    }
+
+
+def _finding_json(file: str, finding: CellFinding) -> dict[str, object]:
+    return {
+        "file": file,
+        "sheet": finding.sheet,
+        "cell": finding.cell,
+        **{key: value for key, value in finding_as_dict(finding.finding).items() if key != "file"},
+    }
+
+
+def _table_json(imported: ImportedTable) -> dict[str, object]:
+    draft = imported.draft
+    changes = imported.target.difference
+    return {
+        "file": imported.file,
+        "sheet": draft.sheet,
+        **identity_facts(imported),
+        "rows": len(draft.records),
+        "added": len(changes.added),
+        "removed": len(changes.removed),
+        "changed": len(changes.changed),
+        "followed": len(changes.followed),
+        "register": imported.register,
+        "registered": imported.is_registered,
+        "register_proposed": proposed_line(imported.entry) if imported.entry else "",
+        **verdict_facts(imported),
+    }
+
+
+def findings_to_print(report: ImportReport) -> list[tuple[str, CellFinding]]:
+    """Return the findings for a text report, in which a proposal replaces the errors that it answers."""
+    # A line of the register is the next step, and no fault of the sheet.
+    findings = [entry for entry in report.all_findings() if entry[1].finding.code != "sheet-register-open"]
+    return report.in_own_cells(without_answered(findings))
+
+
+def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
+    """Yield the findings and skipped rows of each file, then the outcome of each table."""
+    findings = findings_to_print(report)
+    files = dict.fromkeys(file for file, _entry in (*findings, *report.read_back(), *report.skipped))
+    for file in files:
+        form = report.forms.get(file, "")
+        yield (
+            _("{file} (read as {form})").format(file=file, form=translate_message(_FORMS.get(form, form)))
+            if form
+            else file
+        )
+        yield from finding_lines_of([finding for source, finding in findings if source == file])
+        yield from _skipped_lines(report, file)
+        yield from _filled_lines(report, file)
+        yield from account_lines(report, file)
+    for imported in report.placed:
+        draft = imported.draft
+        title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
+        text = _state_line(
+            imported.state, is_dry=is_dry, path=imported.target.display_path, rows=len(draft.records)
+        )
+        yield _("{title}: {text}").format(title=title, text=text)
+        if imported.state in ("different", "replaced"):
+            yield from _difference_lines(imported)
+        yield from _register_lines(report, imported)
+        yield from ("  " + line for line in read_back_lines(imported))
+    yield from document_lines(report.documents, is_dry=is_dry)
+    yield from following_lines(report, is_dry=is_dry)
+    for following in report.following:
+        yield from () if following.is_registered else _register_lines(report, following)
+    for empty in report.nothing:
+        title = join_texts(
+            " ", (empty.draft.village.name, translate_term(empty.draft.item.title), empty.draft.period.title)
+        )
+        yield _("{title}: {text}").format(title=title, text=_("Nothing this period"))
+        yield from _register_lines(report, empty)
+    errors = sum(1 for _file, finding in findings if finding.finding.is_error)
+    unproved = sum(bool(table.verdict.tallies) and not table.is_proved for table in report.placed)
+    if not findings and unproved:
+        yield ngettext(
+            "No errors or warnings; {count} table was not checked against a control figure",
+            "No errors or warnings; {count} tables were not checked against a control figure",
+            unproved,
+        ).format(count=unproved)
+    elif not findings:
+        yield _("No errors or warnings")
+    else:
+        yield finding_counts(errors=errors, warnings=len(findings) - errors)
+
+
+def _state_line(state: str, path: str, rows: int, *, is_dry: bool) -> str:
+    """Return what the import did to the table at ``path``, or what a dry run would do."""
+    messages = {
+        "new": ngettext("Wrote {path} (new; {rows} row)", "Wrote {path} (new; {rows} rows)", rows),
+        "same": ngettext("{path} is unchanged ({rows} row)", "{path} is unchanged ({rows} rows)", rows),
+        "replaced": ngettext("Rewrote {path} ({rows} row)", "Rewrote {path} ({rows} rows)", rows),
+        "different": _("{path} not written: it already exists with different content"),
+        "held": _("{path} not written: first fix the errors above"),
+    }
+    if is_dry:
+        messages["new"] = ngettext(
+            "Will write {path} (new; {rows} row)", "Will write {path} (new; {rows} rows)", rows
+        )
+        messages["replaced"] = ngettext(
+            "Will rewrite {path} ({rows} row)", "Will rewrite {path} ({rows} rows)", rows
+        )
+    return messages[state].format(path=path, rows=rows)
+
+
+def finding_lines_of(findings: Sequence[CellFinding]) -> Iterator[str]:
+    """Yield the findings of one file, each at its cell."""
+    rest = _("{count} more of the same kind not listed [{code}]; list them all with --format json")
+    return finding_lines(map(_with_cell, findings), rest, SHOWN_ALIKE)
+
+
+def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod) -> Iterator[str]:
+    """Yield the line that a table gets in the register, or a complete one for the clerk to add."""
+    if imported.is_registered:
+        yield "  " + _("Disclosure register: {line}").format(line=imported.register)
+        return
+    findings = (finding.finding for _file, finding in report.all_findings())
+    reminder = next(
+        (
+            f
+            for f in findings
+            if f.code == "sheet-register-open"
+            and f.facts["line"] == imported.register
+            and imported.draft.village.folder in f.place.file
+        ),
+        None,
+    )
+    if reminder is not None and imported.entry is not None:
+        text = _("Next, add a line to {path}: {line} (fill in the actual {missing})")
+        yield "  " + text.format_map({**reminder.facts, "line": proposed_line(imported.entry)})
+
+
+def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
+    """Yield what was done by rule, once for all cells with the same message."""
+    cells: dict[tuple[str, str], list[str]] = {}
+    for source, finding in report.read_back():
+        if source == file:
+            cells.setdefault((finding.sheet, finding.finding.message), []).append(finding.cell)
+    for (sheet, message), locations in cells.items():
+        rows = [int(digits) for location in locations if (digits := location.lstrip(ascii_uppercase))]
+        where = _rows_text(set(rows)) if rows else ""
+        yield "  " + _("Note on {where}: {message}").format(where=f"{sheet} {where}".strip(), message=message)
+
+
+def _with_cell(finding: CellFinding) -> Finding:
+    """Return a finding with its cell in the clerk's sheet, or its line in a text file."""
+    cell = finding.cell
+    if cell.isdigit():
+        cell = _("row {line}").format(line=cell)
+    elif cell.isalpha():
+        cell = _("column {column}").format(column=cell)
+    return _with_label(finding, cell, line=None)
+
+
+def report_findings(report: ImportReport) -> list[Finding]:
+    """Return the findings of an import, each in the clerk's file, for the formats of ``check``."""
+    findings = report.in_own_cells(report.all_findings())
+    return [_with_label(finding, finding.cell, file=file) for file, finding in findings]
+
+
+def _with_label(finding: CellFinding, cell: str, **changes: Any) -> Finding:
+    label = finding.sheet + " " + cell if finding.sheet or cell else ""
+    return replace(finding.finding, place=replace(finding.finding.place, label=label, **changes))
+
+
+def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:
+    places_by_reason: dict[tuple[str, str], list[str]] = {}
+    for source, skipped in report.skipped:
+        if source == file:
+            if skipped.row is not None:
+                where = str(skipped.row)
+            else:
+                where = _("column {column}").format(column=skipped.column) if skipped.column else ""
+            places_by_reason.setdefault((skipped.sheet, skipped.why), []).append(where)
+    for (sheet, why), locations in places_by_reason.items():
+        if locations[0].isdigit():
+            listed = _rows_text(set(map(int, locations)))
+        else:
+            listed = join_texts(N_(", "), (location for location in locations if location))
+        yield "  " + _("{sheet} {where} not imported ({why})").format(sheet=sheet, where=listed, why=why)
+
+
+def _rows_text(rows: set[int]) -> str:
+    return ngettext("row {rows}", "rows {rows}", len(rows)).format(rows=_ranges(sorted(rows)))
+
+
+def _ranges(rows: Sequence[int]) -> str:
+    """Return 1–3、5 for rows in order: a form may end in a thousand blank ones."""
+    runs: list[list[int]] = []
+    for row in rows:
+        if runs and row == runs[-1][-1] + 1:
+            runs[-1] = [runs[-1][0], row]
+        else:
+            runs.append([row])
+    return join_texts(N_(", "), ("–".join(map(str, run)) for run in runs))
+
+
+def _difference_lines(imported: ImportedTable) -> Iterator[str]:
+    """Yield the rows that differ; for a list of persons only their keys, never their contents."""
+    changes = imported.target.difference
+    schema = imported.draft.item.schema
+    names = [column.name for column in schema.fields]
+
+    def row_text(row: Row) -> str:
+        keys = schema.primary_key or (names[0],)
+        if imported.draft.item.is_private:
+            return join_texts(NP_("clauses", ", "), (row[names.index(key)] for key in keys))
+        return ",".join(row)
+
+    for sign, rows in (("+", changes.added), ("-", changes.removed)):
+        yield from (f"  {sign} {row_text(row)}" for row in rows[:_MAX_ROWS_LISTED])
+        if len(rows) > _MAX_ROWS_LISTED:
+            unlisted = len(rows) - _MAX_ROWS_LISTED
+            yield "  " + ngettext("{sign} {count} more row", "{sign} {count} more rows", unlisted).format(
+                sign=sign, count=unlisted
+            )
+    titles = [translate_term(name) for name in names]
+    for before, after in changes.changed[:_MAX_ROWS_LISTED]:
+        columns = [title for title, old, new in zip(titles, before, after, strict=True) if old != new]
+        if imported.draft.item.is_private:
+            yield "  ~ " + row_text(after) + _(": ") + join_texts(N_(", "), columns)
+        else:
+            pairs = zip(titles, before, after, strict=True)
+            yield "  ~ " + join_texts(
+                NP_("clauses", ", "), (f"{name} {old}→{new}" for name, old, new in pairs if old != new)
+            )
+    if len(changes.changed) > _MAX_ROWS_LISTED:
+        unlisted = len(changes.changed) - _MAX_ROWS_LISTED
+        yield "  " + ngettext("{sign} {count} more row", "{sign} {count} more rows", unlisted).format(
+            sign="~", count=unlisted
+        )
+    if changes.followed:
+        yield "  " + ngettext(
+            "In {count} more row, only a balance or total is recalculated",
+            "In {count} more rows, only a balance or total is recalculated",
+            len(changes.followed),
+        ).format(count=len(changes.followed))
+    if changes.is_reordered:
+        yield "  " + _("Same rows in a different order")
+
+
+def following_facts(report: ImportReport) -> dict[str, object]:
+    """Return what ``--format json`` says of the recomputed tables; nothing when there are none."""
+    return {"following": list(map(_recomputed_table_json, report.following))} if report.following else {}
+
+
+def _recomputed_table_json(table: ImportedTable) -> dict[str, object]:
+    return {
+        **identity_facts(table),
+        "rows": _changed_row_count(table),
+        "register": table.register,
+        "registered": table.is_registered,
+    }
+
+
+def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
+    """Yield the outcome of each existing table whose balances are recomputed."""
+    for table in report.following:
+        if not table.is_sound:
+            text = ngettext(
+                "with --replace, balances or totals will be recalculated in {rows} row of {path}",
+                "with --replace, balances or totals will be recalculated in {rows} rows of {path}",
+                _changed_row_count(table),
+            )
+        elif is_dry:
+            text = ngettext(
+                "Would recalculate balances or totals in {rows} row of {path}",
+                "Would recalculate balances or totals in {rows} rows of {path}",
+                _changed_row_count(table),
+            )
+        else:
+            text = ngettext(
+                "Recalculated balances or totals in {rows} row of {path}",
+                "Recalculated balances or totals in {rows} rows of {path}",
+                _changed_row_count(table),
+            )
+        draft = table.draft
+        title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
+        text = text.format(path=table.target.display_path, rows=_changed_row_count(table))
+        yield _("{title}: {text}").format(title=title, text=text)
+        if table.is_registered:
+            yield "  " + _("Disclosure register: {line}").format(line=table.register)
+        elif table.entry is not None and table.entry.is_demanded:
+            text = _("Add a line to the disclosure register, with {missing} filled in: {line}")
+            yield "  " + text.format(missing=join_texts(N_(", "), table.entry.missing), line=table.register)
+
+
+def _changed_row_count(table: ImportedTable) -> int:
+    changes = table.target.difference
+    return len(changes.added) + len(changes.changed) + len(changes.followed)
+
+
+def account_facts(report: ImportReport) -> list[dict[str, object]]:
+    """Return the disposition of every filled cell, in spans of one column."""
+    return [_span_json(file, span) for file, span in report.dispositions]
+
+
+def _span_json(file: str, span: CellSpan) -> dict[str, object]:
+    place = {"file": file, "sheet": span.sheet, "cells": span.cells}
+    return place | {"count": span.count, "fate": span.disposition.value, "why": span.why}
+
+
+def verdict_facts(table: ImportedTable) -> dict[str, object]:
+    """Return whether a table is proved, by what, and its sums."""
+    return {
+        "proved": table.is_proved,
+        "proved_by": [witness.value for witness in table.verdict.witnesses if table.is_proved],
+        "sums": [_sums_json(sums) for sums in table.verdict.tallies],
+        "read_back": list(read_back_lines(table)),
+    }
+
+
+def _sums_json(sums: TableSums) -> dict[str, object]:
+    result: dict[str, object] = {"names": list(sums.names), "rows": sums.incomes + sums.expenses}
+    if sums.opening is None:
+        result["total"] = _plain(sums.result)
+    else:
+        amounts = {"opening": sums.opening, "income": sums.income, "expense": sums.expense}
+        result |= {name: _plain(amount) for name, amount in {**amounts, "closing": sums.result}.items()}
+    figure = sums.given
+    return result | {"given": _plain(figure.amount) if figure else None, "outstanding": sums.outstanding()}
+
+
+def _plain(amount: Decimal) -> str:
+    return f"{amount:.2f}"
+
+
+def account_lines(report: ImportReport, file: str) -> Iterator[str]:
+    """Yield how many cells of each sheet of a file have each disposition."""
+    counts: dict[str, Counter[str]] = {}
+    for source, span in report.dispositions:
+        if source == file:
+            counts.setdefault(span.sheet, Counter())[span.disposition] += span.count
+    for sheet, by_disposition in counts.items():
+        phrases = (
+            pgettext("cells", "{count} {use}").format(
+                count=by_disposition[disposition], use=translate_message(words)
+            )
+            for disposition, words in DISPOSITION_WORDS.items()
+            if by_disposition[disposition]
+        )
+        text = ngettext(
+            "{sheet}, {count} non-empty cell: {parts}",
+            "{sheet}, {count} non-empty cells: {parts}",
+            by_disposition.total(),
+        )
+        yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=_("; ").join(phrases))
+
+
+def read_back_lines(table: ImportedTable) -> Iterator[str]:
+    """Yield a table's reading and whether it is proved; nothing for a document or a table held back."""
+    if table.state == ImportState.HELD or table.draft.item.is_document:
+        return
+    if table.verdict.is_proved and not table.is_proved:
+        return
+    if table.reading:
+        yield from reading_lines(table.reading)
+    if not table.verdict.tallies and table.reading and table.reading.is_closing_written:
+        # A ledger that is not in yuan has no tallies, but its reading reports the comparison of its balance.
+        return
+    yield from table.verdict.lines()
+    if table.verdict.wants_figure and not any(t.witnesses or t.given for t in table.verdict.tallies):
+        yield _(
+            "Compare it with the passbook or the payment order, "
+            "or add --against AMOUNT to have cunwu compare them"
+        )

@@ -1,0 +1,82 @@
+"""Makes the bytes that an import stores, and reads them back as ``check`` will.
+
+The file lacks the sheet's totals and the clerk's answers. A row that only those showed to be an entry gets
+the mark of ``core/values/entry_mark.py``. A computed balance is not stored for that purpose, because pages
+would call it stated.
+"""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from generator.core.values.entry_mark import REMARKS, with_mark
+from generator.core.values.finding import Finding
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.staging.import_target import TargetFile
+from generator.read.formats.csv_text import format_csv
+from generator.read.grids.schema_roles import ledger_sides
+from generator.read.tables.csv_file import read_csv
+from generator.read.tables.table_reader import TableReader
+
+Cells = frozenset[tuple[str, int]]
+FIRST_LINE = 2
+
+
+@dataclass(frozen=True, slots=True)
+class FileChanges:
+    """How a stored file differs from its draft. A cell is given by column and row.
+
+    ``computed`` cells are left empty. So are the ``redundant`` ones, which the sheet states, unless the file
+    needs them to be read correctly. The rows ``to_mark`` would be questioned by the checks.
+    """
+
+    computed: Cells
+    redundant: Cells
+    to_mark: frozenset[int]
+
+
+def can_be_marked(draft: ParsedTable) -> bool:
+    """Return whether a table is a ledger whose file has a column of remarks."""
+    schema = draft.item.schema
+    has_remarks = any(field.name == REMARKS and not field.is_optional for field in schema.fields)
+    return has_remarks and ledger_sides(schema) is not None
+
+
+def final_content(
+    draft: ParsedTable, target: TargetFile, changes: FileChanges
+) -> tuple[bytes, list[Finding]]:
+    """Return the bytes to store, and the errors that reading them still gives."""
+    reader = TableReader(draft.item.schema, hides_values=draft.item.is_private)
+    emptied = changes.computed | changes.redundant
+    marked = set(changes.to_mark)
+    while True:
+        content = _edited(target.content, draft, emptied, marked)
+        table, findings = read_csv(content, target.display_path, reader)
+        errors = [finding for finding in findings if finding.is_error]
+        misread = set()
+        if can_be_marked(draft):
+            entries = set(table.lines) - {one.place.line for one in errors if one.code == "row-doubt"}
+            misread = {row for row in range(len(draft.records)) if row + FIRST_LINE not in entries}
+        if (errors or misread) and emptied > changes.computed:
+            emptied = changes.computed
+        elif misread - marked:
+            marked |= misread
+        else:
+            return content, errors
+
+
+def _edited(content: bytes, draft: ParsedTable, emptied: Cells, marked: Collection[int]) -> bytes:
+    if not emptied and not marked:
+        return content
+    header, *rows = csv.reader(io.StringIO(content.decode(), newline=""))
+    for name, row in emptied:
+        if name in header:
+            rows[row][header.index(name)] = ""
+    lead = draft.item.schema.name_of("lead") or ""
+    for row in marked:
+        cells = draft.records[row].cells
+        rows[row][header.index(REMARKS)] = with_mark(cells[REMARKS], cells.get(lead, ""))
+    return format_csv([header, *rows]).encode()

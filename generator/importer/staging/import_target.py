@@ -1,0 +1,116 @@
+"""Finds the file for a parsed table (a *draft*), and compares the table with the existing file."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from pathlib import Path
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.entry_mark import REMARKS, has_mark, without_mark
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.staging.stored_rows import stored_rows, without_unsaid
+from generator.importer.staging.table_csv import (
+    NO_DIFFERENCE,
+    Row,
+    RowsDiff,
+    csv_content,
+    difference,
+    header_of,
+    parse_table_rows,
+)
+from generator.read.folders.find_files import stored_table
+from generator.read.grids.schema_roles import ledger_sides
+from generator.read.registers.village_mappings import item_mappings
+from generator.read.tables.csv_file import canonical_csv
+
+
+class ImportState(StrEnum):
+    """What an import does to the file of a table."""
+
+    NEW = "new"
+    SAME = "same"
+    # The file has other rows, and is left alone.
+    DIFFERENT = "different"
+    REPLACED = "replaced"
+    # Not written because of an error.
+    HELD = "held"
+
+
+@dataclass(frozen=True, slots=True)
+class TargetFile:
+    """The file of a draft: absolute ``path``, ``display_path`` as findings name it, its new ``content``.
+
+    The content of a table is canonical CSV. ``edit_files`` puts its rows into an existing file.
+    A later table whose balances are recomputed already has the bytes of its file.
+    """
+
+    path: Path
+    display_path: str
+    content: bytes
+    state: ImportState
+    difference: RowsDiff = NO_DIFFERENCE
+    mappings: Sequence[ColumnMapping] = ()
+
+
+def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
+    """Return the file of ``draft``; None for a list of persons in a county without a private folder."""
+    settings = config.settings
+    base = settings.private_content if draft.item.is_private else settings.content
+    return (
+        None
+        if base is None
+        else stored_table(base / draft.village.folder, draft.item.name, draft.stem, config)
+    )
+
+
+def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
+    """Return where ``draft`` goes; None for a list of persons in a county without a private folder."""
+    path = path_of(draft, config)
+    if path is None:
+        return None
+    existing = path.read_bytes() if path.is_file() else None
+    schema = draft.item.schema
+    display_path = config.display_path(path)
+    mappings = item_mappings(config, draft.village.folder, draft.item.name)
+    canonical = canonical_csv(existing, schema, display_path, mappings) if existing else b""
+    # The blank form has these columns, and most villages leave them empty.
+    seldom = set(map(schema.name_of, ("link", "meeting", "for_period", "off_books")))
+    header = {name for positions in draft.columns for name in positions if name not in seldom} | set(
+        header_of(canonical)
+    )
+    written = parse_table_rows(canonical, schema, display_path) if existing else None
+    before = written and stored_rows(canonical, display_path, draft.village, config)
+    content = csv_content(schema, without_unsaid(draft.rows, schema, written or (), before or ()), header)
+    if existing is None:
+        return TargetFile(path, display_path, content, ImportState.NEW)
+    changes = difference(draft.item.schema, _unmarked(before or [], draft), draft.rows, draft.item)
+    state = ImportState.DIFFERENT
+    if existing == content or (before is not None and not changes):
+        state = ImportState.SAME
+        changes = NO_DIFFERENCE
+    return TargetFile(path, display_path, content, state, changes, mappings)
+
+
+def _unmarked(rows: list[Row], draft: ParsedTable) -> list[Row]:
+    """Return a ledger's rows without the marks that an import adds, and that its sheet therefore lacks."""
+    names = [field.name for field in draft.item.schema.fields]
+    if REMARKS not in names or ledger_sides(draft.item.schema) is None:
+        return rows
+    at = names.index(REMARKS)
+    # A sheet that has marks of its own may have been edited to add one.
+    if any(has_mark(record.cells[REMARKS]) for record in draft.records):
+        return rows
+    return [(*row[:at], without_mark(row[at]), *row[at + 1 :]) for row in rows]
+
+
+def is_outside(path: Path, base: Path) -> bool:
+    """Return whether a link on the way from ``base`` to ``path`` could lead out of it."""
+    step = path
+    while step != base and step != step.parent:
+        if step.is_symlink():
+            return True
+        step = step.parent
+    return step != base

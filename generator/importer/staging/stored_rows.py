@@ -1,0 +1,74 @@
+"""Converts between a stored table, which may leave book and category unsaid, and rows that say them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.item import TableSchema
+from generator.core.values.resource import Resource
+from generator.core.values.village import Village
+from generator.importer.staging.table_csv import Row, csv_content, header_of, parse_table_rows
+from generator.read.books.unnamed_books import with_books
+from generator.read.formats.decode_text import decode_or_none
+from generator.read.formats.yaml_table import yaml_table
+from generator.read.mapping_versions import (
+    mappings_of,
+)
+from generator.read.package_reader import PackageReader
+from generator.read.record_path import parse_record_path
+from generator.read.tables.csv_file import canonical_csv, read_csv
+from generator.read.tables.table_reader import TableReader
+
+
+def stored_rows(content: bytes, file: str, village: Village, config: CountyConfig) -> list[Row] | None:
+    """Return the rows of a version of the record ``file``, with what its empty cells stand for."""
+    record = parse_record_path(file, config).holding(content)
+    item, fields = record.item, record.schema.fields
+    mappings = mappings_of(record)
+    rows = parse_table_rows(content, record.schema, file, mappings)
+    if not rows or not item or all(row[at] for at, f in enumerate(fields) if f.default for row in rows):
+        return rows
+    table = read_csv(content, file, TableReader(item.schema, mappings=mappings))[0]
+    if len(table) != len(rows):
+        return rows
+    ledgers = PackageReader(config).read_package(village).of_item(item.name)
+    own = Resource(village, item, record.period, record.slug, file, "", table)
+    table = with_books([*(one for one in ledgers if one.period < own.period), own])[-1].table
+    columns = (
+        table.texts[field.name] if field.name in table.unstated else cells
+        for field, cells in zip(fields, zip(*rows, strict=True), strict=True)
+    )
+    return list(zip(*columns, strict=True))
+
+
+def as_sheet(content: bytes, file: str, village: Village, config: CountyConfig) -> bytes:
+    """Return a version of the record ``file`` in a form that leaves the importer nothing to infer."""
+    record = parse_record_path(file, config).holding(content)
+    rows = stored_rows(content, file, village, config)
+    if not rows:
+        source = yaml_table(decode_or_none(content) or "")
+        header = [field.name for field in record.schema.columns_of(())]
+        return content if source is None else source.csv_text(header).encode()
+    canonical = canonical_csv(content, record.schema, file, mappings_of(record))
+    return csv_content(record.schema, rows, header_of(canonical))
+
+
+def without_unsaid(
+    rows: Sequence[Row], schema: TableSchema, written: Sequence[Row], meant: Sequence[Row]
+) -> list[Row]:
+    """Return ``rows`` without defaults, and without the book that the file they replace leaves unsaid.
+
+    That file's rows are given as ``written`` and as ``meant``.
+    """
+    columns = list(zip(*rows, strict=True))
+    for at, field in enumerate(schema.fields if rows else ()):
+        if not field.default:
+            continue
+        if field.name not in (schema.rows.accounts or ()):
+            columns[at] = tuple("" if cell == field.default else cell for cell in columns[at])
+            continue
+        unsaid = {full[at] for row, full in zip(written, meant, strict=True) if not row[at]}
+        if len(unsaid) <= 1 and set(columns[at]) == (unsaid or {field.default}):
+            columns[at] = ("",) * len(rows)
+    return list(zip(*columns, strict=True))

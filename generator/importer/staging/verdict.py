@@ -1,0 +1,181 @@
+"""The result of reconciling a table (已核对 or not), with the figures to show the clerk.
+
+Amounts are *proved* when an independent figure confirms them. A *tally* is one TableSums.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import StrEnum
+
+from generator.core.language import N_, _, join_texts, translate_message, translate_term
+
+
+class Witness(StrEnum):
+    """What confirms a table's amounts: its totals, its stated balances, or a figure entered by the clerk."""
+
+    TOTALS = "totals"
+    BALANCE = "balance"
+    GIVEN = "given"
+
+
+_WITNESSES = {
+    Witness.TOTALS: N_("the sheet's totals"),
+    Witness.BALANCE: N_("the sheet's balances"),
+    Witness.GIVEN: N_("your figure"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class GivenFigure:
+    """A figure from outside the sheet: the passbook's balance, or the sum of the payment order.
+
+    ``names`` pick the table and account that it is of; ``reason`` explains a difference (未达账项).
+    Where no reviewer's page will show the reason, it ``is_registered`` with the publication.
+    """
+
+    amount: Decimal
+    names: tuple[str, ...] = ()
+    reason: str = ""
+    is_registered: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class TableSums:
+    """The sums of one account of a ledger, or of a whole list; ``result`` is its closing or its total.
+
+    A list has no ``opening``, and counts its rows as ``incomes``. ``transfers`` are the parts of income and
+    expense that only moved between the village's accounts. With ``has_lone_opening`` the entries equal their
+    totals, but nothing confirms the opening, and so the closing.
+    """
+
+    names: tuple[str, ...]
+    result: Decimal
+    opening: Decimal | None = None
+    income: Decimal = Decimal(0)
+    incomes: int = 0
+    expense: Decimal = Decimal(0)
+    expenses: int = 0
+    witnesses: tuple[Witness, ...] = ()
+    given: GivenFigure | None = None
+    counts: str = ""
+    transfers: tuple[Decimal, Decimal] = (Decimal(0), Decimal(0))
+    has_lone_opening: bool = False
+    defaults: tuple[str, ...] = ()
+
+    @property
+    def stated_names(self) -> tuple[str, ...]:
+        """Return the names without the schema's ``defaults``, which nobody wrote."""
+        return tuple(name for name in self.names if name not in self.defaults)
+
+    @property
+    def prefix(self) -> str:
+        """Return how a sentence on this account begins: "村集体 银行：", or "" without a name."""
+        return _("{series}: ").format(series=" ".join(self.stated_names)) if self.stated_names else ""
+
+    @property
+    def differs(self) -> bool:
+        """Return whether the figure from outside is another than the table's."""
+        return self.given is not None and self.given.amount != self.result
+
+    def transfers_note(self) -> str:
+        """Return by how much the page's income and expense will differ from these, or ""."""
+        if not any(self.transfers):
+            return ""
+        text = _(
+            "Of these, {income} in and {expense} out are transfers, "
+            "which the page counts as neither income nor expense"
+        )
+        return text.format(income=money(self.transfers[0]), expense=money(self.transfers[1]))
+
+    def outstanding(self) -> str:
+        """Return the difference from the figure from outside with its reason, or ""."""
+        if self.given is None or not self.differs or not self.given.reason:
+            return ""
+        return _(
+            "{account}the sheet has {result} and the passbook or payment order {given}, "
+            "a difference of {difference}: {reason}"
+        ).format(
+            account=self.prefix,
+            result=money(self.result),
+            given=money(self.given.amount),
+            difference=money(abs(self.result - self.given.amount)),
+            reason=self.given.reason,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class TableVerdict:
+    """The tallies of one table; none where it has no amounts that add up.
+
+    ``wants_figure`` is set for the tables that a passbook or a payment order can prove. ``guessed`` are
+    the sums of the categories that only the words of summaries indicate, largest first. Unless its titles are
+    understood, a table may be of something else, and only a figure from outside proves it.
+    """
+
+    tallies: tuple[TableSums, ...] = ()
+    wants_figure: bool = False
+    guessed: tuple[tuple[str, Decimal], ...] = ()
+    is_understood: bool = True
+
+    @property
+    def is_proved(self) -> bool:
+        """Return whether every amount is proved, and no figure from outside differs."""
+        is_identified = self.is_understood or all(sums.given for sums in self.tallies)
+        return (
+            is_identified and bool(self.tallies) and all(s.witnesses and not s.differs for s in self.tallies)
+        )
+
+    @property
+    def witnesses(self) -> tuple[Witness, ...]:
+        """Return what proves the table; nothing unless all of it is proved."""
+        found = {witness for sums in self.tallies for witness in sums.witnesses}
+        return tuple(witness for witness in Witness if witness in found and self.is_proved)
+
+    def status(self, given: str = _WITNESSES[Witness.GIVEN]) -> str:
+        """Return 已核对 and by what, or 未核对 and why; ``given`` names the figure from outside."""
+        if self.is_proved:
+            by = _(", ").join(
+                translate_message(given if one is Witness.GIVEN else _WITNESSES[one])
+                for one in self.witnesses
+            )
+            return _("Checked: agrees with {witnesses}").format(witnesses=by)
+        if any(sums.differs for sums in self.tallies):
+            return _("Not checked: differs from {given}").format(given=translate_message(given))
+        if not self.is_understood and self.tallies and all(sums.witnesses for sums in self.tallies):
+            return _(
+                "Not reconciled: the rows match the sheet's total, "
+                "but its title or name has words that are not understood"
+            )
+        if self.tallies and all(sums.witnesses or sums.has_lone_opening for sums in self.tallies):
+            return _(
+                "Not verified: the entries equal the sheet's totals, "
+                "but no other figure confirms the opening balance"
+            )
+        return (
+            _("Not checked: the sheet has no total or balance that covers every entry")
+            if self.tallies
+            else _("Not checked: cunwu computes no control total for this table")
+        )
+
+    def categories_note(self) -> str:
+        """Return the guessed categories with their sums, among which a wrong guess stands out; or ""."""
+        sums = _(", ").join(
+            join_texts(" ", (translate_term(word), money(amount))) for word, amount in self.guessed
+        )
+        return sums and _(
+            "The categories were inferred from the descriptions and cannot be verified; check them: {sums}"
+        ).format(sums=sums)
+
+    def lines(self) -> Iterator[str]:
+        """Yield the summary for the clerk: each explained difference, the guesses, and the status."""
+        yield from filter(None, (sums.outstanding() for sums in self.tallies))
+        yield from filter(None, [self.categories_note()])
+        yield self.status()
+
+
+def money(amount: Decimal) -> str:
+    """Return an amount as a clerk writes it: 43,210.80."""
+    return f"{amount:,.2f}"

@@ -1,0 +1,68 @@
+"""Puts the rows of each replaced table into its existing file, and holds back a table that does not fit."""
+
+from __future__ import annotations
+
+from generator.core.git.committed_file import is_committed
+from generator.core.language import _
+from generator.importer.import_results import ImportedTable, ImportReport
+from generator.importer.staging.import_target import ImportState, TargetFile
+from generator.read.editing.edit_table import edited_table
+from generator.read.editing.next_version import EditError, NextVersion
+from generator.read.folders.stored_files import format_of
+from generator.read.formats.cells.row_words import Role
+from generator.read.tables.canonical_rows import rows_by_column
+from generator.read.tables.csv_file import saved_table
+from generator.read.tables.table_reader import TableReader
+
+
+def edit_files(report: ImportReport, *, are_own_files: bool) -> None:
+    """Set the ``edited`` bytes of the tables that have a file. Nothing is written yet.
+
+    If the sheets ``are_own_files``, the clerk has edited stored entries, and their closing balance follows.
+    """
+    for table in report.placed:
+        if table.state == ImportState.SAME:
+            table.edited = table.target.path.read_bytes()
+        elif table.state == ImportState.REPLACED:
+            try:
+                table.edited = _edited(table, keeps_closing=not are_own_files and not _states_closing(table))
+            except EditError as error:
+                table.hold(error.finding)
+
+
+def _edited(table: ImportedTable, *, keeps_closing: bool) -> bytes:
+    target = table.target
+    item = table.draft.item
+    stored = target.path.read_bytes()
+    header, rows = rows_by_column(target.content)
+    computed = [record.cells for record in table.draft.records]
+    version = NextVersion(header, rows, computed, keeps_closing=keeps_closing, must_be_valid=True)
+    reader = TableReader(item.schema, hides_values=item.is_private, mappings=target.mappings)
+    try:
+        return edited_table(stored, version, target.display_path, reader)
+    except EditError:
+        if saved_table(stored, item.schema, target.display_path, target.mappings) is not None:
+            raise
+    require_copy_in_git(target, stored)
+    if format_of(target.display_path) == "yaml":
+        return edited_table(b"[]\n", version, target.display_path, reader)
+    return target.content
+
+
+def require_copy_in_git(target: TargetFile, stored: bytes) -> None:
+    """Raise EditError unless a broken file may be replaced whole, because git keeps what it contains."""
+    if stored.strip() and not is_committed(target.path, stored):
+        why = _("it has errors, and git has no copy of it")
+        hint = _("Commit the file, or move it out of the county's folder, and import again")
+        raise EditError(target.display_path, why, hint)
+
+
+def _states_closing(table: ImportedTable) -> bool:
+    """Return whether the new sheet, or a figure that the clerk gave with it, states a closing balance."""
+    draft = table.draft
+    return (
+        any(claim.role in (Role.CLOSING, Role.BALANCE) for claim in draft.claims)
+        or any(record.has_stated_closing for record in draft.records)
+        or any(record.has_balance for record in draft.records[-1:])
+        or any(tally.given is not None for tally in table.verdict.tallies)
+    )

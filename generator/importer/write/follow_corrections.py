@@ -1,0 +1,199 @@
+"""Adds to an import the existing tables whose derived amounts it changes, and reports them.
+
+Such a table *follows* the imported one: its balances and totals are recomputed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+
+from generator.check.arithmetic.continuity import Continuity, account_prefix, carried_flows
+from generator.check.figures import money
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import _, pgettext
+from generator.core.values.resource import Package, RegisterKind, Resource
+from generator.core.values.village import Village
+from generator.importer.import_results import ImportedTable, ImportReport
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.staging.import_target import ImportState, TargetFile
+from generator.importer.staging.register_entry import (
+    DraftRegisterLine,
+    entry_for,
+    register_line_text,
+)
+from generator.importer.staging.table_csv import difference, parse_table_rows
+from generator.importer.write.later_tables import (
+    CarriedTable,
+    Consequences,
+    consequences_of,
+    rests_on,
+)
+from generator.read.folders.find_files import stored_table
+from generator.read.grids.cell_findings import CellFinding
+from generator.read.grids.heading.footers import Footer
+from generator.read.tables.csv_file import read_csv
+from generator.read.tables.table_reader import TableReader
+
+
+def follow_corrections(
+    report: ImportReport,
+    read_package: Callable[[Village], Package],
+    config: CountyConfig,
+    as_of: date,
+    *,
+    replaces: bool,
+) -> None:
+    """Fill ``report.following``, and hold back each table that would take another period off the site."""
+    for village in dict.fromkeys(table.draft.village for table in report.placed):
+        tables = [table for table in report.placed if table.draft.village == village]
+        package = read_package(village)
+        while True:
+            changed = [table for table in tables if table.state in (ImportState.NEW, ImportState.REPLACED)]
+            found = consequences_of(package, [table.staged for table in changed], config, as_of)
+            if (cause := _table_to_hold(found, changed, replaces=replaces)) is None:
+                break
+            cause.hold()
+        refused = [table for table in tables if table.state == ImportState.DIFFERENT]
+        if refused:
+            # Nothing changes yet, but the clerk must see the consequences before asking to replace.
+            changed += refused
+            found = consequences_of(package, [table.staged for table in changed], config, as_of)
+        for broken in found.broken:
+            message_args = {"title": broken.resource.title, "problem": broken.finding.message}
+            _causes(broken.resource, changed)[-1].report("sheet-other-wrong", **message_args)
+        for carried in found.carried:
+            causes = _causes(carried.resource, changed)
+            report.following.append(_follow_up_table(carried, causes, package, config, is_written=replaces))
+        for table in changed:
+            following = [
+                carried for carried in found.carried if _causes(carried.resource, changed)[-1] is table
+            ]
+            if following:
+                table.report(
+                    "sheet-later-follows", title=following[0].resource.title, change=_all_changes(following)
+                )
+
+
+def _all_changes(tables: Sequence[CarriedTable]) -> str:
+    """Return how the first table moves, and the titles of the rest: a year of them would bury the figures."""
+    rest = _(", ").join(table.resource.title for table in tables[1:])
+    change = change_text(tables[0])
+    if not rest:
+        return change
+    return _("{change}; also recalculated: {rest}").format(change=change, rest=rest)
+
+
+def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[ImportedTable]:
+    """Return the imported tables from which ``resource`` takes a figure, oldest first."""
+    causes = [table for table in changed if rests_on(resource, [table.staged])]
+    return sorted(causes or changed, key=lambda table: table.draft.period.start)
+
+
+def _table_to_hold(
+    found: Consequences, changed: Sequence[ImportedTable], *, replaces: bool
+) -> ImportedTable | None:
+    """Return one table that cannot be written, with the reason added to its findings."""
+    for broken in found.broken:
+        same_file = [table for table in changed if table.target.display_path == broken.resource.path]
+        if same_file:
+            same_file[0].findings.append(CellFinding(broken.finding, same_file[0].draft.sheet))
+            return same_file[0]
+        if broken.is_same_item:
+            causes = _causes(broken.resource, changed)
+            causes[-1].report(
+                "sheet-later-wrong", title=broken.resource.title, problem=broken.finding.message
+            )
+            return causes[-1]
+    if found.carried and not replaces:
+        first = found.carried[0]
+        causes = _causes(first.resource, changed)
+        titles = _(", ").join(carried.resource.title for carried in found.carried)
+        causes[-1].report(
+            "sheet-later-differs", title=first.resource.title, change=change_text(first), all=titles
+        )
+        return causes[-1]
+    return None
+
+
+def change_text(carried: CarriedTable) -> str:
+    """Return how the balances of a table move when it follows."""
+    return _("; ").join(_balance_changes(carried)) or _("its totals are recomputed from the entries")
+
+
+def _balance_changes(carried: CarriedTable) -> Iterator[str]:
+    old = carried.resource
+    # The balances of a table that leaves some of them to be derived cannot be read from it alone.
+    if not old.item.has_check(Continuity) or any(
+        "" in old.table.texts.get(column.name, ()) for column in old.item.schema.fields if column.is_derived
+    ):
+        return
+    table, _findings = read_csv(
+        carried.content, old.path, TableReader(old.item.schema, mappings=old.mappings)
+    )
+    for was, now in zip(carried_flows(old), carried_flows(replace(old, table=table)), strict=True):
+        ends = (
+            (_("opening {before} → {after}"), was.opening, now.opening),
+            (_("closing {before} → {after}"), was.closing, now.closing),
+        )
+        changes = [
+            text.format(before=money(first), after=money(other))
+            for text, first, other in ends
+            if first != other
+        ]
+        if changes:
+            yield account_prefix(old, was) + pgettext("clauses", ", ").join(changes)
+
+
+def following_note(title: str) -> str:
+    """Return what the register says of a table that only follows the table called ``title``."""
+    return _("Recalculate balances and totals after the change to {title}").format(title=title)
+
+
+def _follow_up_table(
+    carried: CarriedTable,
+    causes: Sequence[ImportedTable],
+    package: Package,
+    config: CountyConfig,
+    *,
+    is_written: bool,
+) -> ImportedTable:
+    """Return a later table whose balances change; it names the sheets that cause the change."""
+    resource, cause = carried.resource, causes[0]
+    item, signed = resource.item, cause.draft.footer
+    draft = ParsedTable(
+        sheet=cause.draft.sheet,
+        item=item,
+        village=resource.village,
+        period=resource.period,
+        slug=resource.slug,
+        records=(),
+        columns=(),
+        footer=Footer(
+            prepared_by=signed.prepared_by, reviewed_by=signed.reviewed_by, reviewed_on=signed.reviewed_on
+        ),
+        parts=tuple(sheet for table in causes for sheet in table.sheets),
+    )
+    old, new = (
+        parse_table_rows(text or b"", item.schema, resource.path, resource.mappings) or []
+        for text in (resource.committed, carried.content)
+    )
+    path = stored_table(config.settings.content / resource.village.folder, item.name, draft.stem, config)
+    changes = difference(item.schema, old, new, item)
+    target = TargetFile(
+        path, resource.path, carried.content, ImportState.DIFFERENT, changes, resource.mappings
+    )
+    table = ImportedTable(
+        cause.file, draft, target, ImportState.REPLACED if is_written else ImportState.DIFFERENT
+    )
+    entry = entry_for(
+        draft, package.publications, is_correction=True, config=config, hides=lambda _text: False
+    )
+    if is_written and entry is not None and entry.cells["类型"] == RegisterKind.CORRECTED:
+        note = following_note(f"{cause.draft.period.title}{cause.draft.item.title}")
+        missing = tuple(name for name in entry.missing if name != "说明")
+        table.entry = DraftRegisterLine({**entry.cells, "说明": note}, missing, entry.is_demanded)
+        table.register = register_line_text(table.entry)
+        table.is_registered = not missing
+    return table

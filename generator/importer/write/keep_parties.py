@@ -1,0 +1,324 @@
+"""Works out the private file that says who is named beside the rows of an imported ledger."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator.check.books.named_party import persons_named
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import _
+from generator.core.values.finding import Finding, Place
+from generator.core.values.receipt import ROLE
+from generator.core.values.resource import Package
+from generator.core.values.village import Village
+from generator.importer.import_results import ImportedTable
+from generator.importer.receipts.receipt_changes import moved_finding
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.staging.import_target import ImportState, TargetFile, is_outside
+from generator.privacy.detectors.detect_personal_data import detect, detect_row
+from generator.read.formats.cells.plain_text import plain
+from generator.read.grids.cell_findings import CellFinding
+from generator.read.registers.party_file import (
+    HEADER,
+    NOBODY,
+    EntryKey,
+    Parties,
+    PartyLine,
+    entry_keys,
+    fit_lines,
+    former_lines,
+    parties_path,
+    party_content,
+    read_party_lines,
+)
+from generator.read.registers.village_mappings import item_mappings
+from generator.read.tables.csv_file import read_csv
+from generator.read.tables.table_reader import TableReader
+
+_MOST_NAMED = 20
+_LONG_NUMBER = re.compile(r"(?:\d[ *-]*){7,}[Xx]?")
+# The parties of the stored rows and of a sheet's, by index.
+Names = tuple[dict[int, Parties], dict[int, Parties]]
+
+
+@dataclass(frozen=True, slots=True)
+class _StoredParties:
+    """A ledger's stored parties (payee, handler, approver), keyed by the index of the imported row.
+
+    ``carried`` are those whose row is certainly the same, and ``lost`` those whose row is gone or in doubt.
+    ``last`` adds to ``carried`` the names that the sheet replaces under the same row number.
+    """
+
+    carried: Mapping[int, Parties]
+    lost: Sequence[Parties]
+    last: Mapping[int, Parties]
+
+
+def names_beside(draft: ParsedTable, stored: bytes, config: CountyConfig) -> Names:
+    """Return who is named in the columns that ``draft`` has; ``stored`` is the ledger that it replaces."""
+    columns = _party_columns(draft)
+    path = _path_of(draft, config)
+    if not columns or path is None or not path.is_file():
+        return {}, {}
+    lines = read_party_lines(path.read_bytes(), draft.period.start.year) or ()
+    mappings = item_mappings(config, draft.village.folder, draft.item.name)
+    table = read_csv(stored, f"{draft.stem}.csv", TableReader(draft.item.schema, mappings=mappings))[0]
+    old = fit_lines(lines, entry_keys(table))[0]
+    places = range(len(NOBODY))
+    return (
+        {index: _within(one, columns) for index, one in old.items()},
+        {
+            index: Parties(*(_without_numbers(record.parties.get(at, "")) for at in places))
+            for index, record in enumerate(draft.records)
+        },
+    )
+
+
+def _path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
+    if (private := config.settings.private_content) is None:
+        return None
+    path = parties_path(private, draft.village.folder, draft.item.name, draft.stem)
+    return None if is_outside(path, private) else path
+
+
+def keep_parties(
+    table: ImportedTable,
+    config: CountyConfig,
+    read_package: Callable[[Village], Package],
+    *,
+    replaces: bool,
+    is_own_file: bool,
+) -> None:
+    """Give a valid ledger its ``parties`` if they change; columns that the sheet lacks stay as they are."""
+    draft = table.draft
+    path = _path_of(draft, config)
+    is_named = any(name for record in draft.records for name in record.parties.values())
+    if path is None:
+        if is_named:
+            table.report("sheet-parties-unkept")
+        return
+    if not is_named and not path.is_file():
+        return
+    lines = read_party_lines(path.read_bytes(), draft.period.start.year) if path.is_file() else []
+    is_unreadable = lines is None
+    lines = lines or []
+    keys = entry_keys(read_csv(table.target.content, "", TableReader(draft.item.schema))[0])
+    old_keys = _stored_keys(draft, read_package(draft.village))
+    stored = _match_stored(lines, old_keys, keys, _party_columns(draft), is_own_file=is_own_file)
+
+    named = _merge_names(table, keys, stored.carried)
+    _warn_about_names(table, named, stored.carried)
+    if (named, []) == fit_lines(lines, keys):
+        return
+
+    display_path = config.display_path(path)
+    if not replaces and (_count_overwritten(stored, named) or stored.lost or is_unreadable):
+        if is_named:
+            table.report("sheet-parties-differ", path=display_path)
+        return
+    _report_changes(table, stored, named)
+
+    former = _by_number(former_lines(lines), old_keys, keys)
+    # Rows without names get a line too, so that a later import can tell when equal rows have moved.
+    content = party_content(
+        _line(key, named.get(at, NOBODY), stored.last.get(at, NOBODY), former.get(at, NOBODY))
+        for at, key in enumerate(keys)
+        if key.amount
+    )
+    state = ImportState.DIFFERENT if path.is_file() else ImportState.NEW
+    table.parties = TargetFile(path, display_path, content, state)
+
+
+def _party_columns(draft: ParsedTable) -> set[int]:
+    """Return which parties the sheet has a column for, as positions in ``Parties``."""
+    return {place for record in draft.records for place in record.parties}
+
+
+def _stored_keys(draft: ParsedTable, package: Package) -> list[EntryKey]:
+    """Return the keys of the rows in the stored ledger that ``draft`` replaces."""
+    tables = (one.table for one in package.of_item(draft.item.name) if one.stem == draft.stem)
+    return [key for table in tables for key in entry_keys(table)]
+
+
+def _match_stored(
+    lines: Sequence[PartyLine],
+    old: Sequence[EntryKey],
+    new: Sequence[EntryKey],
+    columns: Container[int],
+    *,
+    is_own_file: bool,
+) -> _StoredParties:
+    """Match the ``lines`` of the private file, which belong to the ``old`` rows, with the ``new`` rows."""
+    carried, lost = _carried(lines, old, new, has_payees=0 in columns, is_own_file=is_own_file)
+    # A name that the sheet replaces under a row's number is remembered, however much else of the row changed.
+    numbered = {at: _within(one, columns) for at, one in _by_number(lines, old, new).items()}
+    return _StoredParties(carried, lost, numbered | carried)
+
+
+def _merge_names(
+    table: ImportedTable, keys: Sequence[EntryKey], carried: Mapping[int, Parties]
+) -> dict[int, Parties]:
+    """Return each row's parties: from the sheet where it has the column, otherwise the stored ones.
+
+    Account and phone numbers are removed from the names, and a finding reports in how many rows.
+    """
+    named = {}
+    rows_with_numbers = 0
+    for index, record in enumerate(table.draft.records):
+        given = {place: _without_numbers(name) for place, name in record.parties.items()}
+        if given != record.parties:
+            rows_with_numbers += 1
+        parties = Parties(*(given.get(at, old) for at, old in enumerate(carried.get(index, NOBODY))))
+        if keys[index].amount and any(parties):
+            named[index] = parties
+    if rows_with_numbers:
+        table.report("sheet-parties-number", count=rows_with_numbers)
+    return named
+
+
+def _warn_about_names(
+    table: ImportedTable, named: Mapping[int, Parties], carried: Mapping[int, Parties]
+) -> None:
+    """Report private names that also appear in public cells, and stored columns that the sheet lacks."""
+    if rows := _repeating(table.draft, named):
+        table.report("sheet-parties-public", count=len(rows), rows=_(", ").join(map(str, rows[:_MOST_NAMED])))
+    columns = _party_columns(table.draft)
+    stayed = {at for one in carried.values() for at, name in enumerate(one) if name} - columns
+    if columns and stayed:
+        table.report("sheet-parties-stayed", columns=_(", ").join(HEADER[4 + at] for at in sorted(stayed)))
+
+
+def _count_overwritten(stored: _StoredParties, named: Mapping[int, Parties]) -> int:
+    """Return the number of rows in which a stored name is changed or removed."""
+    return sum(
+        any(old not in ("", new) for old, new in zip(before, named.get(index, NOBODY), strict=True))
+        for index, before in stored.last.items()
+    )
+
+
+def _report_changes(table: ImportedTable, stored: _StoredParties, named: Mapping[int, Parties]) -> None:
+    """Report in how many rows the names are replaced, lost and saved."""
+    draft = table.draft
+    if count := _count_overwritten(stored, named):
+        table.report("sheet-parties-replaced", count=count)
+        table.findings += _receipts_of_others(draft, stored.last, named)
+    columns = _party_columns(draft)
+    remaining = {*named.values(), *stored.last.values()}
+    if count := sum(gone != _within(gone, columns) or gone not in remaining for gone in stored.lost):
+        table.report("sheet-parties-lost", count=count)
+    if named:
+        finding = Finding.of("sheet-parties-kept", Place(table.file), count=len(named))
+        table.findings.append(CellFinding(finding, draft.sheet, is_routine=True))
+
+
+def _repeating(draft: ParsedTable, named: Mapping[int, Parties]) -> list[int]:
+    """Return the sheet's rows whose public cells have the name of a person who stands beside any row."""
+    names = {name for one in named.values() for cell in one for name in persons_named(cell)}
+    starts = {name[0] for name in names}
+    lengths = set(map(len, names))
+    texts = ((record.row + 1, plain("|".join(record.cells.values()))) for record in draft.records if names)
+    return [
+        row
+        for row, text in texts
+        if any(text[at : at + n] in names for at, sign in enumerate(text) if sign in starts for n in lengths)
+    ]
+
+
+def _within(parties: Parties, columns: Container[int]) -> Parties:
+    return Parties(*(name if at in columns else "" for at, name in enumerate(parties)))
+
+
+def _by_number(
+    lines: Sequence[PartyLine], old: Sequence[EntryKey], new: Sequence[EntryKey]
+) -> dict[int, Parties]:
+    """Return the stored parties by the index of the new row that has their row's number."""
+    stored = {old[index].number: parties for index, parties in fit_lines(lines, old)[0].items()}
+    return {index: stored[key.number] for index, key in enumerate(new) if key.number in stored}
+
+
+def _receipts_of_others(
+    draft: ParsedTable, last: Mapping[int, Parties], named: Mapping[int, Parties]
+) -> Iterator[CellFinding]:
+    """Yield a finding for each row with receipts whose payee is replaced."""
+    column = draft.item.schema.name_of(ROLE) or ""
+    for index, before in last.items():
+        if before.payee not in ("", named.get(index, NOBODY).payee) and draft.records[index].cells.get(
+            column
+        ):
+            yield moved_finding(draft, draft.records[index], column, [HEADER[4]])
+
+
+def _carried(
+    lines: Sequence[PartyLine],
+    old: Sequence[EntryKey],
+    new: Sequence[EntryKey],
+    *,
+    has_payees: bool,
+    is_own_file: bool,
+) -> tuple[dict[int, Parties], list[Parties]]:
+    """Return the stored parties by index of the new row, and those whose row is gone or in doubt.
+
+    A row keeps its number through an import, and is the same while two of day, summary and amount are.
+    A changed one is in doubt if another has what it had, or like rows came, went or changed places.
+    Unless the sheet ``has_payees``, like rows that changed places may have exchanged their amounts.
+    In our own file, edited, the numbers leave no such doubt.
+    """
+    fitted, unfit = fit_lines(lines, old)
+    rest = [line for line in lines if line.line in unfit]
+    carried, unfit = fit_lines(rest, new)
+    lost = [line.parties for line in rest if line.line in unfit]
+    numbered = {key.number: index for index, key in enumerate(new)}
+    before, after = (Counter(key[1:] for key in keys) for keys in (old, new))
+    was = _numbers_by_matter(old)
+    now = _numbers_by_matter(new)
+    unsettled = {matter for matter, numbers in now.items() if was.get(matter, numbers) != numbers}
+    places = {key.number: index for index, key in enumerate(old)}
+    orders = ((matter, [places[x] for x in now[matter] if x in places]) for matter in unsettled)
+    shuffled = set() if has_payees else {matter for matter, order in orders if order != sorted(order)}
+    for index, parties in fitted.items():
+        told = old[index][1:]
+        at = numbered.get(old[index].number)
+        tells = told if at is None else new[at][1:]
+        if tells == told:
+            is_certain = before[told] == after[told] and told[:2] not in shuffled
+        else:
+            is_certain = (before[told], after[told], before[tells]) == (1, 0, 0)
+            is_certain &= told[2] == tells[2] or told[:2] not in unsettled
+        is_certain &= sum(a == b for a, b in zip(told, tells, strict=True)) > 1
+        if at is not None and (is_certain or is_own_file):
+            carried[at] = parties
+        else:
+            lost.append(parties)
+    return carried, lost
+
+
+def _numbers_by_matter(keys: Sequence[EntryKey]) -> dict[object, list[str]]:
+    found: dict[object, list[str]] = {}
+    for key in keys:
+        found.setdefault((key.day, key.summary), []).append(key.number)
+    return found
+
+
+def _without_numbers(name: str) -> str:
+    """Return a name without the account or telephone number that a clerk wrote beside it."""
+    bare = _LONG_NUMBER.sub("", name)
+    bare = name if bare == name else re.sub(r"[（(]\W*[）)]", "", bare).strip(" ,，:：")
+    return "" if detect(bare) else bare
+
+
+def _line(key: EntryKey, parties: Parties, last: Parties, earlier: Parties) -> PartyLine:
+    """Return a row's line, without its summary if that would tell of a person's illness or welfare."""
+    former = Parties(*map(_replaced, parties, last, earlier))
+    is_telling = detect_row(
+        [(HEADER[2], key.summary), *zip(HEADER[4:] * 2, (*parties, *former), strict=True)]
+    )
+    return PartyLine(key._replace(summary="") if is_telling else key, parties, former=former)
+
+
+def _replaced(name: str, last: str, earlier: str) -> str:
+    names = (*earlier.split("；"), "" if last == name else last)
+    return "；".join(dict.fromkeys(filter(None, names)))

@@ -1,0 +1,178 @@
+"""Computes how changes to some tables affect the village's other tables.
+
+A table *follows* a change, or is *carried*, when its balances and totals are recomputed from it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from generator.check.arithmetic.continuity import Continuity
+from generator.check.arithmetic.cross_table import CrossTotal
+from generator.check.check_village import check_village
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.finding import Finding
+from generator.core.values.item import DisclosureItem
+from generator.core.values.resource import Package, Publication, Resource
+from generator.importer.staging.preview_checks import StagedTable, with_staged
+from generator.importer.write.carry_forward import carried_contents
+from generator.read.editing.edit_table import edited_table
+from generator.read.editing.next_version import EditError, NextVersion
+from generator.read.tables.canonical_rows import rows_by_column
+from generator.read.tables.table_reader import TableReader
+
+
+@dataclass(frozen=True, slots=True)
+class CarriedTable:
+    """An existing table, and its bytes once its balances and sums have followed."""
+
+    resource: Resource
+    content: bytes
+
+
+def carried_table(table: Resource, recomputed: bytes) -> CarriedTable:
+    """Return a table whose file has the figures of the canonical table ``recomputed``. Raises EditError."""
+    version = NextVersion(*rows_by_column(recomputed))
+    reader = TableReader(table.item.schema, mappings=table.mappings)
+    return CarriedTable(table, edited_table(table.committed or b"", version, table.path, reader))
+
+
+@dataclass(frozen=True, slots=True)
+class BrokenTable:
+    """A table that would be held back, with its first error; ``is_same_item`` as a changed table."""
+
+    resource: Resource
+    finding: Finding
+    is_same_item: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Consequences:
+    """The tables that follow a change, and those that are wrong after it all the same."""
+
+    carried: tuple[CarriedTable, ...] = ()
+    broken: tuple[BrokenTable, ...] = ()
+
+
+def consequences_of(
+    package: Package, changes: Sequence[StagedTable], config: CountyConfig, as_of: date
+) -> Consequences:
+    """Return what follows when ``changes`` are put into ``package``; a change without bytes is a removal."""
+    changes = [change for change in changes if _is_table(change.item)]
+    paths = {change.display_path for change in changes}
+    if not any(r.path not in paths and rests_on(r, changes) for r in package.resources):
+        return Consequences()
+    before = _only_affected_items(package, changes)
+    valid = {r.path: r for r in before.resources if r.path not in paths}
+    for path in _errors(before, config, as_of):
+        valid.pop(path, None)
+    items = {change.item.name for change in changes}
+    after = _with_changes(before, changes)
+    contents = carried_contents(before, after, valid, items)
+    carried = []
+    refusals = {}
+    for path, content in contents.items():
+        try:
+            carried.append(carried_table(valid[path], content))
+        except EditError as error:
+            refusals[path] = error.finding
+    while True:
+        errors = _errors(_with_changes(after, map(staged_table, carried)), config, as_of)
+        broken = [
+            BrokenTable(resource, refusals.get(path, finding), resource.item.name in items)
+            for path, (resource, finding) in errors.items()
+            if path in valid or (path in paths and finding.code in ("continuity", "cross-total"))
+        ]
+        # A summary that is wrong even so stays as its author wrote it, and so do those after it.
+        carried_paths = {table.resource.path for table in carried}
+        summaries = [table.resource for table in broken if not table.is_same_item]
+        not_updated = [summary for summary in summaries if summary.path in carried_paths]
+        if not not_updated:
+            return Consequences(tuple(carried), tuple(broken))
+        first = not_updated[0]
+        carried = [
+            table
+            for table in carried
+            if table.resource.item.name != first.item.name or table.resource.period < first.period
+        ]
+
+
+def broken_by(
+    package: Package,
+    changes: Sequence[StagedTable],
+    config: CountyConfig,
+    as_of: date,
+    lines: Sequence[Publication] = (),
+    checked: Package | None = None,
+) -> list[BrokenTable]:
+    """Return the records that ``changes`` and new register ``lines`` would hold back, with nothing following.
+
+    The whole village is checked with and without them, so no kind of change or of rule is left out.
+    ``checked`` is the village with them, where the caller has checked it already.
+    """
+    paths = {change.display_path for change in changes}
+    items = {change.item.name for change in changes} | {line.item for line in lines}
+    after = (
+        _first_errors(checked) if checked else _errors(with_staged(package, changes, lines), config, as_of)
+    )
+    before = _errors(package, config, as_of) if after.keys() - paths else {}
+    return [
+        BrokenTable(resource, finding, _is_table(resource.item) and resource.item.name in items)
+        for path, (resource, finding) in after.items()
+        if (finding.code == "continuity" if path in paths else path not in before)
+    ]
+
+
+def rests_on(table: Resource, changes: Iterable[StagedTable]) -> bool:
+    """Return whether a table takes a figure from one of ``changes``, be it through other periods."""
+    return any(
+        change.item.name in _sources(table.item)
+        and change.display_path != table.path
+        and change.period.start <= table.period.end
+        for change in changes
+    )
+
+
+def staged_table(table: CarriedTable) -> StagedTable:
+    """Return a table that follows as one more change."""
+    resource = table.resource
+    return StagedTable(resource.item, resource.period, resource.slug, resource.path, table.content)
+
+
+def _is_table(item: DisclosureItem) -> bool:
+    return not item.is_document and not item.is_private
+
+
+def _sources(item: DisclosureItem) -> set[str]:
+    """Return the items with whose figures those of ``item`` must agree."""
+    names = {rule.item for rule in item.rules(CrossTotal)}
+    return names | {item.name} if item.has_check(Continuity) else names
+
+
+def _with_changes(package: Package, changes: Iterable[StagedTable]) -> Package:
+    by_path = {change.display_path: change for change in changes}
+    others = replace(package, resources=tuple(r for r in package.resources if r.path not in by_path))
+    return with_staged(others, (change for change in by_path.values() if change.content), ())
+
+
+def _only_affected_items(package: Package, changes: Sequence[StagedTable]) -> Package:
+    """Return the village without the items that the changes cannot touch: checking takes time."""
+    items = [change.item for change in changes]
+    items += [resource.item for resource in package.resources if rests_on(resource, changes)]
+    names = {name for item in items for name in (item.name, *_sources(item))}
+    return replace(package, resources=tuple(r for r in package.resources if r.item.name in names))
+
+
+def _errors(package: Package, config: CountyConfig, as_of: date) -> Mapping[str, tuple[Resource, Finding]]:
+    """Return by path each table that is held back or loses the balance, with its first error."""
+    return _first_errors(check_village(package, config, as_of).package)
+
+
+def _first_errors(checked: Package) -> Mapping[str, tuple[Resource, Finding]]:
+    return {
+        resource.path: (resource, error)
+        for resource in checked.resources
+        if (error := next((f for f in resource.findings if f.is_error or f.code == "balance-gap"), None))
+    }

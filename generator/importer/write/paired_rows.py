@@ -1,0 +1,157 @@
+"""Says which row of a stored table each row of an imported one is."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from operator import eq
+
+from generator.compare.changes.rows.renumbered_rows import Pairing
+from generator.compare.changes.rows.text_table import normalise_number
+from generator.core.values.item import DisclosureItem, Field
+from generator.importer.staging.table_csv import Row
+from generator.importer.write.keep_parties import Names
+
+# How many rows between the same neighbours are compared with each other; keeps the work linear.
+_SEARCH_WINDOW = 20
+
+
+def paired_rows(
+    item: DisclosureItem,
+    key: Field,
+    before: Sequence[Row],
+    after: Sequence[Row],
+    names: Names,
+    *,
+    is_own_file: bool,
+) -> dict[int, int]:
+    """Return the index in ``before`` of each row of ``after`` that it has too."""
+    schema = item.schema
+    compared = [
+        column
+        for column in schema.fields
+        if column is not key and not (column.is_optional or column.is_derived or column.role == "balance")
+    ]
+    # The columns in which two different rows seldom agree.
+    distinctive = [index for index, column in enumerate(compared) if "enum" not in column.constraints]
+    # The two placeholders differ, so that rows never match merely because both name nobody.
+    old = _comparable_rows(item, compared, before, names[0], nobody="")
+    new = _comparable_rows(item, compared, after, names[1], nobody=" ")
+    pairing = Pairing(old, new)
+    if is_own_file:
+        at = schema.fields.index(key)
+        numbered = {row[at]: index for index, row in enumerate(before)}
+        same = {index: numbered[row[at]] for index, row in enumerate(after) if row[at] in numbered}
+        if len(same) == len(before) == len(after):
+            return same
+        # With other rows, the file may be another version than the stored one.
+        pairing.pair((x, y) for x, y in same.items() if 2 * _agreement(old[y], new[x], distinctive) > 1)
+    if item.is_ledger:
+        _pair_like_entries(pairing, compared, has_parties=all(names))
+    every = range(len(compared))
+    # The column that says who or what a row is about. A person's name is better evidence than the row's
+    # position in the table, and a description is worse.
+    subject = [at for role in ("person", "lead") for at in every if compared[at].role == role][:1]
+    pairing.pair_equal(every)
+    for changed in (at for at in every if subject and at not in subject):
+        pairing.pair_equal([at for at in every if at != changed])
+    if subject and schema.name_of("person"):
+        pairing.pair_equal(subject)
+    pairing.pair(_similar_neighbours(old, new, pairing.pairs, distinctive))
+    if subject:
+        pairing.pair_equal(subject)
+    return pairing.pairs
+
+
+def _comparable_rows(
+    item: DisclosureItem,
+    compared: Sequence[Field],
+    rows: Sequence[Row],
+    parties: Mapping[int, Sequence[str]],
+    *,
+    nobody: str,
+) -> dict[int, Row]:
+    """Return the ``compared`` cells of each row, followed by all its parties and by its payee alone."""
+    positions = [(item.schema.fields.index(column), column.is_numeric) for column in compared]
+    comparable = {}
+    for index, row in enumerate(rows):
+        cells = (normalise_number(row[at]) if is_number else row[at] for at, is_number in positions)
+        names = parties.get(index, ())
+        everyone = "\n".join(names).strip()
+        payee = "".join(names[:1]).strip()
+        comparable[index] = (*cells, everyone or nobody, payee or nobody)
+    return comparable
+
+
+def _similar_neighbours(
+    old: Mapping[int, Row], new: Mapping[int, Row], pairs: dict[int, int], distinctive: Sequence[int]
+) -> list[tuple[int, int]]:
+    """Return unpaired rows (new, old) in about the same position that agree at least by half, best first."""
+    in_place = sorted(
+        (-share, index, former)
+        for index, formers in _neighbours(len(old), len(new), pairs)
+        for former in formers
+        if 2 * (share := _agreement(old[former], new[index], distinctive)) >= 1
+    )
+    return [(index, former) for _share, index, former in in_place]
+
+
+def _pair_like_entries(pairing: Pairing, fields: Sequence[Field], *, has_parties: bool) -> None:
+    """Pair a ledger's rows where parties and vouchers tell those of one day and summary apart."""
+    every = list(range(len(fields)))
+    parties = len(fields)
+    payee = len(fields) + 1
+    voucher = [at for at in every if fields[at].role == "voucher"]
+    matter = [at for at in every if fields[at].role in ("date", "lead")]
+    said = [at for at in every if at not in voucher]
+
+    def pair_groups(columns: list[int], fit: Callable[[list[Row], list[Row]], bool]) -> None:
+        for before, after in pairing.groups(columns):
+            if fit([pairing.old[at][:parties] for at in before], [pairing.new[at][:parties] for at in after]):
+                pairing.pair(zip(after, before, strict=True))
+
+    def pair_named(columns: list[int], *named: int) -> None:
+        if not has_parties:
+            return
+        for name in named:
+            pair_groups([*said, name], _are_renumbered)
+            pairing.pair_equal([*columns, name])
+
+    pair_named(every, parties, payee)
+    pair_named(said, parties, payee)
+    # Where only names changed, the rows stay; else a payee counts for more than an amount.
+    pair_groups(matter, eq)
+    pair_named(matter, payee)
+    pair_groups(said, _are_renumbered)
+    pairing.pair_equal(every)
+    pairing.pair_edited(matter, voucher, said)
+
+
+def _are_renumbered(old: list[Row], new: list[Row]) -> bool:
+    """Return whether equal entries are as many as before, under other vouchers."""
+    return 1 < len(old) == len(new) and set(old) != set(new)
+
+
+def _neighbours(old: int, new: int, pairs: dict[int, int]) -> Iterator[tuple[int, list[int]]]:
+    """Yield each new row left over, with the old ones left over that stood about where it stands."""
+    taken = set(pairs.values())
+    gaps: dict[int, list[int]] = {}
+    above = -1
+    for former in range(old):
+        if former in taken:
+            above = former
+        else:
+            gaps.setdefault(above, []).append(former)
+    above = -1
+    step = 0
+    for index in range(new):
+        if index in pairs:
+            above = pairs[index]
+            step = 0
+        else:
+            yield index, gaps.get(above, [])[max(0, step - _SEARCH_WINDOW) : step + _SEARCH_WINDOW]
+            step += 1
+
+
+def _agreement(one: Row, other: Row, columns: Sequence[int]) -> float:
+    filled = [column for column in columns if one[column] or other[column]]
+    return sum(one[column] == other[column] for column in filled) / len(filled) if filled else 0

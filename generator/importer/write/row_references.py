@@ -1,0 +1,70 @@
+"""Finds what a village's public records say of the rows of one table: questions, and citations of things.
+
+Such a reference outlives its row, so its number must not be given to another.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from generator.check.arithmetic.cross_table import CrossTotal, Reference
+from generator.core.values.item import DisclosureItem, ThingRule
+from generator.core.values.resource import Package, Resource
+from generator.core.values.spoken_references import reference_in
+
+
+@dataclass(frozen=True, slots=True)
+class RowReference:
+    """The ``key`` of the row that is meant, "" for the page; and the ``words`` of the row that says so.
+
+    ``cited_in`` is the title of the record that cites a thing; "" for a villager's question.
+    """
+
+    key: str
+    words: str
+    cited_in: str = ""
+
+
+def references_to(package: Package, item: DisclosureItem, stem: str) -> list[RowReference]:
+    """Return the references to an item's table ``stem`` and to its things, whether or not those exist."""
+    prefix = f"{reference_in(package.village.slug, item.name, stem)}-".lower()
+    found = []
+    for resource in package.resources:
+        if resource.item.is_private:
+            continue
+        asked = resource.table.texts.get(resource.item.schema.name_of("asked") or "", ())
+        found += [
+            RowReference(text[len(prefix) :], _words(resource, index))
+            for index, text in enumerate(asked)
+            if f"{text}-".lower().startswith(prefix)
+        ]
+        if item.things is not None:
+            found += [
+                RowReference(key, _words(resource, index), resource.title)
+                for index, key in _citations(resource, item.name, item.things)
+            ]
+    return list(dict.fromkeys(found))
+
+
+def referred_keys(package: Package, item: DisclosureItem, stem: str) -> set[str]:
+    """Return the keys, in lower case, that no new row of a table may be given."""
+    return {reference.key.lower() for reference in references_to(package, item, stem)}
+
+
+def _words(resource: Resource, index: int) -> str:
+    leads = resource.table.texts.get(resource.item.schema.name_of("lead") or "", ())
+    return leads[index] if leads else ""
+
+
+def _citations(resource: Resource, item: str, things: ThingRule) -> Iterator[tuple[int, str]]:
+    texts = resource.table.texts
+    for rule in resource.item.rules(Reference):
+        if (rule.item, rule.to) == (item, things.key) and not (rule.part or rule.other_part):
+            yield from ((index, key) for index, key in enumerate(texts.get(rule.column, ())) if key)
+    # A summary table only repeats the ledger's words.
+    if things.cited and not resource.item.has_check(CrossTotal):
+        pattern = re.compile(rf"[（(]{re.escape(things.cited)} ?([A-Za-z0-9-]+)[）)]")
+        for column in (column for column in texts.values() if things.cited in "\n".join(column)):
+            yield from ((index, key) for index, text in enumerate(column) for key in pattern.findall(text))

@@ -1,0 +1,254 @@
+"""Runs all detectors of personal data on a text or on a row of cells.
+
+A hit is a ``Match``. A heading is the column name or YAML key under which a text appears.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections.abc import Callable, Iterator, Sequence
+from functools import lru_cache
+from itertools import accumulate, pairwise
+
+from generator.core.config.catalogue.forbidden_columns import is_person_heading
+from generator.privacy.detectors.bank_cards import claim_account, claim_card
+from generator.privacy.detectors.check_digits import (
+    is_citizen_id,
+    is_domestic_card,
+    is_mobile,
+    is_old_citizen_id,
+)
+from generator.privacy.detectors.contact_details import office_key
+from generator.privacy.detectors.digit_runs import CELL, FAR, WIDE
+from generator.privacy.detectors.false_positives import is_part_of_date_or_amount, without_codes
+from generator.privacy.detectors.id_documents import paper_hits, plate_hits
+from generator.privacy.detectors.identity_numbers import Numbers, claim_identity
+from generator.privacy.detectors.masked_values import MaskStyles, mask_hits
+from generator.privacy.detectors.masking import possible_hits
+from generator.privacy.detectors.named_facts import Cells
+from generator.privacy.detectors.normalise import normalise
+from generator.privacy.detectors.number_labels import FREE_HEADING, NumberLabel, label_of_heading
+from generator.privacy.detectors.person_names import is_person
+from generator.privacy.detectors.personal_facts import people_hits
+from generator.privacy.detectors.prefilter import may_match
+from generator.privacy.detectors.telephones import claim_landline, claim_mobile
+from generator.privacy.leaks import ACCOUNT, CONTACT, DETAIL_KINDS, NAMED_KINDS, Match, error
+
+__all__ = ["MaskStyles", "Match", "detect", "detect_row", "office_lines"]
+
+_NUMBER_DETECTORS: tuple[Callable[[Numbers, int], bool], ...] = (
+    claim_identity,
+    claim_card,
+    claim_mobile,
+    claim_landline,
+    claim_account,
+)
+_PERSONAL_LABELS = frozenset(
+    {NumberLabel.ID, NumberLabel.SOCIAL, NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.PHONE}
+)
+# The kinds whose hit is the personal value itself, and not the name of its owner.
+_VALUE_KINDS = (ACCOUNT, CONTACT, *DETAIL_KINDS)
+_DIGITS = re.compile(r"(?:\d\D{0,4}){3}[\dXx]|[*＊]")
+_SENSITIVE_HEADING = re.compile("年龄|岁数|班级|年级|就读|学校")
+_MOBILE_GROUPINGS = ((3, 4, 4), (3, 8), (7, 4))
+_CARD_GROUPINGS = frozenset(
+    {
+        (4, 4, 4, 4),
+        (4, 4, 4, 4, 1),
+        (4, 4, 4, 4, 2),
+        (4, 4, 4, 4, 3),
+        (6, 10),
+        (6, 13),
+        (8, 8),
+        (8, 11),
+        (4, 12),
+        (4, 15),
+        (10, 9),
+        (6, 6, 4),
+        (6, 6, 7),
+    }
+)
+_SPLIT_DIGITS = re.compile(r"[0-9][ \x1f]+[0-9Xx×]")
+Row = Sequence[tuple[str, str]]
+
+
+def office_lines(phones: Sequence[str]) -> frozenset[str]:
+    """Return the offices' phone numbers and e-mail addresses in the form that ``offices`` arguments take."""
+    return frozenset(filter(None, map(office_key, phones)))
+
+
+def detect(
+    text: str, heading: str = "", *, offices: frozenset[str] = frozenset(), beside: Cells = ()
+) -> list[Match]:
+    """Return what :func:`detect_row` finds in one text, whose column or key is ``heading``."""
+    return [hit for index, hit in detect_row([(heading, text)], offices=offices, beside=beside) if index == 0]
+
+
+def detect_row(
+    cells: Cells, *, offices: frozenset[str] = frozenset(), beside: Cells = ()
+) -> list[tuple[int, Match]]:
+    """Return what is personal in a row of (heading, text), each hit with the index of its cell.
+
+    This is the verdict on every text, whatever carries it. ``offices`` are the public contacts, as
+    :func:`office_lines` returns them. ``beside`` are titles, or the other fields of a record. They count as
+    further cells, but only for what can be masked. A number that is cut over cells is a hit in each of them.
+    """
+    row = CELL.join(text for _, text in cells)
+    is_sensitive = any(_is_sensitive_by_heading(heading, text) for heading, text in cells)
+    maskable = possible_hits([*cells, *beside], offices)
+    if not is_sensitive and not may_match(row):
+        return maskable
+    has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
+    named_cells = {index for index, hit in maskable if hit.kind not in _VALUE_KINDS}
+    found: list[tuple[int, Match]] = []
+    for index, (heading, text) in enumerate(cells):
+        if (has_person and text) or _needs_detectors(heading, text):
+            hits = _detect(text, heading, offices, has_person=has_person or is_person_heading(heading))
+            found += [(index, hit) for hit in hits if index not in named_cells or hit.kind not in NAMED_KINDS]
+    cells_with_error = {index for index, hit in found if hit.is_error}
+    if len(cells) > 1:
+        found += [(index, hit) for index, hit in split_hits(cells, offices) if index not in cells_with_error]
+    # A number that is refused anyway needs no second finding as a value to mask.
+    refused = {(index, at) for index, hit in found if hit.is_error for at in range(hit.start, hit.end)}
+    for index, hit in maskable:
+        is_value = hit.kind in _VALUE_KINDS
+        if not is_value or refused.isdisjoint((index, at) for at in range(hit.start, hit.end)):
+            found.append((index, hit))
+    return sorted(found, key=lambda key: (key[0], key[1].start))
+
+
+@lru_cache(maxsize=4096)
+def _heading_sensitivity(heading: str) -> tuple[bool, bool]:
+    """Return whether a heading makes the numbers below it personal, and whether it makes any text so."""
+    return label_of_heading(heading) in _PERSONAL_LABELS, bool(_SENSITIVE_HEADING.search(heading))
+
+
+def _is_sensitive_by_heading(heading: str, text: str) -> bool:
+    """Return whether the column alone is reason enough to look at a text."""
+    for_numbers, for_any_text = _heading_sensitivity(heading)
+    return (for_any_text and bool(text)) or (for_numbers and bool(_DIGITS.search(text)))
+
+
+def _needs_detectors(heading: str, text: str) -> bool:
+    """Return whether a cell needs the detectors; most are too short or ruled out by the prefilter."""
+    if len(text) < 6 and text.isascii():
+        return _is_sensitive_by_heading(heading, text)
+    return _is_sensitive_by_heading(heading, text) or may_match(text)
+
+
+def _detect(text: str, heading: str, offices: frozenset[str], *, has_person: bool) -> list[Match]:
+    normalised = without_codes(normalise(text))
+    label = label_of_heading(heading)
+    return _without_overlaps(_all_hits(normalised, heading, label, offices, has_person=has_person))
+
+
+def _all_hits(
+    normalised: str, heading: str, label: NumberLabel, offices: frozenset[str], *, has_person: bool
+) -> Iterator[Match]:
+    numbers = Numbers.of(normalised, label, offices)
+    for claim in _NUMBER_DETECTORS:
+        numbers.claim(claim)
+    yield from numbers.hits
+    yield from paper_hits(normalised, label)
+    yield from plate_hits(normalised)
+    yield from mask_hits(normalised, heading, label)
+    if has_person:
+        yield from people_hits(normalised, heading)
+
+
+def _without_overlaps(hits: Iterator[Match]) -> list[Match]:
+    """Return hits in reading order, dropping those that overlap a more severe or an earlier hit."""
+    disjoint: list[Match] = []
+    end = -1
+    for hit in sorted(hits, key=lambda hit: (hit.start, not hit.is_error, -hit.end)):
+        if hit.start >= end:
+            disjoint.append(hit)
+            end = hit.end
+        elif hit.is_error and not disjoint[-1].is_error:
+            disjoint[-1] = hit
+            end = hit.end
+    return disjoint
+
+
+def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match]]:
+    """Yield (cell index, hit) for each fragment of a number that is split over neighbouring cells."""
+    starts = [0, *accumulate(len(text) + 1 for _, text in cells)]
+    row = without_codes(normalise(CELL.join(text for _, text in cells)))
+    if not _SPLIT_DIGITS.search(row):
+        return
+    numbers = Numbers.of(row, NumberLabel.NONE, offices)
+    headings = [label_of_heading(heading) for heading, _ in cells]
+    is_generic_column = [bool(FREE_HEADING.fullmatch(heading.strip().upper())) for heading, _ in cells]
+    for at in numbers.joined.starts:
+        found = _split_at(numbers, at)
+        if found is None:
+            continue
+        kind, length = found
+        runs = numbers.joined.runs_within(at, length)
+        indexes = [bisect_right(starts, run.start) - 1 for run in runs]
+        if kind not in ("citizen-id", "residence-permit"):
+            wanted = {
+                "mobile": NumberLabel.PHONE,
+                "bank-card": NumberLabel.ACCOUNT,
+                "citizen-id-15": NumberLabel.ID,
+            }[kind]
+            labels = {numbers.near(at), *(headings[index] for index in indexes)}
+            has_zero = any(numbers.joined.digits[run.at] == "0" for run in runs[1:])
+            is_likely = kind != "citizen-id-15" and (
+                has_zero or all(is_generic_column[index] for index in indexes)
+            )
+            if wanted not in labels and not is_likely:
+                continue
+        numbers.mark_taken(at, length)
+        for index in dict.fromkeys(indexes):
+            cell_runs = [run for run, other in zip(runs, indexes, strict=True) if other == index]
+            yield index, error(kind, cell_runs[0].start - starts[index], cell_runs[-1].end - starts[index])
+
+
+def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:
+    """Return the kind and the length of the number that begins at ``at`` and crosses a border of cells."""
+    if numbers.taken[at]:
+        return None
+    for length in (18, 11, 19, 17, 16, 15):
+        if numbers.gap(at, length) != WIDE or not _is_split_only_by_cells(numbers, at, length):
+            continue
+        digits = numbers.digits_at(at, length)
+        group_lengths = numbers.joined.shape(at, length)
+        if (
+            length == 18
+            and digits[:17].isdigit()
+            and max(group_lengths) >= 6
+            and len(group_lengths) <= 5
+            and is_citizen_id(digits)
+        ):
+            return "citizen-id", length
+        if (
+            length == 11
+            and group_lengths in _MOBILE_GROUPINGS
+            and is_mobile(digits)
+            and digits not in numbers.offices
+        ):
+            return "mobile", length
+        if digits.isdigit() and group_lengths in _CARD_GROUPINGS and is_domestic_card(digits):
+            return "bank-card", length
+        if (
+            length == 15
+            and digits.isdigit()
+            and group_lengths in ((6, 6, 3), (6, 9), (12, 3))
+            and is_old_citizen_id(digits)
+        ):
+            return "citizen-id-15", length
+    return None
+
+
+def _is_split_only_by_cells(numbers: Numbers, at: int, length: int) -> bool:
+    """Return whether the only wide gaps are borders of cells, and no digit group is a date or an amount."""
+    joined, text = numbers.joined, numbers.text
+    runs = joined.runs_within(at, length)
+    for before, after in pairwise(runs):
+        if joined.gaps[after.at] == FAR or (
+            joined.gaps[after.at] == WIDE and CELL not in text[before.end : after.start]
+        ):
+            return False
+    return not is_part_of_date_or_amount(text, runs)

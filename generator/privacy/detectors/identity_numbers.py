@@ -1,0 +1,229 @@
+"""Detects identity numbers, and tracks which digits of a text a detector has claimed."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from itertools import pairwise
+
+from generator.privacy.detectors.check_digits import (
+    has_organisation,
+    is_citizen_id,
+    is_credit_code,
+    is_domestic_card,
+    is_foreign_permit,
+    is_mobile,
+    is_old_citizen_id,
+    is_permit_region,
+)
+from generator.privacy.detectors.digit_runs import FAR, NEAR, WEAK, WIDE, JoinedDigits, join_digits
+from generator.privacy.detectors.false_positives import is_part_of_date_or_amount
+from generator.privacy.detectors.number_labels import NumberLabel, label_before
+from generator.privacy.leaks import Match, error
+
+_LIST_MARKS = re.compile("[、,;/和及与]{1,2} ?")
+_OLD_ID_GROUPINGS = ((6, 6, 3), (6, 9), (12, 3))
+_NON_ID_LABELS = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
+
+
+@dataclass(slots=True)
+class Numbers:
+    """The digits of one normalised text, their labels, and which digits are claimed.
+
+    A detector claims digits so that later detectors skip them; ``taken`` flags those. A label is the word
+    that says what a number is, and ``heading`` is the label of the column. ``offices`` are the public
+    telephone numbers. ``at`` is an index in the joined digits.
+    """
+
+    joined: JoinedDigits
+    heading: NumberLabel
+    offices: frozenset[str]
+    labels: list[NumberLabel]
+    taken: bytearray
+    hits: list[Match] = field(default_factory=list)
+
+    @classmethod
+    def of(cls, text: str, heading: NumberLabel, offices: frozenset[str]) -> Numbers:
+        """Return the numbers of a normalised ``text``; no digit is claimed yet."""
+        joined = join_digits(text)
+        return cls(joined, heading, offices, _labels(joined), bytearray(len(joined.digits) + 1))
+
+    @property
+    def text(self) -> str:
+        """Return the normalised text."""
+        return self.joined.text
+
+    def digits_at(self, at: int, length: int) -> str:
+        """Return ``length`` joined digits from ``at``."""
+        return self.joined.digits[at : at + length]
+
+    def gap(self, at: int, length: int) -> int:
+        """Return the widest gap inside ``length`` digits; FAR unless they are unclaimed and end a run."""
+        if self.taken.find(1, at, at + length) >= 0:
+            return FAR
+        gap = self.joined.gap_within(at, length)
+        if gap == FAR or not self.joined.is_edge(at + length):
+            return FAR
+        return WIDE if gap == WEAK and not self._is_plausibly_grouped(at, length) else gap
+
+    def _is_plausibly_grouped(self, at: int, length: int) -> bool:
+        """Return whether all groups have the same separator, or else none is a date or an amount."""
+        runs = self.joined.runs_within(at, length)
+        between = {self.text[before.end : after.start] for before, after in pairwise(runs)} - {""}
+        return len(between) == 1 or not is_part_of_date_or_amount(self.text, runs)
+
+    def near(self, at: int) -> NumberLabel:
+        """Return the label in the words before the run at ``at``."""
+        return self.labels[self.joined.run_index(at)]
+
+    def label(self, at: int) -> NumberLabel:
+        """Return the label before the run at ``at``, or else the label of its column."""
+        preceding_label = self.near(at)
+        return self.heading if preceding_label is NumberLabel.NONE else preceding_label
+
+    def run_length(self, at: int) -> int:
+        """Return the length of the run at ``at``."""
+        run = self.joined.runs[self.joined.run_index(at)]
+        return run.end - run.start
+
+    def mark_taken(self, at: int, length: int) -> None:
+        """Claim ``length`` digits from ``at`` without a hit, so that other detectors skip them."""
+        self.taken[at : at + length] = b"\1" * length
+
+    def take(self, kind: str, at: int, length: int) -> bool:
+        """Claim ``length`` digits from ``at`` as a personal number of ``kind``."""
+        self.mark_taken(at, length)
+        self.hits.append(error(kind, *self.joined.span(at, length)))
+        return True
+
+    def claim(self, claim: Callable[[Numbers, int], bool]) -> None:
+        """Call the detector ``claim`` on every run of digits that is still unclaimed."""
+        digits = self.joined.digits
+        for at in self.joined.starts:
+            if not self.taken[at] and digits[at] != "X":
+                claim(self, at)
+
+
+def _labels(joined: JoinedDigits) -> list[NumberLabel]:
+    labels: list[NumberLabel] = []
+    end = 0
+    for run in joined.runs:
+        preceding_label = label_before(joined.text, run.start)
+        if (
+            preceding_label is NumberLabel.NONE
+            and labels
+            and _LIST_MARKS.fullmatch(joined.text, end, min(run.start, end + 4))
+        ):
+            preceding_label = labels[-1] if run.start - end <= 4 else preceding_label
+        labels.append(preceding_label)
+        end = run.end
+    return labels
+
+
+def claim_identity(numbers: Numbers, at: int) -> bool:
+    """Claim a citizen's or a foreigner's identity number that begins at ``at``."""
+    digits = numbers.digits_at(at, 18)
+    kind = _kind(digits)
+    if kind and not _is_credit_code(numbers, at, digits):
+        gap = numbers.gap(at, 18)
+        if gap < WIDE or (gap == WIDE and _is_one_number(numbers, at)):
+            return numbers.take(kind, at, 18)
+    length = numbers.run_length(at)
+    if numbers.digits_at(at + length, 1) == "X" and numbers.joined.gaps[at + length] == NEAR:
+        length += 1
+    if length > 18 and _claim_inside(numbers, at, length):
+        return True
+    return _claim_old(numbers, at) or _claim_labelled(numbers, at)
+
+
+def _is_credit_code(numbers: Numbers, at: int, digits: str) -> bool:
+    return numbers.label(at) is NumberLabel.CREDIT and is_credit_code(digits) and has_organisation(digits)
+
+
+def _claim_inside(numbers: Numbers, at: int, length: int) -> bool:
+    """Claim an identity number that begins or ends a longer run, as where columns have run together."""
+    digits = numbers.digits_at(at, length)
+    if "citizen-id" in _concatenated_kinds(digits):
+        return numbers.take("citizen-id", at, length)
+    if numbers.label(at) in _NON_ID_LABELS or length > 60:
+        return False
+    for start in (0, length - 18):
+        if is_citizen_id(digits[start : start + 18]):
+            return numbers.take("citizen-id", at + start, 18)
+    return False
+
+
+def _kind(digits: str) -> str:
+    if len(digits) < 18 or not digits[:17].isdigit():
+        return ""
+    if is_citizen_id(digits):
+        return "residence-permit" if is_permit_region(digits) else "citizen-id"
+    return "residence-permit" if is_foreign_permit(digits) else ""
+
+
+def _is_one_number(numbers: Numbers, at: int) -> bool:
+    """Return whether 18 digits separated by words come in few and long enough groups to be one number."""
+    joined = numbers.joined
+    group_lengths = joined.shape(at, 18)
+    if numbers.label(at) is NumberLabel.ID:
+        return len(group_lengths) <= 8
+    if len(group_lengths) > 4 or max(group_lengths) < 6:
+        return False
+    return not is_part_of_date_or_amount(joined.text, joined.runs_within(at, 18))
+
+
+def _claim_old(numbers: Numbers, at: int) -> bool:
+    digits = numbers.digits_at(at, 15)
+    if len(digits) < 15 or not digits.isdigit() or not is_old_citizen_id(digits):
+        return False
+    gap = numbers.gap(at, 15)
+    label = numbers.label(at)
+    if gap == FAR or label in _NON_ID_LABELS:
+        return False
+    if (
+        label is not NumberLabel.ID
+        and gap != NEAR
+        and (gap == WIDE or numbers.joined.shape(at, 15) not in _OLD_ID_GROUPINGS)
+    ):
+        return False
+    start, _ = numbers.joined.span(at, 15)
+    is_decimal = numbers.text[start + 6] == "."
+    return not is_decimal and numbers.take("citizen-id-15", at, 15)
+
+
+def _claim_labelled(numbers: Numbers, at: int) -> bool:
+    """Claim what its label calls an identity number although its check digit or its day is wrong."""
+    if numbers.label(at) is not NumberLabel.ID:
+        return False
+    for size in (18, 15):
+        if numbers.gap(at, size) <= WEAK and numbers.joined.shape(at, size)[0] >= 4:
+            return numbers.take("citizen-id", at, size)
+    size = numbers.run_length(at)
+    return 14 <= size <= 20 and numbers.gap(at, size) == NEAR and numbers.take("citizen-id", at, size)
+
+
+def _concatenated_kinds(digits: str) -> list[str]:
+    """Return the kinds of the numbers that an overlong run concatenates; [] when it does not split."""
+    if not digits:
+        return ["end"]
+    if len(digits) > 60:
+        return []
+    if digits == "X":
+        return []
+    if len(digits) == 2:  # a 残疾人证 adds kind and grade to the citizen's number
+        return ["grade"] if digits[0] in "1234567" and digits[1] in "1234" else []
+    for length, kind, is_valid in _CONCATENABLE_NUMBERS:
+        prefix = digits[:length]
+        is_whole = len(prefix) == length and (prefix.isdigit() or kind == "citizen-id")
+        if is_whole and is_valid(prefix) and (rest := _concatenated_kinds(digits[length:])):
+            return [kind, *rest]
+    return []
+
+
+_CONCATENABLE_NUMBERS: tuple[tuple[int, str, Callable[[str], bool]], ...] = (
+    (18, "citizen-id", is_citizen_id),
+    (11, "mobile", is_mobile),
+    (19, "bank-card", is_domestic_card),
+    (16, "bank-card", is_domestic_card),
+)

@@ -1,0 +1,244 @@
+"""Extracts the visible text of HTML, XML and SVG, joined across inline tags, and the hidden text too."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import lru_cache
+from html import unescape
+from typing import NamedTuple
+
+from generator.core.system.lazy_regex import lazy_regex
+from generator.privacy.detectors.masking import may_need_mask
+from generator.read.formats.text_piece import Extracted, Piece, Row
+
+# Tags inside a line of text: a number goes on across them.
+_INLINE_NAMES = (
+    "a abbr b bdi bdo big code data del dfn em font i ins kbd mark q s samp small span strong sub sup time"
+    " tspan tt u var wbr"
+)
+_INLINE = frozenset(_INLINE_NAMES.split())
+_NAME = lazy_regex(r"[^\s/>]+")
+# Possessive, and only from where a name begins: hostile tags must not be read twice.
+_ATTRIBUTE = lazy_regex(r"""(?<![^\s=<>"'/])([^\s=<>"'/]++)\s*+=\s*+(?:"([^"]*)"|'([^']*)'|([^\s"'>]++))""")
+_TABLE_TAGS = ("table", "tr", "td", "th")
+_SHORT_TAG = 200
+_RAW_TEXT_TAGS = ("script", "style")
+_DIGIT_OR_MARK = lazy_regex(r"[\d&*]")
+_DIGITS = lazy_regex(r"\d[\d -]{5}")
+_WITHIN_LINE = rf"(?:/?(?:{'|'.join(_INLINE_NAMES.split())})\b[^<>]*>|!--[^<>]*-->)"
+# Digits on both sides of such tags; a pattern that begins with a fixed character is found much faster.
+_SPLIT = lazy_regex(rf"<(?<=\d<){_WITHIN_LINE}(?:<{_WITHIN_LINE})*[\s-]?\d")
+_DIGIT_REFERENCE = lazy_regex(r"&#0*(?:x0*3\d|4[89]|5[0-7]|x0*ff1\d|6530[0-5]|6529[6-9])", re.IGNORECASE)
+
+
+def hides_numbers(text: str) -> bool:
+    """Return whether tags or character references may hide a number in ``text``."""
+    return _SPLIT.search(text) is not None or ("&#" in text and _DIGIT_REFERENCE.search(text) is not None)
+
+
+def read_markup(text: str) -> Iterator[Extracted]:
+    """Yield visible text, attributes, comments and the rows of tables, in the order they stand."""
+    yield from _MarkupReader(text).read()
+
+
+class _Tag(NamedTuple):
+    """A tag's name without its prefix, and the texts in it that may be personal: text, offset and place."""
+
+    name: str
+    is_end: bool
+    texts: tuple[tuple[str, int, str], ...]
+
+
+def _read_tag(inside: str) -> _Tag:
+    named = _NAME.match(inside.lstrip("/"))
+    name = named[0].lower() if named else ""
+    texts = []
+    rest = inside
+    if "=" in inside:
+        for match in _ATTRIBUTE.finditer(inside):
+            value = match[2] or match[3] or match[4]
+            # ASCII without digits is mostly a class or a file name, not personal data.
+            if value and (not value.isascii() or _DIGIT_OR_MARK.search(value) or may_need_mask(value)):
+                texts.append((unescape(value), match.start(), f"attribute:{match[1]}"))
+        rest = _ATTRIBUTE.sub(" ", inside)
+    if _DIGITS.search(rest):
+        texts.append((rest, 0, "tag"))
+    return _Tag(name.rpartition(":")[2], inside.startswith("/"), tuple(texts))
+
+
+# Pages repeat the same few hundred tags.
+_read_short_tag = lru_cache(maxsize=2_048)(_read_tag)
+
+
+@dataclass(slots=True)
+class _HtmlTable:
+    """The table being read: its headings, and the cells of the row so far."""
+
+    headings: list[str] = field(default_factory=list)
+    cells: list[Piece] = field(default_factory=list)
+    column: int = -1
+    is_heading: bool = False
+    has_rows: bool = False
+
+
+class _MarkupReader:
+    """Goes through a text once, from one angle bracket to the next; malformed markup is read as text."""
+
+    def __init__(self, text: str) -> None:
+        self._text = text
+        self._breaks = [match.start() for match in re.finditer("\n", text)]
+        self._text_chunks: list[str] = []
+        self._starts: list[tuple[int, int]] = []
+        self._length = 0
+        self._tables: list[_HtmlTable] = []
+
+    def read(self) -> Iterator[Extracted]:
+        text = self._text
+        position = 0
+        end = len(self._text)
+        missing_from: dict[str, int] = {}
+        while position < end:
+            opening = text.find("<", position)
+            if opening < 0:
+                opening = end
+            if opening > position:
+                self._add(text[position:opening], position)
+            if opening == end:
+                break
+            if text.startswith("<!--", opening):
+                position = self._end_of("-->", opening + 4, missing_from)
+                yield self._piece(text[opening + 4 : position].removesuffix("-->"), opening + 4, "comment")
+            elif text.startswith("<![CDATA[", opening):
+                position = self._end_of("]]>", opening + 9, missing_from)
+                self._add(text[opening + 9 : position].removesuffix("]]>"), opening + 9, is_plain=True)
+            elif text[opening + 1 : opening + 2] in "/!?" or text[opening + 1 : opening + 2].isalpha():
+                position = self._tag_end(opening, missing_from)
+                yield from self._tag(opening, position)
+                position = self._after_raw_text(opening, position, missing_from)
+            else:
+                self._add("<", opening)
+                position = opening + 1
+        yield from self._flush()
+        yield from self._close_row()
+
+    def _tag_end(self, opening: int, missing_from: dict[str, int]) -> int:
+        """Return where the tag ends: at the first bracket after it that no quotation marks hold."""
+        closing = self._end_of(">", opening, missing_from)
+        quoted = self._text[opening:closing]
+        for quote in "\"'":
+            if quoted.count(quote) % 2:
+                after = self._end_of(quote, closing, missing_from)
+                return self._end_of(">", after, missing_from)
+        return closing
+
+    def _after_raw_text(self, opening: int, position: int, missing_from: dict[str, int]) -> int:
+        """Add the content of a script or style element as plain text; return where markup resumes."""
+        if self._text[opening + 1 : opening + 2] in "sS":
+            for name in _RAW_TEXT_TAGS:
+                if self._text[opening + 1 : opening + 1 + len(name)].lower() == name:
+                    closing = self._end_of(f"</{name}", position, missing_from)
+                    inner = self._text[position:closing]
+                    self._add(inner.removesuffix(f"</{name}"), position, is_plain=True)
+                    return closing if closing == len(self._text) else closing - len(name) - 2
+        return position
+
+    def _end_of(self, terminator: str, position: int, missing_from: dict[str, int]) -> int:
+        """Return the offset after the next ``terminator``; failures are cached, to keep the time linear."""
+        if missing_from.get(terminator, len(self._text)) <= position:
+            return len(self._text)
+        found = self._text.find(terminator, position)
+        if found < 0:
+            missing_from[terminator] = position
+            return len(self._text)
+        return found + len(terminator)
+
+    def _tag(self, opening: int, closing: int) -> Iterator[Extracted]:
+        inside = self._text[opening + 1 : closing].removesuffix(">")
+        tag = _read_short_tag(inside) if len(inside) <= _SHORT_TAG else _read_tag(inside)
+        if tag.name == "small" and self._text_chunks:
+            # A note below a title: its first digits do not lengthen the title's last number.
+            self._add(" ", opening)
+        elif tag.name not in _INLINE:
+            if self._text_chunks:
+                yield from self._flush()
+            if tag.name in _TABLE_TAGS:
+                yield from self._structure(tag.name, tag.is_end)
+        for text, offset, where in tag.texts:
+            yield self._piece(text, opening + 1 + offset, where)
+
+    def _structure(self, name: str, is_end: bool) -> Iterator[Extracted]:
+        if name == "table":
+            yield from self._close_row()
+            if is_end and self._tables:
+                self._tables.pop()
+            elif not is_end:
+                self._tables.append(_HtmlTable())
+        elif not self._tables:
+            return
+        elif name == "tr":
+            yield from self._close_row()
+        elif name in ("td", "th") and not is_end:
+            self._tables[-1].column += 1
+            self._tables[-1].is_heading = name == "th" and not self._tables[-1].has_rows
+
+    def _close_row(self) -> Iterator[Row]:
+        if not self._tables:
+            return
+        table = self._tables[-1]
+        if table.cells:
+            yield Row(tuple(table.cells))
+            table.cells = []
+        table.has_rows = table.has_rows or table.column >= 0
+        table.column = -1
+
+    def _add(self, text: str, offset: int, *, is_plain: bool = False) -> None:
+        if not self._text_chunks and text.isspace():
+            return
+        position = 0
+        for line in text.split("\n"):
+            self._starts.append((self._length, self._line(offset + position)))
+            decoded = (line if is_plain or "&" not in line else unescape(line)) + "\n"
+            self._text_chunks.append(decoded)
+            self._length += len(decoded)
+            position += len(line) + 1
+        # The last line goes on behind the next tag.
+        self._text_chunks[-1] = self._text_chunks[-1][:-1]
+        self._length -= 1
+
+    def _flush(self) -> Iterator[Extracted]:
+        if not self._text_chunks:
+            return
+        text = "".join(self._text_chunks)
+        starts = self._starts
+        self._text_chunks = []
+        self._starts = []
+        self._length = 0
+        if not text or text.isspace():
+            return
+        indent = len(text) - len(text.lstrip())
+        starts = [(max(0, offset - indent), line) for offset, line in starts]
+        first = starts[bisect_right([offset for offset, _line in starts], 0) - 1][1]
+        table = self._tables[-1] if self._tables else None
+        column = None
+        if table is not None and table.column >= 0:
+            if table.is_heading:
+                table.headings.extend([""] * (table.column + 1 - len(table.headings)))
+                table.headings[table.column] = text.strip()
+            elif table.column < len(table.headings):
+                column = table.headings[table.column] or None
+            table.cells.append(Piece(text.strip(), first, column, starts=tuple(starts)))
+            return
+        yield Piece(text.strip(), first, starts=tuple(starts))
+
+    def _piece(self, text: str, offset: int, where: str) -> Piece:
+        line = self._line(offset)
+        if "\n" not in text:
+            return Piece(text, line, where=where)
+        breaks = [(match.end(), line + number) for number, match in enumerate(re.finditer("\n", text), 1)]
+        return Piece(text, line, where=where, starts=tuple(breaks))
+
+    def _line(self, offset: int) -> int:
+        return bisect_right(self._breaks, offset - 1) + 1

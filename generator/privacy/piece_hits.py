@@ -1,0 +1,24 @@
+"""Passes what an extractor yields to the detectors."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator.privacy.detectors.detect_personal_data import detect, detect_row
+from generator.privacy.detectors.masking import NO_OFFICES
+from generator.privacy.detectors.named_facts import TITLE
+from generator.privacy.leaks import Match
+from generator.read.formats.text_piece import Piece, Row
+
+
+def hits_in(extracted: Piece | Row, offices: frozenset[str] = NO_OFFICES) -> Iterator[tuple[Piece, Match]]:
+    """Yield each hit with the piece that it is in, which may be one of a row's titles."""
+    if isinstance(extracted, Piece):
+        for hit in detect(extracted.text, extracted.column or "", offices=offices, beside=extracted.beside):
+            yield extracted, hit
+        return
+    cells = [(piece.column or "", piece.text) for piece in extracted.pieces]
+    titles = [(TITLE, title.text) for title in extracted.titles]
+    pieces = extracted.pieces + extracted.titles
+    for index, hit in detect_row(cells, offices=offices, beside=titles):
+        yield pieces[index], hit

@@ -1,0 +1,58 @@
+"""Recognises the format of an uploaded receipt by its bytes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from generator.core.values.finding import FindingError
+
+# A black redaction bar: its corners, as fractions of the upright picture's width and height.
+Bar = tuple[tuple[float, float], ...]
+_JPEG = "JPEG"
+_PNG = "PNG"
+_GIF = "GIF"
+_WEBP = "WebP"
+PDF = "PDF"
+_SUFFIXES: Mapping[str, tuple[str, ...]] = {
+    _JPEG: ("jpg", "jpeg", "jpe", "jfif"),
+    _PNG: ("png",),
+    _GIF: ("gif",),
+    _WEBP: ("webp",),
+    PDF: ("pdf",),
+}
+_HEIF_BRANDS = (b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx", b"mif1", b"msf1")
+_HEAD = 4_096
+FILE_LIMIT = 32_000_000
+
+
+class ReceiptRejectedError(FindingError):
+    """A file that cannot become a receipt."""
+
+
+def form_of(content: bytes) -> str:
+    """Return JPEG, PNG, GIF, WebP or PDF; raises ReceiptRejectedError for anything else."""
+    head = content[:_HEAD]
+    if not content:
+        raise ReceiptRejectedError("attach-empty")
+    if head.startswith(b"\xff\xd8\xff"):
+        return _JPEG
+    if head.startswith(b"\x89PNG\r\n\x1a\n"):
+        return _PNG
+    if head.startswith((b"GIF87a", b"GIF89a")):
+        return _GIF
+    if head.startswith(b"RIFF") and head[8:12] == b"WEBP":
+        return _WEBP
+    if b"%PDF-" in head[:1_024]:
+        return PDF
+    if head[4:8] == b"ftyp" and head[8:12] in _HEIF_BRANDS:
+        raise ReceiptRejectedError("attach-heic")
+    if b"<svg" in head.lower().replace(b"\0", b""):
+        raise ReceiptRejectedError("attach-svg")
+    raise ReceiptRejectedError("attach-type")
+
+
+def wrong_suffix(name: str, content: bytes) -> tuple[str, str] | None:
+    """Return a file's suffix and its real format when they disagree, else None."""
+    form = form_of(content)
+    suffix = name.rpartition(".")[2].lower() if "." in name else ""
+    return None if suffix in _SUFFIXES[form] or not suffix else (f".{suffix[:8]}", form)

@@ -1,0 +1,76 @@
+"""Finds the persons of a list in a reason that is given about it. The list expires; the reason never does."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.english_names import english_name
+from generator.core.values.finding import Severity
+from generator.core.values.item import TableSchema
+from generator.privacy.detectors.masking import without_any_name
+from generator.privacy.detectors.person_names import names_person
+from generator.privacy.leaks import LISTED_NAME, Leak
+from generator.read.folders.source_file import read_bytes
+from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.csv_text import named_cells
+from generator.read.formats.decode_text import searchable_texts
+from generator.read.registers.publications_file import NOTE, item_by_name
+
+
+def persons_in(content: bytes, schema: TableSchema) -> list[str] | None:
+    """Return the cells in a list's column of persons; None if that column cannot be found."""
+    person = schema.name_of("person")
+    headings = (person, english_name(person), *schema.field_named(person).aliases) if person else ()
+    for heading in headings:
+        if (rows := named_cells(content, [heading])) is not None:
+            return [name for _line, (name,) in rows]
+    return None
+
+
+def names_listed(text: str, content: bytes, schema: TableSchema) -> bool:
+    """Return whether ``text`` names a person on the list in ``content``.
+
+    Where the list's column of persons cannot be found, whatever looks like a name counts.
+    """
+    if not (schema.name_of("person") and content and text):
+        return False
+    persons = persons_in(content, schema)
+    if persons is not None:
+        names = list(map(normalise_label, persons))
+    elif without_any_name(text) != text:
+        return True
+    else:
+        words = re.findall(r"\w+", "\n".join(searchable_texts(content)))
+        names = list(filter(names_person, words))
+    said = normalise_label(text)
+    return any(len(name) > 1 and name in said for name in names)
+
+
+def notes_in(register: bytes) -> list[tuple[int, list[str]]]:
+    """Return line, item and note of the lines of a register that have a note."""
+    return [row for row in named_cells(register, ("项目", NOTE)) or () if row[1][1]]
+
+
+def listed_name_leaks(
+    notes: Sequence[tuple[int, list[str]]], file: str, folder: str, config: CountyConfig, severity: Severity
+) -> Iterator[Leak]:
+    """Yield a leak for each of the ``notes`` that names a person on a list of its item, of any period.
+
+    ``folder`` is the village's. Only the lists that this machine still holds can be compared.
+    """
+    private = config.settings.private_content
+    if private is None or not notes:
+        return
+    items = item_by_name(config.catalogue)
+    for line, (title, note) in notes:
+        item = config.catalogue.versions[items[title]][-1] if title in items else None
+        if item is not None and item.is_private:
+            lists = (
+                read_bytes(str(p), "")
+                for p in (private / folder / item.name).glob("*.[cC][sS][vV]")
+                if p.is_file()
+            )
+            if any(isinstance(one, bytes) and names_listed(note, one, item.schema) for one in lists):
+                yield Leak(file, LISTED_NAME, severity, line, NOTE)

@@ -1,0 +1,297 @@
+"""Scans every file below a folder for personal data, whether or not the folder is a county."""
+
+from __future__ import annotations
+
+import os
+import stat
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
+from functools import lru_cache, partial
+from io import FileIO
+from pathlib import Path
+from types import MappingProxyType
+
+from generator.core.config.county_config import printable
+from generator.core.values.size_limits import (
+    LIMITS,
+    PUBLISHED_LIMITS,
+    ReadLimits,
+    size_limit,
+)
+from generator.privacy.county_context import NAMES, CountyContext, read_county_context
+from generator.privacy.detectors.prefilter import may_match
+from generator.privacy.extractors.clean_text_cache import CleanTextCache
+from generator.privacy.extractors.extract import may_hold_personal_data, read_file
+from generator.privacy.leaks import Leak
+from generator.privacy.scan.admission.admit_file import Admission
+from generator.privacy.scan.admission.county_layout import CountyLayout, is_setup
+from generator.privacy.scan.leak_scanner import LeakScanner
+from generator.privacy.scan.refused_files import refusals
+from generator.privacy.scan.shipped_schemas import is_schema_path
+from generator.privacy.scan.tally import Tally
+from generator.read.folders.find_files import FolderEntries, VillageFiles, sorted_entries
+from generator.read.folders.source_file import SourceFile
+from generator.read.formats.text_piece import (
+    DAMAGED,
+    FORMAT,
+    LINK,
+    TOO_LARGE,
+    TOO_MANY_ROWS,
+    Extracted,
+    Limits,
+    unreadable,
+)
+
+# The history scan reads .git object by object. Nothing else is skipped by default: a file that git ignores is
+# still published when it is in the wrong folder.
+_GIT_FOLDER = ".git"
+PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
+# The program writes these itself, and they grow with the county. SQLite reads at most 2 GB from memory.
+_DOWNLOADS = ("downloads/county.sqlite", "downloads/county.zip")
+_DOWNLOAD_LIMITS = Limits(file_bytes=2_000_000_000, unpacked_bytes=2_000_000_000)
+
+
+@dataclass(frozen=True, slots=True)
+class _Entry:
+    path: str
+    display_path: str
+    problem: str = ""
+    content: bytes | None = None
+
+
+def scan_path(
+    path: Path,
+    *,
+    exclude: Sequence[str] = (),
+    tally: Tally | None = None,
+    limits: Limits | None = None,
+    progress: Callable[[int, int], None] = lambda done, total: None,
+) -> Iterator[Leak]:
+    """Yield the leaks in the files at or below ``path``, in order of file and position.
+
+    File names are relative to ``path``. Folders matching ``exclude`` are skipped. Symbolic links are
+    reported, not followed. Pictures are read first, on all cores, with calls of ``progress(done, total)``.
+    """
+    entries = [_limited(entry, limits or Limits(), PUBLISHED_LIMITS) for entry in _entries(path, exclude)]
+    context = read_county_context(
+        (entry.display_path, Path(entry.path).read_bytes())
+        for entry in entries
+        if not entry.problem and _name(entry.path) in NAMES and os.access(entry.path, os.R_OK)
+    )
+    yield from _refused_files(entries)
+    picture_leaks = _scanned_pictures(entries, context, limits, progress)
+    yield from _scan(entries, context, tally or Tally(), limits or Limits(), picture_leaks=picture_leaks)
+
+
+def _refused_files(entries: Sequence[_Entry]) -> Iterator[Leak]:
+    """Yield the lists of people in the public folders of a county. A folder's files count as stored."""
+    paths = {entry.display_path: entry.path for entry in entries if not entry.problem}
+
+    def read(name: str) -> bytes:
+        return (_read(paths[name], Limits()) or b"") if name in paths else b""
+
+    layout = CountyLayout((name, read(name)) for name in filter(is_setup, paths))
+    admission = Admission(layout, read, paths.keys)
+    for entry in entries:
+        # Elsewhere the folder may hold built sites and private lists, which git never sees.
+        if layout.placement(entry.display_path).is_content:
+            yield from refusals(admission, entry.display_path, read(entry.display_path), None)
+
+
+def _scanned_pictures(
+    entries: Iterable[_Entry],
+    context: CountyContext,
+    limits: Limits | None,
+    progress: Callable[[int, int], None],
+) -> Mapping[str, Sequence[Leak]]:
+    pictures = [entry for entry in entries if not entry.problem and entry.path.lower().endswith(PICTURES)]
+    if not pictures:
+        return {}
+    # The picture reader is slow to import.
+    from generator.privacy.scan.scan_pictures import Picture, scan_pictures
+
+    to_scan = [Picture(entry.path, context.holds(entry.display_path)) for entry in pictures]
+    return scan_pictures(to_scan, context.offices, progress, limits)
+
+
+def scan_entries(
+    named: Iterable[tuple[Path, str]],
+    *,
+    offices: frozenset[str] = frozenset(),
+    tally: Tally | None = None,
+    listing: VillageFiles | None = None,
+    long_tables: Container[str] = (),
+) -> list[Leak]:
+    """Return the leaks in a county's own folders and files; ``named`` pairs each path with its display name.
+
+    They are records, so an unreadable part is an error. The folders and files of a village's ``listing`` are
+    not opened a second time; any other file among them is read from the disk. The files with the display
+    names ``long_tables`` are refused instead of being scanned.
+    """
+    entries: list[_Entry] = []
+    for path, display_path in named:
+        if path.is_dir() and not path.is_symlink():
+            entries += _walk(os.fspath(path), f"{display_path}/", (), listing.folders if listing else {})
+        else:
+            entries.append(replace(_entry(path), display_path=display_path))
+    sources = {file.path: file for file in listing.all_files} if listing else {}
+    # A record that can be read is within its limit, which saves asking for its size.
+    read = {path for path, file in sources.items() if file.is_record and isinstance(file.read(), bytes)}
+    # A custom page may be longer than a village's record.
+    limits = LIMITS if listing else PUBLISHED_LIMITS
+    entries = [entry if entry.path in read else _limited(entry, Limits(), limits) for entry in entries]
+    entries = [
+        replace(one, problem=TOO_MANY_ROWS) if one.display_path in long_tables else one for one in entries
+    ]
+    return list(_scan(entries, CountyContext(offices, ("",)), tally or Tally(), Limits(), sources=sources))
+
+
+def scan_output(
+    folder: Path,
+    *,
+    offices: frozenset[str] = frozenset(),
+    only: Container[str] | None = None,
+    tally: Tally | None = None,
+    prefilter: Callable[[str], bool] = may_match,
+) -> list[Leak]:
+    """Return the leaks in a built site: pages, downloads, search index, feeds and images.
+
+    ``offices`` are the public telephone numbers. ``only`` names the new files below ``folder``; None
+    means all; where it maps a name to bytes, these are scanned and the file is not read. An unreadable file
+    is an error. Mask styles of names are compared in the records, since pages mask all names alike.
+    Text that ``prefilter`` rules out is not read.
+    """
+    context = CountyContext(offices, ("",))
+    entries = [entry for entry in _entries(folder, ()) if only is None or entry.display_path in only]
+    if isinstance(only, Mapping):
+        entries = [
+            _Entry(entry.path, entry.display_path, entry.problem, only[entry.display_path])
+            for entry in entries
+        ]
+    downloads = [entry for entry in entries if entry.display_path in _DOWNLOADS]
+    others = [entry for entry in entries if entry.display_path not in _DOWNLOADS]
+    tally = tally or Tally()
+    leaks = list(_scan(others, context, tally, Limits(), site_filter=prefilter))
+    return [*leaks, *_scan(downloads, context, tally, _DOWNLOAD_LIMITS)] if downloads else leaks
+
+
+@lru_cache(maxsize=1)
+def _clean_output(_offices: frozenset[str], _prefilter: Callable[[str], bool]) -> set[int]:
+    """Return the hashes of the texts that this process found clean in sites; villages share most texts."""
+    return set()
+
+
+def _scan(
+    entries: Sequence[_Entry],
+    context: CountyContext,
+    tally: Tally,
+    limits: Limits,
+    *,
+    site_filter: Callable[[str], bool] | None = None,
+    picture_leaks: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
+    sources: Mapping[str, SourceFile] = MappingProxyType({}),
+) -> Iterator[Leak]:
+    scanner = LeakScanner(context.offices)
+    clean_cache = None
+    if site_filter:
+        scanner = LeakScanner(context.offices, _clean_output(context.offices, site_filter), site_filter)
+        clean_cache = CleanTextCache(partial(may_hold_personal_data, prefilter=site_filter), scanner.is_clean)
+    for entry in entries:
+        leaks = [*scanner.scan_name(entry.display_path)]
+        if entry.problem == TOO_LARGE:
+            leaks.append(scanner.refuse_unopened(entry.display_path))
+        elif entry.problem == TOO_MANY_ROWS:
+            leaks.append(scanner.refuse_long_table(entry.display_path))
+        elif entry.path in picture_leaks:
+            leaks += (
+                replace(leak, file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]
+            )
+        elif not site_filter and _is_schema(entry) and (content := _read(entry.path, limits)) is not None:
+            name = entry.display_path
+            lifted = read_file(_name(entry.path), content, limits)
+            leaks += scanner.scan_schema(name, content, lifted, is_content=context.holds(name))
+        else:
+            pieces = _extract(entry, sources.get(entry.path), limits, clean_cache)
+            leaks += scanner.scan(entry.display_path, pieces, is_content=context.holds(entry.display_path))
+        tally.count(leaks)
+        if clean_cache is not None:
+            clean_cache.settle(is_clean=not leaks)
+        yield from leaks
+    tally.unseen += scanner.unseen
+    yield from scanner.scan_mask_styles()
+
+
+def _extract(
+    entry: _Entry, source: SourceFile | None, limits: Limits, clean_cache: CleanTextCache | None
+) -> Iterable[Extracted]:
+    if entry.problem:
+        return [unreadable(entry.problem)]
+    if entry.content is not None:
+        return read_file(_name(entry.path), entry.content, limits, clean_texts=clean_cache)
+    if source is not None and isinstance(content := source.read(), bytes):
+        return read_file(source.name, content, limits, parse_yaml=source.parse_yaml)
+    if (stored := _read(entry.path, limits)) is None:
+        return [unreadable(DAMAGED)]
+    return read_file(_name(entry.path), stored, limits, clean_texts=clean_cache)
+
+
+def _limited(entry: _Entry, limits: Limits, of_records: ReadLimits) -> _Entry:
+    """Return ``entry`` with a problem if its file is too large to be opened."""
+    with suppress(OSError):
+        if not entry.problem and os.lstat(entry.path).st_size > size_limit(
+            entry.path, limits.file_bytes, of_records
+        ):
+            return replace(entry, problem=TOO_LARGE)
+    return entry
+
+
+def _read(path: str, limits: Limits) -> bytes | None:
+    try:
+        with FileIO(path) as file:
+            # read(n) allocates n bytes, so the limit is passed only for a file that exceeds it.
+            is_huge = os.fstat(file.fileno()).st_size > limits.file_bytes
+            return file.read(limits.file_bytes + 1) if is_huge else file.read()
+    except OSError:
+        return None
+
+
+def _is_schema(entry: _Entry) -> bool:
+    return not entry.problem and is_schema_path(entry.display_path)
+
+
+def _entries(path: Path, exclude: Sequence[str]) -> Iterator[_Entry]:
+    if path.is_dir() and not path.is_symlink():
+        yield from _walk(os.fspath(path), "", exclude, {})
+    else:
+        yield _entry(path)
+
+
+def _walk(folder: str, prefix: str, exclude: Sequence[str], listed: FolderEntries) -> Iterator[_Entry]:
+    try:
+        entries = listed[folder] if folder in listed else sorted_entries(folder)
+    except OSError:
+        yield _Entry(folder, prefix.rstrip("/"), DAMAGED)
+        return
+    for entry in entries:
+        display_path = prefix + printable(entry.name)
+        if entry.is_dir(follow_symlinks=False):
+            if entry.name != _GIT_FOLDER and not any(fnmatchcase(entry.name, name) for name in exclude):
+                yield from _walk(entry.path, f"{display_path}/", exclude, listed)
+        elif entry.is_file(follow_symlinks=False):
+            yield _Entry(entry.path, display_path)
+        else:
+            yield _Entry(entry.path, display_path, LINK if entry.is_symlink() else FORMAT)
+
+
+def _entry(path: Path) -> _Entry:
+    mode = path.lstat().st_mode
+    if stat.S_ISLNK(mode):
+        return _Entry(os.fspath(path), path.name, LINK)
+    # A pipe or a device: reading it might never end.
+    return _Entry(os.fspath(path), path.name, "" if stat.S_ISREG(mode) else FORMAT)
+
+
+def _name(path: str) -> str:
+    return path.rpartition(os.sep)[2]

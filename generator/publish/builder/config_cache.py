@@ -1,0 +1,263 @@
+"""The county's configuration and its list of villages, cached while none of their files changes."""
+
+from __future__ import annotations
+
+import io
+import os
+import pickle
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, fields, is_dataclass
+from datetime import date
+from decimal import Decimal
+from enum import Enum
+from operator import attrgetter
+from pathlib import Path
+from typing import Any, ClassVar, TypeVar
+
+from generator.core.config.county_config import CountyConfig, load_config, mask_digits, printable
+from generator.core.config.engine_version import engine_version
+from generator.core.config.rule_files import built_in_folders
+from generator.core.language import _
+from generator.core.language.translate import LazyText, lazy_messages
+from generator.core.system.cache_database import (
+    CacheDatabase,
+    DamagedCacheError,
+    memory_database,
+    open_database,
+)
+from generator.core.system.file_stats import (
+    StatUnreliableError,
+    digest,
+    file_stat_digest,
+    racy_threshold,
+    tree_stats,
+)
+from generator.core.values.publication_log import SET_UP_PATHS
+from generator.core.values.village import Contact, Village
+from generator.publish.builder.build_paths import BuildPaths
+from generator.publish.builder.digests import ENGINE, config_digest, site_chapters
+from generator.publish.builder.loaded_program import ProgramState, program_state
+from generator.read.folders.find_files import County, sorted_entries, walk_county
+
+_CONFIG = "config"
+_VILLAGES = "villages"
+_DEEPEST = 12
+# The kinds of cache entries that HistoryCache and LogCache write.
+_HISTORIES = ("history", "history of folder", "log", "log of folder")
+_VALUE_TYPES = (date, Decimal, frozenset, type(Path()))
+_VALUE_MODULES = ("generator", "datetime", "decimal", "builtins", "pathlib")
+_Value = TypeVar("_Value")
+
+
+@dataclass(frozen=True, slots=True)
+class LoadedConfig:
+    """The county's configuration, a digest of its files and of cunwu itself, and cunwu's version."""
+
+    config: CountyConfig
+    digest: str
+    engine: str
+    warnings: tuple[str, ...] = ()
+
+
+def read_config(root: Path, program: ProgramState | None = None) -> LoadedConfig:
+    """Return the configuration below ``root``, read from its files; raises SetupError."""
+    from generator.check.registry import require_valid_checks
+    from generator.core.config.own_site.mkdocs_file import MkDocsFile
+
+    config = load_config(root)
+    require_valid_checks(config.catalogue)
+    own = MkDocsFile(root)
+    warnings = tuple(own.warnings)
+    # Unused draft pages are reported here rather than among ``own.warnings``, so that they do not fail
+    # ``mkdocs build --strict``.
+    if own.left_out:
+        notice = _(
+            "These files were not published, because neither mkdocs.yml nor its pages use them: {files}"
+        )
+        warnings += (notice.format(files=mask_digits(printable(_(", ").join(own.left_out)))),)
+    return LoadedConfig(config, config_digest(root, program), engine_version(), warnings)
+
+
+def cached_config(
+    root: Path, cache: CacheDatabase, before: int, program: ProgramState | None = None
+) -> LoadedConfig:
+    """Return ``read_config(root)``, from the cache if no file has changed; raises SetupError.
+
+    The cache is bypassed if a file was modified after ``before`` (in nanoseconds), because such a recent
+    timestamp could hide a further change. ``program`` is the program's state, if the caller has read it.
+    """
+    program = program or program_state(ENGINE, before)
+    key = _config_key(root, before, program)
+    loaded = _config_in(cache, key)
+    if loaded is None:
+        with lazy_messages():  # cached warnings may later be printed in another language
+            loaded = read_config(root, program)
+        # Do not cache the result if the private content folder is missing (it may be back next time), or if a
+        # file changed while it was being read.
+        if key and not loaded.config.settings.lacks_lists and key == _config_key(root, before, program):
+            _store(cache, _CONFIG, key, loaded)
+    return loaded
+
+
+def cached_villages(loaded: LoadedConfig, cache: CacheDatabase, key: str) -> County:
+    """Return the county's villages, from the cache if its ``layout_digest`` is still ``key``."""
+    county = _load(cache, _VILLAGES, key, County)
+    if county is None:
+        with lazy_messages():
+            county = walk_county(loaded.config)
+        # Do not cache a county that has ``stand_ins``: they are read from the git history, which the key does
+        # not cover.
+        if key and not county.stand_ins:
+            _store(cache, _VILLAGES, key, county)
+    return county
+
+
+def load_county(root: Path, *, needs_private: bool = False) -> tuple[CountyConfig, County]:
+    """Return configuration and villages, from the last build's cache where it is valid; raises SetupError."""
+    path = BuildPaths.below(root).cache
+    before = racy_threshold()
+    loaded = county = None
+    if path.is_file():
+        with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:
+            loaded = _config_in(cache, _config_key(root, before, program_state(ENGINE, before)))
+            county = _load(cache, _VILLAGES, layout_digest(loaded, before), County) if loaded else None
+    config = loaded.config if loaded else load_config(root, needs_private=needs_private)
+    return config, county or walk_county(config)
+
+
+def copied_histories(root: Path) -> tuple[CacheDatabase, str] | None:
+    """Copy the git and log histories from the build cache into an in-memory database.
+
+    Returns the copy and the configuration's digest, or None if there is no usable cache.
+    """
+    path = BuildPaths.below(root).cache
+    if path.is_file():
+        with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:
+            copy = memory_database()
+            for kind in _HISTORIES:
+                for name, value in cache.items(kind):
+                    copy.put(kind, name, value)
+            return copy, config_digest(root)
+    return None
+
+
+def layout_digest(loaded: LoadedConfig, before: int) -> str:
+    """Return a digest of the content folders' structure, down to each village.yaml.
+
+    Returns "" if the file stats are unreliable.
+    """
+    public, private = loaded.config.settings.content, loaded.config.settings.private_content
+    try:
+        layout = [*_layout(str(public), before, "village.yaml")]
+        layout += _layout(str(private), before, "") if private is not None else ()
+    except (OSError, StatUnreliableError):
+        return ""
+    return digest((loaded.digest, layout))
+
+
+def _layout(root: str, before: int, village_file: str) -> Iterator[object]:
+    """Yield the names in ``root`` and in each township's folder, and the stats of the files among them.
+
+    Inside a village's folder, only the file ``village_file`` is examined.
+    """
+    for top_folder in sorted_entries(root):
+        if top_folder.name == ".git":
+            continue
+        yield top_folder.path
+        for entry in (
+            sorted_entries(top_folder.path) if top_folder.is_dir(follow_symlinks=False) else [top_folder]
+        ):
+            yield entry.name
+            if not entry.is_dir(follow_symlinks=False):
+                yield file_stat_digest(entry.path, before)
+            elif village_file and os.access(path := f"{entry.path}/{village_file}", os.F_OK):
+                yield file_stat_digest(path, before)
+
+
+def _config_in(cache: CacheDatabase, key: str) -> LoadedConfig | None:
+    loaded = _load(cache, _CONFIG, key, LoadedConfig)
+    if loaded is None:
+        return None
+    roots = (loaded.config.settings.content, loaded.config.settings.private_content)
+    return loaded if all(root is None or root.is_dir() for root in roots) else None
+
+
+def _config_key(root: Path, before: int, program: ProgramState) -> str:
+    """Return a digest of the stats of the configuration and of the program; "" if they are unreliable."""
+    if not program.stats:
+        return ""
+    stats: list[object] = [str(root), sys.version, program.stats]
+    of_county = [root / name for name in SET_UP_PATHS]
+    try:
+        for path in (*of_county, *built_in_folders(root), *site_chapters()):
+            if path.is_dir():
+                stats.append(tree_stats(str(path), before, depth=_DEEPEST, leave_out="__pycache__".__eq__))
+            else:
+                stats.append(file_stat_digest(str(path), before) if path.exists() else None)
+    except StatUnreliableError:
+        return ""
+    for folder in sys.path:
+        # A .dist-info folder's name includes the version, so upgrading a library changes the key.
+        names = os.listdir(folder) if os.path.isdir(folder) else []  # noqa: PTH112, PTH208
+        stats += sorted(name for name in names if name.endswith(".dist-info"))
+    return digest(stats)
+
+
+def _by_constructor(kind: type) -> Callable[[Any], tuple[type, Any]]:
+    values = attrgetter(*(field.name for field in fields(kind)))
+    return lambda value: (kind, values(value))
+
+
+class _ValuesPickler(pickle.Pickler):
+    """Pickles villages as calls of their constructor, which load faster than a dataclass's state."""
+
+    dispatch_table: ClassVar = {kind: _by_constructor(kind) for kind in (Village, Contact)}  # type: ignore[misc]
+
+    def reducer_override(self, value: object) -> Any:
+        """Pickle an enum member by its value.
+
+        Early Python 3.11 would pickle it as a call of ``getattr``, which our unpickler refuses.
+        """
+        return (type(value), (value.value,)) if isinstance(value, Enum) else NotImplemented
+
+
+class _ValuesUnpickler(pickle.Unpickler):
+    """Loads plain values only, so that a forged cache cannot run code."""
+
+    def find_class(self, module: str, name: str) -> Any:
+        """Return a class of plain values, or raise UnpicklingError."""
+        found = super().find_class(module, name) if module.partition(".")[0] in _VALUE_MODULES else None
+        if isinstance(found, type):
+            is_ours = module.startswith("generator.")
+            if found in _VALUE_TYPES or (
+                is_ours and (is_dataclass(found) or issubclass(found, Enum | tuple | LazyText))
+            ):
+                return found
+        raise pickle.UnpicklingError(f"{module}.{name}")
+
+
+def pickled_values(value: object) -> bytes:
+    """Return plain values, and dataclasses of them, as bytes."""
+    pickled = io.BytesIO()
+    _ValuesPickler(pickled, protocol=5).dump(value)
+    return pickled.getvalue()
+
+
+def unpickled_values(pickled: bytes) -> object:
+    """Reverse ``pickled_values``; return None if the pickle refers to a class that is not allowed."""
+    try:
+        return _ValuesUnpickler(io.BytesIO(pickled)).load()
+    except pickle.UnpicklingError:
+        return None
+
+
+def _store(cache: CacheDatabase, kind: str, key: str, value: object) -> None:
+    cache.replace_all(kind, key, pickled_values(value))
+
+
+def _load(cache: CacheDatabase, kind: str, key: str, expected: type[_Value]) -> _Value | None:
+    pickled = cache.get(kind, key) if key else None
+    value = unpickled_values(pickled) if pickled else None
+    return value if isinstance(value, expected) else None

@@ -1,0 +1,146 @@
+"""Hashes all inputs of a village's site, to decide whether it must be rebuilt."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from functools import lru_cache
+from io import FileIO
+from itertools import islice
+from pathlib import Path
+
+from generator import MANUAL_FOLDER, PACKAGE_FOLDER, SHIPPED_FOLDER
+from generator.core.config.rule_files import RULE_FOLDERS, uses_built_in
+from generator.core.git.queries import LastCommits
+from generator.core.system.file_stats import racy_threshold
+from generator.core.system.program_files import file_names
+from generator.core.values.publication_log import SET_UP_PATHS
+from generator.core.values.receipt import digests_in
+from generator.core.values.village import Village
+from generator.publish.builder.loaded_program import ProgramState, program_state
+from generator.read.folders.find_files import VillageFiles
+from generator.read.registers.receipt_store import ReceiptStore, receipt_stat
+
+# mkdocs-ng is a drop-in replacement for mkdocs, so either may be installed.
+_LIBRARIES = (
+    "mkdocs",
+    "mkdocs-ng",
+    "mkdocs-material",
+    "jinja2",
+    "frictionless",
+    "pyyaml",
+    "markupsafe",
+    "pillow",
+)
+# These files are left out of the digest. No page uses them, and they change whenever a reviewer joins or
+# changes their password.
+_REVIEWER_LISTS = ("site_config/people.yaml", "site_config/allowed_signers")
+ENGINE = PACKAGE_FOLDER
+
+
+@dataclass(frozen=True, slots=True)
+class VillageDigest:
+    """The hash (``text``) of a village's sources.
+
+    ``receipts`` has the file stat of each receipt that the records refer to. ``records`` is the
+    ``records_digest`` of the public files.
+    """
+
+    text: str
+    receipts: dict[str, str] = field(default_factory=dict)
+    records: str = ""
+
+
+def engine_state() -> ProgramState:
+    """Return the present state of the program's files."""
+    return program_state(ENGINE, racy_threshold())
+
+
+def config_digest(root: Path, program: ProgramState | None = None) -> str:
+    """Return the hash of schemas, settings, theme, mkdocs.yml, the engine itself and its libraries.
+
+    The lists of reviewers and of allowed signers are left out, because no page uses them. A caller that has
+    the ``engine_state`` already passes it as ``program``.
+    """
+    stats = (program or engine_state()).stats
+    engine = _engine_digest(stats) if stats else _engine_digest.__wrapped__(stats)
+    chapters = [path.relative_to(MANUAL_FOLDER).as_posix() for path in site_chapters()]
+    parts = engine + _files_digest(MANUAL_FOLDER, chapters) + _files_digest(root, SET_UP_PATHS)
+    parts += built_in_digest(root)
+    return hashlib.blake2b(parts, digest_size=16).hexdigest()
+
+
+def built_in_digest(root: Path) -> bytes:
+    """Return the hash of the program's schemas and profiles; empty if the county does not use them."""
+    return _files_digest(SHIPPED_FOLDER, RULE_FOLDERS) if uses_built_in(root) else b""
+
+
+@lru_cache(maxsize=1)
+def _engine_digest(_stats: str) -> bytes:
+    # Imported here because reading package metadata takes longer than a whole build with no changes.
+    from importlib.metadata import distributions
+
+    versions = (found.version for name in _LIBRARIES for found in islice(distributions(name=name), 1))
+    return _files_digest(ENGINE.parent, [ENGINE.name]) + " ".join(versions).encode()
+
+
+def _files_digest(base: Path, names: Iterable[str]) -> bytes:
+    digest = hashlib.blake2b(digest_size=16)
+    files = (file for top_folder in names for file in file_names(base, top_folder))
+    for name in sorted(file for file in files if file not in _REVIEWER_LISTS):
+        # Strings are faster than Path objects, and the package has more than a thousand files.
+        with FileIO(f"{base}/{name}") as file:
+            digest.update(os.fsencode(name) + b"\0" + hashlib.sha256(file.read()).digest())
+    return digest.digest()
+
+
+def site_chapters() -> list[Path]:
+    """Return the villagers' guide in each language: the part of the manual that every site includes."""
+    return sorted(MANUAL_FOLDER.glob("guides/villagers*.md"))
+
+
+def village_digest(
+    village: Village,
+    listing: VillageFiles,
+    setup_digest: str,
+    versions: LastCommits,
+    neighbours: str = "",
+    store: ReceiptStore | None = None,
+) -> VillageDigest:
+    """Return the hash of a village's configuration, its public and private files, and their last commits.
+
+    Receipts are represented by their file stats in ``store``; their contents are not read.
+    """
+    digest = hashlib.blake2b(f"{setup_digest}\0{village!r}\0{neighbours}\0".encode(), digest_size=16)
+    receipts: dict[str, str] = {}
+    public: list[tuple[str, str]] = []
+    is_all_read = True
+    for file in listing.all_files:
+        digest.update(f"{file.display_path}\0{versions.of(file.display_path)!r}\0".encode())
+        content = file.read()
+        if not isinstance(content, bytes):
+            digest.update(repr(content).encode())
+            is_all_read = False
+            continue
+        hashed = hashlib.sha256(content)
+        digest.update(hashed.digest())
+        if not file.is_private:
+            public.append((file.display_path, hashed.hexdigest()))
+        if store is not None:
+            for sha256 in digests_in(content):
+                receipts[sha256] = stat = receipt_stat(store, sha256)
+                digest.update(stat.encode())
+    for file in listing.strays:
+        # Pages say whether a stray file holds money that is not counted.
+        content = b"" if Path(file.path).is_symlink() else file.read()
+        digest.update(ascii(file.display_path).encode())
+        digest.update(hashlib.sha256(content).digest() if isinstance(content, bytes) else b"")
+    digest.update(repr(listing.findings).encode())
+    return VillageDigest(digest.hexdigest(), receipts, records_digest(public) if is_all_read else "")
+
+
+def records_digest(files: Iterable[tuple[str, str]]) -> str:
+    """Return one digest of a village's public ``files``, each given as path and SHA-256."""
+    return hashlib.blake2b(ascii(list(files)).encode(), digest_size=16).hexdigest()

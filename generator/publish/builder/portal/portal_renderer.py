@@ -1,0 +1,180 @@
+"""Plans the page groups of the portal and the audit site; a page is rendered only when it is written."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Mapping, Sequence
+from functools import cached_property, lru_cache, partial
+from pathlib import Path
+from typing import Any
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import use_language
+from generator.core.language.languages import Language
+from generator.core.values.site import TITLES, File, Page, Site, page_path
+from generator.core.values.village import Township, Village
+from generator.privacy.redact.mask_pages import PageMasker
+from generator.publish.builder.portal.page_groups import LazyFile, PageGroup
+from generator.publish.builder.portal.portal_context import PortalContext
+from generator.render.audit_editions import AuditEdition, audit_editions
+from generator.render.cached_parts import CachedPageGroup, LazyPage, Remember
+from generator.render.localised_sites import prefixed_group
+from generator.render.mkdocs.assets import language_files, linked_files, public_files, theme_files
+from generator.render.mkdocs.manual import reading_pages
+from generator.render.mkdocs.own_pages import NOTES_STYLE, own_pages
+from generator.render.mkdocs.page_renderer import PageRenderer
+from generator.render.portal.downloads_page import DOWNLOADS, NO_DOWNLOADS, Downloads
+from generator.render.portal.portal_site import portal_plans
+from generator.render.renderer import Renderer
+from generator.render.search.county_search import TitlesOf
+from generator.render.search.village_search import search_url
+from generator.render.village_summaries import VillageSummary, digest_of_villages
+
+# News, feeds and search all read the titles of each changed township. The limit bounds a full build's memory.
+_CACHED_TITLE_FILES = 128
+
+
+class PortalRenderer:
+    """Makes the lazy page groups of the portal and the audit site."""
+
+    def __init__(
+        self,
+        config: CountyConfig,
+        townships: Sequence[Township],
+        summaries: Sequence[VillageSummary],
+        context: PortalContext,
+        remember: Remember,
+        unbuilt: Sequence[Village] = (),
+    ) -> None:
+        root = config.root
+        self._config = config
+        self._townships = townships
+        self._summaries = summaries
+        self._context = context
+        self._remember = remember
+        self._unbuilt = unbuilt
+        self._titles_at = lru_cache(_CACHED_TITLE_FILES)(_titles_at)
+        self._page_renderer = PageRenderer(root, config.settings, context.cache, context.setup)
+        self._renderer = Renderer(root / "site_config" / "theme", context.cache)
+
+    def portal(self) -> tuple[list[PageGroup], dict[str, str]]:
+        """Return the portal's page groups, and the SHA-256 of the downloads, which are on disk already."""
+        downloads = self._downloads()
+        plans = portal_plans(
+            self._config,
+            self._townships,
+            self._summaries,
+            self._renderer,
+            self._titles,
+            downloads,
+            reading_pages(),
+            self._remember,
+            self._unbuilt,
+        )
+        groups = [
+            self._group(page_group, site, language)
+            for language, site, page_groups in plans
+            for page_group in (*page_groups, self._own_pages(site))
+        ]
+        download_digests = {f"{DOWNLOADS}{file.name}": file.sha256 for file in downloads.files}
+        return [*groups, self._static_group("assets", self._public)], download_digests
+
+    def board(self, worklists: Sequence[str] = ()) -> list[PageGroup]:
+        """Return the audit site's page groups; each edition opens with its entry in ``worklists``."""
+        editions = audit_editions(self._config)
+        groups = []
+        for edition, worklist in zip(editions, worklists or [""] * len(editions), strict=True):
+            groups += self._audit_groups(edition, worklist)
+        return [*groups, self._static_group("assets", partial(self._audit_assets, editions))]
+
+    def _audit_groups(self, edition: AuditEdition, worklist: str) -> list[PageGroup]:
+        context = self._context
+        with use_language(edition.language):
+            site, page_groups = context.audit_step.plan(
+                self._config,
+                self._townships,
+                self._summaries,
+                context.as_of,
+                self._renderer,
+                self._remember,
+                worklist,
+            )
+        site = edition.localised(site)
+        if edition.prefix:
+            page_groups = [prefixed_group(page_group, edition.prefix) for page_group in page_groups]
+        return [self._group(page_group, site, edition.language) for page_group in page_groups]
+
+    def _audit_assets(self, editions: Sequence[AuditEdition]) -> tuple[File, ...]:
+        config = self._page_renderer.config
+        assets = (*self._assets, *linked_files(config.theme, [config.extra["audit_style"]]))
+        languages = [edition.language for edition in editions if edition.language]
+        if not languages:
+            return assets
+        return (*assets, *language_files(self._page_renderer, languages))
+
+    def keep(self) -> None:
+        """Cache the rendered page frames for later builds."""
+        self._page_renderer.keep()
+
+    def _group(self, page_group: CachedPageGroup, site: Site, language: Language | None) -> PageGroup:
+        def make() -> list[LazyFile]:
+            with use_language(language):
+                return [self._lazy_file(entry, site, language) for entry in page_group.make()]
+
+        key = digest_of_villages(self._context.setup, repr(page_group.inputs), page_group.villages)
+        return PageGroup(page_group.name, key, make)
+
+    def _lazy_file(self, entry: LazyPage | File, site: Site, language: Language | None) -> LazyFile:
+        if isinstance(entry, File):
+            return entry.path, partial(_content, entry)
+        url, make = entry
+        return page_path(url), partial(self._rendered, make, site, language)
+
+    def _rendered(self, make: Callable[[], Page], site: Site, language: Language | None) -> bytes:
+        with use_language(language):
+            return self._page_renderer.print(site, make())
+
+    def _static_group(self, name: str, files: Callable[[], Sequence[File]]) -> PageGroup:
+        """Return a group of files that depend on the configuration alone."""
+        key = digest_of_villages(self._context.setup, name, ())
+        return PageGroup(name, key, lambda: [(file.path, partial(_content, file)) for file in files()])
+
+    @cached_property
+    def _assets(self) -> tuple[File, ...]:
+        return theme_files(self._config.root, self._config.settings, self._page_renderer)
+
+    def _public(self) -> tuple[File, ...]:
+        own = self._page_renderer.own_site
+        names = (*own.linked, *own.of_domain, *([NOTES_STYLE] if own.pages else []))
+        linked = linked_files(self._page_renderer.config.theme, names)
+        ours = public_files(self._page_renderer, self._assets, self._config.languages)
+        return tuple({file.path: file for file in (*linked, *self._assets, *ours)}.values())
+
+    def _own_pages(self, site: Site) -> CachedPageGroup:
+        masker = PageMasker(self._config, self._context.as_of)
+        pages = partial(own_pages, self._page_renderer.own_site, site.top, masker)
+        return CachedPageGroup(f"{site.top}own pages", (site.nav, masker.exceptions), pages)
+
+    def _titles(self, prefix: str) -> TitlesOf:
+        return partial(self._titles_at, self._context.site / prefix)
+
+    def _downloads(self) -> Downloads:
+        if not self._config.settings.has_downloads:
+            return NO_DOWNLOADS
+        from generator.publish.builder.portal.county_downloads import write_downloads
+
+        context = self._context
+        return write_downloads(self._config, context.site, context.work, context.as_of)
+
+
+def _content(file: File) -> bytes:
+    return file.content
+
+
+def _titles_at(site: Path, slug: str) -> Mapping[str, Any] | None:
+    """Return the list of titles that a village's site holds; None where it has none."""
+    try:
+        titles: Mapping[str, Any] = json.loads((site / search_url(f"{slug}/") / TITLES).read_bytes())
+    except FileNotFoundError:
+        return None
+    return titles

@@ -1,0 +1,143 @@
+"""Writes a site's files, each atomically and only when its bytes change."""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator.core.git.run_git import git_output
+from generator.core.language import _
+from generator.core.system.cache_file import PARTIAL, make_folder, write_bytes_atomic
+from generator.core.system.relative_paths import is_below
+from generator.core.values.finding import SetupError
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.publication_log import SET_UP_PATHS
+from generator.core.values.site import File
+
+FileStat = tuple[int, int]
+
+
+@dataclass(frozen=True, slots=True)
+class WriteResult:
+    """What is on disk after writing: the stat (size, time in ns) of each file, and how many changed."""
+
+    stats: dict[str, FileStat]
+    changed: int
+    removed: int
+
+
+def write_files(folder: Path, files: Iterable[File], former: Iterable[str], writer: str = "") -> WriteResult:
+    """Write ``files`` below ``folder``, and delete the paths in ``former`` that are not among them.
+
+    If other processes might write the same files, pass a ``writer`` name that is unique to this one. It keeps
+    their temporary files apart.
+    """
+    stats: dict[str, FileStat] = {}
+    is_fresh: dict[str, bool] = {}
+    changed = 0
+    for file in files:
+        path = f"{folder}/{file.path}"
+        parent = path.rpartition("/")[0]
+        if parent not in is_fresh:
+            is_fresh[parent] = make_folder(parent)
+        if is_fresh[parent] or not _has_content(path, file.content):
+            write_bytes_atomic(path, file.content, writer)
+            changed += 1
+        stat = os.stat(path)  # noqa: PTH116 (after closing: some systems set the time only then)
+        stats[file.path] = (stat.st_size, stat.st_mtime_ns)
+    removed = sum(_remove(folder, name) for name in former if name not in stats)
+    return WriteResult(stats, changed, removed)
+
+
+def file_stat(path: Path) -> FileStat:
+    """Return size and modification time of an existing file."""
+    stat = path.stat()
+    return stat.st_size, stat.st_mtime_ns
+
+
+def partial_files(folder: Path, names: Iterable[str]) -> Iterator[str]:
+    """Yield the temporary files that interrupted writes left in the folders of ``names``."""
+    for parent in sorted({name.rpartition("/")[0] for name in names}):
+        try:
+            inside = sorted(os.listdir(folder / parent))  # noqa: PTH208 (names are all that is needed)
+        except FileNotFoundError:
+            continue
+        base = f"{parent}/" if parent else ""
+        yield from (f"{base}{name}" for name in inside if name.endswith(PARTIAL))
+
+
+def _has_content(path: str, content: bytes) -> bool:
+    try:
+        with open(path, "rb", buffering=0) as file:  # noqa: PTH123
+            return os.fstat(file.fileno()).st_size == len(content) and file.read() == content
+    except (FileNotFoundError, IsADirectoryError):
+        return False
+
+
+def _remove(folder: Path, name: str) -> bool:
+    """Remove a file and the folders that it leaves empty; return whether it existed.
+
+    A path that points outside ``folder`` is ignored, even if a cache or manifest lists it.
+    """
+    if name.startswith("/") or ".." in name.split("/"):
+        return False
+    path = folder / name
+    try:
+        path.unlink()
+    except (FileNotFoundError, NotADirectoryError):  # a page has taken the place of its folder
+        return False
+    except IsADirectoryError:
+        shutil.rmtree(path)
+    for parent in path.parents:
+        if parent == folder:
+            break
+        try:
+            parent.rmdir()
+        except OSError:
+            break
+    return True
+
+
+def is_unchanged(folder: Path, stats: Mapping[str, Iterable[int]]) -> bool:
+    """Return whether every file still has the size and modification time given in ``stats``."""
+    base = str(folder)
+    try:
+        for name, (size, time) in stats.items():
+            stat = os.stat(f"{base}/{name}")  # noqa: PTH116
+            if stat.st_size != size or stat.st_mtime_ns != time:
+                return False
+    except OSError:
+        return False
+    return True
+
+
+_LINK = "120000"
+# The configuration paths where symbolic links are forbidden. Custom pages and templates are exempt, because
+# their readers never follow a link out of the folder.
+WITHOUT_LINKS = tuple(name for name in SET_UP_PATHS if name not in ("docs", "overrides"))
+_LOGS = f"{LOG.partition('.')[0]}*"
+
+
+def require_own_output(root: Path, folders: Iterable[Path]) -> None:
+    """Raise SetupError if git tracks build output, or a symbolic link among the configuration or log files.
+
+    Committed pages or caches in ``folders`` would be trusted, so a village with personal data could skip the
+    privacy scan. A symbolic link could make the build overwrite or publish the file that it points to.
+    """
+    inside = [folder.relative_to(root).as_posix() for folder in folders if folder.is_relative_to(root)]
+    listed = git_output(root, "ls-files", "--stage", "-z", "--", *inside, *WITHOUT_LINKS, _LOGS) or ""
+    for entry in filter(None, listed.split("\0")):
+        metadata, _tab, path = entry.partition("\t")
+        if is_below(path, inside):
+            raise SetupError(
+                _(
+                    "this is build output and must not be kept in the repository: "
+                    "remove it with git rm -r --cached, commit, delete it and build again"
+                ),
+                file=path,
+            )
+        if metadata.startswith(_LINK):
+            raise SetupError(_("links are not allowed here; use the file itself"), file=path)

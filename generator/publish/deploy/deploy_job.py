@@ -1,0 +1,140 @@
+"""A job of publishing, and how its failures become an outcome, a message and an exit code."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+from generator.core.git.remote.push_outcome import Outcome
+from generator.core.language import WordedError, _
+from generator.core.system.console import Console
+from generator.core.system.crash import CRASHED, print_crash
+from generator.core.system.disk_errors import problem_text
+from generator.publish.deploy.host_schedule import HostRun
+from generator.publish.mirrors.known_mirrors import KnownMirror
+
+# Below a county's root: what turns a pipeline red in its last step, once the site is deployed.
+PROBLEMS_NOTE = "build/problems"
+
+
+@dataclass(frozen=True, slots=True)
+class DeployJob:
+    """What to publish where, on which ``day`` in China; ``root`` is a resolved path."""
+
+    root: Path
+    target: Path
+    day: date
+    branch: str = ""  # the main branch; if empty, ``deploy_county`` finds its name
+    lists_address: str = ""
+    key: Path | None = None
+    tsa_url: str = ""
+    site_url: str = ""  # where ``target`` is served, if the server or code host knows
+    pages_host: str = ""  # the code host whose Pages serve the site, and limit its size
+    summary: Path | None = None  # the file that a code host shows as the summary of the run
+    is_takedown: bool = False  # the last publication is repeated without its expired lists
+    check_format: str = "text"
+    is_server: bool = False  # whose guard has scanned each commit
+    is_night: bool = False  # nobody reads along, so whatever needs a person fails the run
+    is_pipeline: bool = False
+    is_staged: bool = False  # a code host serves ``target`` later, and only after exit code 0
+    is_scheduled: bool = False
+    host: HostRun | None = None  # on a code host whose nightly run may stop, or never start
+    needs_audit_site: bool = True  # False in a pipeline that only deletes it
+    bucket: KnownMirror | None = None  # in a staged job, it takes the place of the code host's Pages
+    pauses: tuple[int, ...] = ()  # seconds before each further look at a bucket's site that is still old
+
+    @property
+    def builds_audit_site_at_once(self) -> bool:
+        """Return whether the audit site is built with the pages. A code host would throw it away."""
+        return self.is_pipeline and self.needs_audit_site and not self.is_staged and not self.is_takedown
+
+    @property
+    def builds_audit_site_later(self) -> bool:
+        """Return whether the audit site is built after the publication, so that no reader waits for it."""
+        return not self.is_pipeline
+
+    @property
+    def serves_compressed_copies(self) -> bool:
+        """Return whether .gz and .br files are used. GitHub Pages and a bucket's upload ignore them."""
+        return not (self.is_staged and (self.bucket or self.pages_host == "github"))
+
+    def add_to_summary(self, line: str) -> None:
+        """Repeat a line of the run's output in the summary that a code host shows."""
+        if self.summary:
+            # A summary is not worth a failed publication.
+            with suppress(OSError), self.summary.open("a", encoding="utf-8") as summary:
+                summary.write(f"{line}\n\n")
+
+
+@dataclass(frozen=True, slots=True)
+class DeployResult:
+    """What is served, and the exit code: not 0 if somebody must look."""
+
+    outcome: Outcome
+    exit_code: int
+
+
+class StepError(WordedError):
+    """A step has failed and printed the details; the message sums them up."""
+
+
+class JobRun:
+    """One run of a job, and its outcome so far."""
+
+    def __init__(self, job: DeployJob, console: Console) -> None:
+        self.job, self.console = job, console
+        self.outcome = Outcome.STARTED
+        self.exit_code = 0
+
+    @contextmanager
+    def step(self, failure: str, *, title: str = "") -> Iterator[None]:
+        """Print any error of the block, and raise StepError with ``failure`` in its place."""
+        if title:
+            self.console.begin("== " + title)
+        try:
+            yield
+        except (StepError, BrokenPipeError):
+            raise
+        except Exception as error:
+            problem = problem_text(error)
+            if problem is None:
+                print_crash()
+                self.exit_code = CRASHED
+                raise StepError(_("the program crashed; see above")) from None
+            self.console.warn(problem)
+            raise StepError(failure) from None
+
+    @contextmanager
+    def noting(self, outcome: Outcome) -> Iterator[None]:
+        """Go on with ``outcome`` if a step in the block fails."""
+        try:
+            yield
+        except StepError as error:
+            self.note(outcome, str(error))
+
+    def note(self, outcome: Outcome, reason: str) -> None:
+        """Set a bad outcome, and the message and exit code that agree with it."""
+        self.outcome = outcome
+        message = (
+            _("Published, but {reason}")
+            if outcome.is_served
+            else _("Not published; the site is unchanged: {reason}")
+        )
+        self.console.warn(message.format(reason=reason))
+        if self.job.is_night or outcome in (Outcome.NOT_PUBLISHED, Outcome.UNLOGGED):
+            self._fail()
+        elif self.job.is_scheduled and outcome is Outcome.UNVERIFIED:
+            self.fail_after_deploying(message.format(reason=reason))
+
+    def fail_after_deploying(self, problem: str) -> None:
+        """Leave ``problem`` to the pipeline's last step: a code host deploys only after exit code 0."""
+        note = self.job.root / PROBLEMS_NOTE
+        note.parent.mkdir(exist_ok=True)
+        with note.open("a", encoding="utf-8") as file:
+            file.write(f"{problem}\n")
+
+    def _fail(self) -> None:
+        self.exit_code = self.exit_code or 1

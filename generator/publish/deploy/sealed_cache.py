@@ -1,0 +1,249 @@
+"""Lets a publication use site/ and build/state only as far as an earlier publication vouches for them.
+
+A "seal" is a SHA-256 that is kept outside the cache: in the commit of the log's last line for a pipeline,
+in the clone's git folder for a server. It covers the build's database, which has the hash of every page.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import shutil
+from collections.abc import Container, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from datetime import date
+from functools import partial
+from pathlib import Path
+from zipfile import ZipFile
+
+from generator.core.system.cache_database import delete_database, open_database
+from generator.core.system.cache_file import remove_file
+from generator.core.system.file_stats import racy_threshold
+from generator.core.system.parallel_map import parallel_map
+from generator.core.values.manifest import NAME as MANIFEST
+from generator.core.values.manifest import RULES, UNBUILT, Manifest, sound_manifest
+from generator.core.values.site import TITLES
+from generator.core.values.village import Village
+from generator.privacy.allowlist import load_allowances, ruleset_hash
+from generator.publish.builder.build_lock import build_lock
+from generator.publish.builder.build_paths import HASHED, BuildPaths
+from generator.publish.builder.built_sites import PORTAL, BuiltSites
+from generator.publish.builder.config_cache import cached_config, cached_villages, layout_digest
+from generator.publish.builder.forget_purged import PURGES_SEEN
+from generator.publish.builder.jobs import manifest_path
+from generator.publish.builder.portal.page_groups import recorded_groups
+from generator.publish.builder.village_output import manifest_at
+from generator.publish.builder.write_output import require_own_output
+from generator.publish.deploy.village_packs import Pack, Packer
+from generator.publish.deploy.work_clone import WorkClone
+from generator.publish.log.log_file import committed_seal
+from generator.publish.releases.stage_release import link_or_copy, names_in
+from generator.publish.releases.stricter_rules import stricter_digest
+from generator.read.folders.find_files import office_phones, sorted_entries
+
+_NOTE = "cunwu-cache"
+
+
+@contextmanager
+def sealed_in_place(clone: WorkClone) -> Iterator[None]:
+    """Start a server's build from nothing unless its cache is as the last such block left it."""
+    paths = BuildPaths.below(clone.root)
+    if paths.states.exists() and clone.note(_NOTE) != _seal_in_place(paths):
+        with build_lock(paths.states):
+            delete_database(paths.cache)
+            remove_file(paths.templates)
+    try:
+        yield
+    finally:
+        clone.write_note(_NOTE, _seal_in_place(paths))
+
+
+def _seal_in_place(paths: BuildPaths) -> str:
+    """Return a server's seal: it covers what is read back from the cache without a manifest's check."""
+    files = [str(paths.cache), str(paths.site / MANIFEST), *sorted(map(str, paths.templates.rglob("*")))]
+    for top in filter(os.DirEntry.is_dir, sorted_entries(paths.site) if paths.site.is_dir() else ()):
+        inside = [entry.path for entry in sorted_entries(top.path)]
+        files += (path for path in inside if path.endswith(".json"))
+        # A language's folder has no manifest, and holds the villages once more.
+        villages = [top.path] if f"{top.path}/{MANIFEST}" in inside else [top.path, *inside]
+        files += (f"{village}/search/{TITLES}" for village in villages)
+    return hashlib.sha256("".join(map(_sha256, filter(os.path.isfile, files))).encode()).hexdigest()
+
+
+class SealedCache:
+    """A pipeline's cache, less all that the log does not prove; raises SetupError."""
+
+    def __init__(self, root: Path) -> None:
+        self._paths = paths = BuildPaths.below(root)
+        self._archive = paths.states / "sealed.zip"
+        self._packs = paths.states / "packs"
+        require_own_output(root, (paths.site, paths.states.parent))
+        for folder in (paths.site, paths.states, self._packs):
+            if folder.is_symlink() or folder.is_file():
+                folder.unlink()
+            folder.mkdir(parents=True, exist_ok=True)
+        # The root hashes of the villages whose files are all in site/, and were hashed by this run.
+        self.restored: set[str] = set()
+        self._published = self._unpack(*committed_seal(root))
+        with open_database(paths.cache) as cache:
+            loaded = cached_config(root, cache, before := racy_threshold())
+            self._config = loaded.config
+            self._county = cached_villages(loaded, cache, layout_digest(loaded, before))
+            self._restore_pages(BuiltSites(cache))
+        paths.overview.write_bytes(HASHED)
+
+    def _unpack(self, seal: str, logged_root: str) -> Manifest:
+        for path in set(self._paths.states.iterdir()) - {self._archive, self._packs}:
+            remove_file(path)
+        if self._archive.is_symlink() or _sha256(self._archive) != seal:
+            remove_file(self._archive)
+            return Manifest({})
+        with ZipFile(self._archive) as archive:
+            archive.extractall(self._paths.states)
+        return _manifest_with(logged_root, self._paths.states / MANIFEST)
+
+    def _restore_pages(self, sites: BuiltSites) -> None:
+        """Leave in site/ only files with the hash that ``sites`` recorded, and give them back their times."""
+        site = self._paths.site
+        villages = list(self._villages(sites))
+        expected = _portal_files(sites)
+        for _village, manifest in villages:
+            expected |= manifest.files
+        sound = _prune(str(site), "", expected)
+        packs = []
+        for village, manifest in villages:
+            lacking = {path: digest for path, digest in manifest.files.items() if path not in sound}
+            packs.append(Pack(village, self._packs / sites.get(village.slug).root, lacking))
+        results = parallel_map(Packer.unpack, packs, make_state=partial(Packer, self._config, site))
+        for (village, manifest), is_complete in zip(villages, results, strict=True):
+            # A village without its manifest is built again.
+            if is_complete:
+                root_hash = sites.get(village.slug).root
+                (site / manifest_path(village.slug)).write_bytes(manifest.content(root_hash))
+                self.restored.add(root_hash)
+        for name in (PORTAL, *(village.slug for village, _manifest in villages)):
+            for path, (_size, time) in sites.get(name).stats.items():
+                with suppress(OSError):
+                    os.utime(site / path, ns=(time, time))
+
+    def _villages(self, sites: BuiltSites) -> Iterator[tuple[Village, Manifest]]:
+        for village in self._county.villages:
+            path = self._paths.site / manifest_path(village.slug)
+            if (manifest := _manifest_with(sites.get(village.slug).root, path)).files:
+                yield village, manifest
+
+    def passed_on(self, day: date) -> Manifest | None:
+        """Return the manifest of the log's last line, if its files passed the privacy rules of ``day``."""
+        config = self._config
+        rules = office_phones(config, self._county), load_allowances(config.root), day
+        digests = ruleset_hash(*rules), stricter_digest(self._paths.phones, *rules)
+        return self._published if self._published.facts.get(RULES, "") in digests else None
+
+    def forget(self, slugs: Container[str]) -> bool:
+        """Drop what earlier builds recorded of these villages, and return whether there was any."""
+        with open_database(self._paths.cache) as cache:
+            sites = BuiltSites(cache)
+            known = [slug for slug in sites.names() if slug in slugs and sites.get(slug).root]
+            for slug in known:
+                sites.forget(slug)
+        return bool(known)
+
+    def seal(self, served: Path, *, is_staged: bool) -> str:
+        """Return the seal, after packing the villages' files that ``served`` has and site/ lacks.
+
+        Those are the lists of persons. With ``is_staged`` they are all pages, because the code host uploads
+        the cache after every run, and each file costs time.
+        """
+        paths = self._paths
+        with open_database(paths.cache, read_only=True) as cache:
+            sites = BuiltSites(cache)
+        # Pages that stay from an earlier release may show lists that a pack's key does not cover.
+        release = manifest_at(served / MANIFEST)
+        villages = {
+            root_hash: village
+            for village in self._county.villages
+            if village.slug not in release.named(UNBUILT)
+            and (root_hash := sites.get(village.slug).root) == release.parts.get(manifest_path(village.slug))
+        }
+        if is_staged:
+            self._remove_pages(sites, villages.values(), served)
+        self._update_packs(villages, served)
+        # Without a new line there is no commit, so the archive of the last one must stay.
+        if _read(served / MANIFEST) != self._published.content():
+            with ZipFile(self._archive, "w") as archive:
+                for file in (served / MANIFEST, paths.cache, paths.phones, paths.states / PURGES_SEEN):
+                    if file.is_file():
+                        archive.write(file, file.name)
+        return _sha256(self._archive)
+
+    def _remove_pages(self, sites: BuiltSites, villages: Iterable[Village], served: Path) -> None:
+        """Leave in site/ only the portal, and the manifests and receipts of ``villages``."""
+        site = self._paths.site
+        _prune(str(site), "", _portal_files(sites))
+        for village in villages:
+            name = manifest_path(village.slug)
+            (site / name).parent.mkdir(exist_ok=True)
+            # The copy's new modification time shows a preview's build that pages are missing.
+            shutil.copyfile(served / name, site / name)
+            for path in names_in(served / name):
+                # A pack is held in memory, and a village's receipts may be gigabytes.
+                if path.startswith(f"{village.slug}/receipts/"):
+                    link_or_copy(served / path, site / path)
+
+    def _update_packs(self, villages: Mapping[str, Village], served: Path) -> None:
+        """Keep the packs that restored one of ``villages``, given by root hash, and pack the others."""
+        self._packs.mkdir(exist_ok=True)  # a purge deletes the folder
+        reusable = self.restored & villages.keys()
+        for file in list(self._packs.iterdir()):
+            if file.name not in reusable:
+                remove_file(file)
+        site = self._paths.site
+        packs = []
+        for root_hash, village in villages.items():
+            if os.path.lexists(self._packs / root_hash):
+                continue
+            files = names_in(served / manifest_path(village.slug))
+            if lacking := {path: files[path] for path in files if not os.access(f"{site}/{path}", os.F_OK)}:
+                packs.append(Pack(village, self._packs / root_hash, lacking))
+        list(parallel_map(Packer.pack, packs, make_state=partial(Packer, self._config, served)))
+
+
+def _portal_files(sites: BuiltSites) -> dict[str, str]:
+    return dict(recorded_groups(sites.get(PORTAL)).get("files", {}))
+
+
+def _prune(folder: str, prefix: str, expected: Mapping[str, str]) -> set[str]:
+    """Return the plain files below ``folder`` that have the ``expected`` SHA-256, and remove all else."""
+    sound = set[str]()
+    for entry in sorted_entries(folder):
+        path = prefix + entry.name
+        if entry.is_dir(follow_symlinks=False):
+            sound |= _prune(entry.path, f"{path}/", expected)
+            with suppress(OSError):
+                os.rmdir(entry)  # noqa: PTH106 (paths stay text: a county has 50,000)
+        elif (
+            path in expected
+            and entry.is_file(follow_symlinks=False)
+            and _sha256(entry.path) == expected[path]
+        ):
+            sound.add(path)
+        else:
+            Path(entry).unlink()
+    return sound
+
+
+def _manifest_with(root_hash: str, path: Path) -> Manifest:
+    manifest = sound_manifest(_read(path))
+    return manifest if manifest is not None and manifest.root == root_hash else Manifest({})
+
+
+def _read(path: Path | str) -> bytes:
+    """Return the bytes of a plain file, and none of anything else: reading a pipe might never end."""
+    if os.path.isfile(path):  # noqa: PTH113 (as above)
+        with suppress(OSError), open(path, "rb", buffering=0) as file:  # noqa: PTH123
+            return file.read()
+    return b""
+
+
+def _sha256(path: Path | str) -> str:
+    return hashlib.sha256(_read(path)).hexdigest()

@@ -1,0 +1,102 @@
+"""Keeps files of a village's site in one compressed and encrypted file, a "pack", for a pipeline's cache.
+
+The encryption hides lists of persons, but proves nothing: anybody can compute the key of a village without
+lists. A file therefore leaves a pack only if it has the hash that the village's manifest gives.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import struct
+import zlib
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from gzip import BadGzipFile, GzipFile
+from io import BufferedReader, BytesIO
+from pathlib import Path
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.system.cache_cipher import decrypt, encrypt, key_from
+from generator.core.values.village import Village
+from generator.publish.storage.precompress import write_bytes
+from generator.read.folders.find_files import list_files
+
+# Each file in a pack begins with the lengths of its path and of its content.
+_HEADER = struct.Struct(">HQ")
+_LEVEL = 3
+_BUFFER = 256_000
+# No real pack or page is this large. The limit keeps an altered pack from exhausting the memory.
+_MOST_BYTES = 256_000_000
+
+
+@dataclass(frozen=True, slots=True)
+class Pack:
+    """The pack at ``path``, and the SHA-256 of the ``files`` to put into it or to take from it."""
+
+    village: Village
+    path: Path
+    files: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class Packer:
+    """Copies files between packs and the site in the folder ``site``."""
+
+    config: CountyConfig
+    site: Path
+
+    def pack(self, pack: Pack) -> None:
+        """Write a pack; raises OSError."""
+        compressed = BytesIO()
+        with GzipFile(fileobj=compressed, mode="wb", compresslevel=_LEVEL) as stream:
+            for path in pack.files:
+                name = path.encode()
+                content = (self.site / path).read_bytes()
+                stream.write(_HEADER.pack(len(name), len(content)) + name + content)
+        pack.path.write_bytes(encrypt(compressed.getvalue(), self._key(pack.village)))
+
+    def unpack(self, pack: Pack) -> bool:
+        """Write the wanted files into the site, and return whether the pack had each with its hash."""
+        lacking = dict(pack.files)
+        if not lacking:
+            return True
+        folders = set[str]()
+        for path, content in self._contents(pack):
+            if hashlib.sha256(content).hexdigest() != lacking.get(path):
+                continue
+            del lacking[path]
+            # Use strings because pathlib is slow, and a county has 50,000 files.
+            file = f"{self.site}/{path}"
+            folder = file.rpartition("/")[0]
+            if folder not in folders:
+                os.makedirs(folder, exist_ok=True)  # noqa: PTH103
+                folders.add(folder)
+            write_bytes(content, file)
+        return not lacking
+
+    def _contents(self, pack: Pack) -> Iterator[tuple[str, bytes]]:
+        """Yield the path and content of each file in a pack, up to the first damage."""
+        try:
+            with BufferedReader(GzipFile(fileobj=BytesIO(self._decrypt(pack))), _BUFFER) as stream:
+                while header := stream.read(_HEADER.size):
+                    name_size, size = _HEADER.unpack(header)
+                    if not name_size or size > _MOST_BYTES:
+                        return
+                    yield stream.read(name_size).decode(), stream.read(size)
+        except (BadGzipFile, EOFError, UnicodeDecodeError, struct.error, zlib.error):
+            return
+
+    def _decrypt(self, pack: Pack) -> bytes:
+        """Return the compressed files; nothing if the pack is missing, damaged, or made with other lists."""
+        try:
+            if not pack.path.is_file() or pack.path.stat().st_size > _MOST_BYTES:
+                return b""
+            return decrypt(pack.path.read_bytes(), self._key(pack.village))
+        except OSError:
+            return b""
+
+    def _key(self, village: Village) -> bytes:
+        """Return a key that needs all of a village's lists: whoever has them knows the names."""
+        contents = (file.read() for file in list_files(village, self.config).all_files if file.is_private)
+        return key_from(content for content in contents if isinstance(content, bytes))

@@ -1,0 +1,40 @@
+"""Tells changes to the villages and townships themselves from changes to their records."""
+
+from __future__ import annotations
+
+from generator.core.config.people import EVERYWHERE, People
+from generator.core.config.permissions import Permissions
+from generator.core.git.repository import Repository
+
+_TOWNSHIP = (1, "township.yaml")
+_VILLAGE = (2, "village.yaml")
+_REGISTER = (2, "publications.csv")
+
+
+def may_reorganise(people: People, user: str) -> bool:
+    """Return whether ``user`` may add and change villages without a reviewer; "" is not judged.
+
+    That is whoever may change the settings, and so could switch the review off. Where editors are listed
+    but no keeper, nobody may change those, and an editor of the whole county stands in.
+    """
+    if not user or not people.is_listed or people.keeps(user):
+        return True
+    return not people.keepers and any(
+        person in people.editors and EVERYWHERE in person.places for person in people.named(user)
+    )
+
+
+def is_reorganisation(repository: Repository, span: tuple[str, str], path: str, rules: Permissions) -> bool:
+    """Return whether ``span`` writes a village's or township's own file at ``path``, or a new empty register.
+
+    Deleting one is none: that takes records off the site.
+    """
+    root = next((root for root in rules.roots if path.startswith(f"{root}/")), None)
+    *folders, name = path.removeprefix(f"{root}/").split("/")
+    kind = (len(folders), name)
+    if root is None or kind not in (_TOWNSHIP, _VILLAGE, _REGISTER):
+        return False
+    before, after = repository.read([f"{commit}:{path}" for commit in span])
+    if after is None:
+        return False
+    return kind != _REGISTER or (before is None and len(after.splitlines()) <= 1)

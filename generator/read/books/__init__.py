@@ -1,0 +1,1 @@
+"""Decides which book each ledger file belongs to, and where that book's balance ends."""

@@ -1,0 +1,82 @@
+"""Settles what one ledger file calls its books: its columns say, or else its name or its titles."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from generator.core.values.item import Field
+from generator.core.values.resource import Resource
+from generator.core.values.table import Table
+from generator.read.folders.shown_files import ShownFiles
+from generator.read.folders.stored_files import book_in_name, with_short_group
+
+# The values of ``READER_EDITION`` that knew only the standard words. The first releases logged no edition.
+_STANDARD_EDITIONS = ("", "1", "2")
+_EDITIONS_WITHOUT_TITLES = (*_STANDARD_EDITIONS, "3")
+# The value of ``READER_EDITION`` that read 东三组 in a file's name as 三组.
+_SHORT_EDITION = "3"
+
+
+def was_published_without_titles(ledger: Resource, shown: ShownFiles) -> bool:
+    """Return whether a ledger was published by a version that took no owner or account from its titles.
+
+    Such a file keeps the book that it was published with, until it is edited.
+    """
+    return shown.first_reader(ledger.unique_path, ledger.sha256) in _EDITIONS_WITHOUT_TITLES
+
+
+def with_stated_books(ledger: Resource, shown: ShownFiles) -> Resource:
+    """Return ``ledger`` with the names of its books as they are to be published.
+
+    A file that version 0.5 published keeps the standard words that it was published with, until it is edited.
+    A ledger that version 0.6 published keeps its group's short name even then, because later ones rely on it.
+    """
+    table = ledger.table
+    fields = table.schema.book_fields
+    if not fields:
+        return ledger
+    if not book_in_name(ledger.path) and not table.has_own_books:
+        return ledger
+    if shown.first_reader(ledger.unique_path, ledger.sha256) in _STANDARD_EDITIONS:
+        standard = {
+            field.name: [field.standard_name(name) or name for name in table.texts[field.name]]
+            for field in fields
+        }
+        return replace(ledger, table=table.with_words(standard))
+    if shown.was_read_by(ledger.unique_path, _SHORT_EDITION):
+        return _with_book(ledger, with_short_group(book_in_name(ledger.path)))
+    return with_book_in_name(ledger)
+
+
+def with_book_in_name(ledger: Resource) -> Resource:
+    """Return ``ledger`` with the owner and account in its file's name, where no column states them."""
+    return _with_book(ledger, book_in_name(ledger.path, ledger.village.name))
+
+
+def _with_book(ledger: Resource, in_name: Mapping[str, str]) -> Resource:
+    table = ledger.table
+    fields = table.schema.book_fields
+    if not fields or not in_name:
+        return ledger
+    stated = {
+        field.name: [in_name[field.role]] * len(table)
+        for field in fields
+        if field.role in in_name and _says_less(table, field, in_name[field.role])
+    }
+    # Version 0.5 ignored the file's name, so its digests have the cells as they were before this step.
+    digested = {name: dict(zip(cells, table.texts[name], strict=True)) for name, cells in stated.items()}
+    unstated = table.unstated.difference(stated)
+    table = replace(table.with_words(stated), unstated=unstated, digested_words=digested)
+    if table.schema.name_of("entity") in stated:
+        table = replace(table, titles=replace(table.titles, likely_owner=""))
+    return replace(ledger, table=table, book_label=tuple(in_name.values()))
+
+
+def _says_less(table: Table, field: Field, name: str) -> bool:
+    """Return whether a file's content says less about its book than the ``name`` in the file's name."""
+    if titled := table.titles.book.get(field.name):
+        # Titles are often copied from the file of another book. A title counts only if it is more specific.
+        is_more_specific = name != titled and (name in titled or name == field.standard_name(titled))
+        return not is_more_specific
+    return field.name in table.unstated or set(table.texts[field.name]) == {field.standard_name(name)}

@@ -1,0 +1,125 @@
+"""Converts the grid of a CSV tally to the keys and values that the same election would have in YAML.
+
+``tally_rows`` reads the grid, and ``election_rows`` then decides what each row means.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, YamlText
+from generator.core.values.item import TableSchema
+from generator.core.values.size_limits import ReadLimits
+from generator.read.documents.document_keys import Row, main_list
+from generator.read.documents.elections.count_rows import count_label
+from generator.read.documents.elections.stated_seats import seats_part, stated_seats
+from generator.read.documents.elections.station_table import read_station_tables
+from generator.read.documents.elections.tally_columns import TallyBlock
+from generator.read.documents.elections.tally_notes import TallyNotes
+from generator.read.documents.elections.tally_rows import Note, read_tally_grid
+from generator.read.formats.cells.grid import Grid
+from generator.read.formats.cells.header_names import Vocabulary
+from generator.read.formats.cells.text_file import TextProblem, swallowing_lines
+from generator.read.grids.heading.split_tables import row_texts
+from generator.read.grids.layouts.split_amounts import split_cells
+from generator.read.tables.committed_grid import (
+    committed_grid,
+    grid_by_shape,
+    lines_with_inner_markers,
+    unmerged_rows,
+)
+
+_Parts = Mapping[str, TableSchema]
+
+
+def tally_document(text: str, head: TableSchema, parts: _Parts, limits: ReadLimits) -> YamlText:
+    """Return the election in a CSV text, or the first problem that prevents reading its rows."""
+    main = main_list(parts)
+    schema = parts[main]
+    notes = TallyNotes(head, parts)
+    try:
+        grid = _grid(text, schema, limits)
+        rows = list(_rows(grid, notes, head, parts))
+    except TextProblem as problem:
+        facts = {name: str(fact) for name, fact in problem.facts.items()}
+        return YamlText(None, {}, (YamlProblem(problem.code, problem.line or 1, facts),))
+    if not rows:
+        return YamlText(None, {}, (YamlProblem("rows-missing", 1),))
+    _fill_first_round(rows, schema)
+    notes.doubts += (YamlProblem("row-swallowed", line) for line in swallowing_lines(text, grid.separator))
+    notes.doubts += (YamlProblem("row-unmerged", line) for line in lines_with_inner_markers(grid))
+    lines: Lines = {(key,): line for key, line in notes.top.lines.items()}
+    for index, row in enumerate(rows):
+        lines[main, index] = row.line
+    record = notes.top.cells | {main: [row.cells for row in rows]}
+    candidates = [row for row in rows if not count_label(row, head, parts)]
+    total = notes.top.cells.get(notes.total_seats_key, "")
+    if seats := stated_seats(notes.seat_lines, candidates, total, parts):
+        record[seats_part(parts)] = seats
+        lines[(seats_part(parts),)] = notes.seat_lines[0].line
+    return YamlText(record, lines, (), tuple(notes.doubts))
+
+
+def _fill_first_round(rows: Sequence[Row], schema: TableSchema) -> None:
+    """If a tally names only its later rounds, assign the rows above those to the first round."""
+    for name, first in schema.short.defaults.items():
+        named = [index for index, row in enumerate(rows) if name in row.cells]
+        if named and all(row.cells.get(name) != first for row in rows):
+            for row in rows[: named[0]]:
+                row.cells[name] = first
+
+
+def _grid(text: str, schema: TableSchema, limits: ReadLimits) -> Grid:
+    grid, matches = committed_grid(text, Vocabulary(schema).field_called, len(schema.short.ask), limits)
+    if not matches and grid.width == 1:
+        # A header of candidates' names has no known word that would reveal its separator.
+        grid = grid_by_shape(text)
+    filled = [index for index in range(len(grid.rows)) if row_texts(grid, index)]
+    if len(filled) > limits.tally_rows:
+        raise TextProblem("rows-too-many", filled[limits.tally_rows] + 1, {"limit": limits.tally_rows})
+    if unmerged := unmerged_rows(grid):
+        raise TextProblem("row-unmerged", unmerged[0] + 1)
+    return grid
+
+
+def _rows(grid: Grid, notes: TallyNotes, head: TableSchema, parts: _Parts) -> Iterator[Row]:
+    """Yield the candidates and the counts, and pass all other rows to ``notes``; raises TextProblem."""
+    lists = read_tally_grid(grid, head, parts)
+    if not lists:
+        entries = list(read_station_tables(grid, head, parts))
+        if not any(isinstance(entry, Row) for entry in entries):
+            rows_with_cells = (one.line for one in entries if len(one.cells) > 1)
+            raise TextProblem("tally-layout", next(rows_with_cells, 1))
+        yield from _with_notes_read(entries, notes, head, parts, may_have_title=True)
+        return
+    first_block, _first_rows = lists[0]
+    for index in range(first_block.table.heading.row):
+        if filled := [text.strip() for text in row_texts(grid, index)]:
+            notes.read(filled, index + 1, may_be_title=True)
+    for block, rows in lists:
+        notes.doubts += _split_votes(grid, block, [row.line - 1 for row in rows if isinstance(row, Row)])
+        yield from _with_notes_read(rows, notes, head, parts, may_have_title=False)
+
+
+def _with_notes_read(
+    entries: Sequence[Row | Note],
+    notes: TallyNotes,
+    head: TableSchema,
+    parts: _Parts,
+    *,
+    may_have_title: bool,
+) -> Iterator[Row]:
+    """Yield the rows with what the notes above them state."""
+    for entry in entries:
+        if isinstance(entry, Note):
+            notes.read(entry.cells, entry.line, may_be_title=may_have_title)
+            continue
+        may_have_title = False
+        yield notes.in_opening_round(entry) if count_label(entry, head, parts) else notes.completed(entry)
+
+
+def _split_votes(grid: Grid, block: TallyBlock, rows: list[int]) -> Iterator[YamlProblem]:
+    """Yield a problem for each count such as 1,200 that has left its last digits in the next column."""
+    for row, _column, halves in split_cells(grid, replace(block.table, rows=rows), block.columns):
+        yield YamlProblem("amount-split", row + 1, {"typed": ",".join(halves), "amount": "".join(halves)})

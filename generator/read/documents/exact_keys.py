@@ -1,0 +1,56 @@
+"""Keeps the reading of documents that were published when keys had to be spelt exactly.
+
+Version 0.5 left a key such as "Total seats" or one in traditional characters off the site. Reading that key
+now could change the page, or take it offline with a new error. So such a document is read as before, until
+the village edits it. The same goes for the values that are now read from a tally or from prose.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import replace
+
+from generator.core.values.english_names import english_name
+from generator.core.values.item import DisclosureItem
+from generator.read.folders.shown_files import ShownFiles
+from generator.read.folders.stored_files import format_of
+from generator.read.formats.cells.simplified import simplified
+from generator.read.formats.decode_text import decode_or_none
+from generator.read.tables.table_reader import TableReader
+
+# The values of ``READER_EDITION`` that matched keys exactly. The first releases logged no edition.
+_EXACT_EDITIONS = ("", "1", "2")
+_NOT_LETTERS = bytes(range(ord("a"))) + bytes(range(ord("z") + 1, 256))
+
+
+def needs_exact_keys(content: bytes, path: str, item: DisclosureItem, shown: ShownFiles) -> bool:
+    """Return whether a document may have such keys, and was published by a reader of exact keys."""
+    # The log is slow to read, so rule out the other documents first.
+    if not shown.log.is_file():
+        return False
+    if format_of(path) == "yaml" and not (_has_english_name(content, item) or _is_traditional(content)):
+        return False
+    return shown.first_reader(path, hashlib.sha256(content).hexdigest()) in _EXACT_EDITIONS
+
+
+def _is_traditional(content: bytes) -> bool:
+    text = decode_or_none(content) or ""
+    return simplified(text) != text
+
+
+def _has_english_name(content: bytes, item: DisclosureItem) -> bool:
+    letters = _letters(content)
+    if not letters:
+        return False
+    names = (*item.parts, *(field.name for field in item.all_fields))
+    english = (_letters(english_name(name).encode()) for name in names)
+    return any(name and name in letters for name in english)
+
+
+def with_exact_keys(reader: TableReader) -> TableReader:
+    """Return a reader like ``reader`` that knows keys only in snake case or simplified characters."""
+    return TableReader(replace(reader.schema, has_exact_keys=True), hides_values=reader.hides_values)
+
+
+def _letters(text: bytes) -> bytes:
+    return text.lower().translate(None, _NOT_LETTERS)

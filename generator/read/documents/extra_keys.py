@@ -1,0 +1,129 @@
+"""Reports the keys of a document that its schema does not define."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from generator.core.config.strict_yaml.yaml_causes import CHINESE_COLON
+from generator.core.config.strict_yaml.yaml_result import YamlText
+from generator.core.language import _, translate_message
+from generator.core.values.finding import Finding, Place
+from generator.core.values.item import Field, TableSchema
+from generator.read.documents.document_keys import field_for, leaves, main_list
+from generator.read.formats.cells.compounds import keys_of
+from generator.read.grids.columns.extra_columns import Extra, extra_findings
+from generator.read.tables.table_reader import TableReader
+
+_NAMED = re.compile(r"(?:^|；)[^\d第一二三四五六七八九十]{2,}(?:：\d{1,5}(?:；|$)|\d+ ?(?:票|votes))")
+_HEADED = re.compile(r"(?i)(?:得票|轮|round).*：[\d票；]+$")
+_PERSONS = re.compile(r"(?:\d,?)?\d{3}[人名]?")
+_Rows = Sequence[tuple[tuple[str | int, ...], Mapping[str, Any]]]
+
+
+def key_findings(
+    document: YamlText, file: str, head: TableReader, parts: Mapping[str, TableSchema]
+) -> Iterator[Finding]:
+    """Yield an error for each unknown key that cannot safely be ignored, and a warning for the others.
+
+    If one unknown key seems to be the document's missing main list, only that key is reported.
+    """
+    record = document.value
+    main = main_list(parts)
+    own = {*parts, *(field.name for field in head.schema.fields)}
+    others = {key: value for key, value in record.items() if key not in own}
+    if main and not record.get(main) and others:
+        # The main list (candidates or articles) is missing, and the record is useless without it. The unknown
+        # key with the longest value is probably that list under another name.
+        key = max(others, key=lambda key: len(str(others[key])))
+        if not isinstance(others[key], str) or not any(map(record.get, parts)):
+            place = Place(file, document.line_of(key), head.shown(key))
+            yield Finding.of("key-unknown", place, key=head.shown(key), known=main)
+            return
+    # An unknown top-level key may be a typo for a top-level field, for the name of a list, or for a list's
+    # field that may be written at the top level. Collect all of these names.
+    fields = [*_with_keys(head.schema)]
+    present = set(record)
+    for name, schema in parts.items():
+        fields.append(Field(name, "string", {}, constraints={"required": True}))
+        fields += _with_keys(schema) if schema.short.in_head else ()
+        rows = record.get(name)
+        if isinstance(rows, list) and all(isinstance(row, dict) for row in rows):
+            present.update(*rows if schema.short.in_head else ())
+            names = {field.name for field in schema.fields}
+            strays = [
+                ((name, n), {key: row[key] for key in row if key not in names}) for n, row in enumerate(rows)
+            ]
+            common = names.intersection(*(row for row in rows if not row.keys() <= names))
+            wide = TableSchema(
+                _with_keys(schema),
+                unshown=(*schema.unshown, *head.schema.unshown),
+                has_exact_keys=schema.has_exact_keys,
+            )
+            yield from _judged(strays, wide, common, document, file, head)
+    wide = TableSchema(tuple(fields), unshown=head.schema.unshown, has_exact_keys=head.schema.has_exact_keys)
+    yield from _judged([((), others)], wide, present, document, file, head)
+
+
+def _with_keys(schema: TableSchema) -> tuple[Field, ...]:
+    return tuple(replace(field, aliases=keys_of(field, schema)) for field in schema.fields)
+
+
+def _counted(key: str, texts: Sequence[str], schema: TableSchema, present: set[str]) -> str:
+    """Return the field names to suggest if an unknown key seems to hold election figures; otherwise "".
+
+    Such a key must not be ignored: it may hold candidates' votes, or a missing count of voters.
+    """
+    voters = [*filter(None, map(schema.name_of, ("registered", "voted")))]
+    text = "；".join(texts)
+    if (voters or schema.name_of("votes") in present) and (
+        _NAMED.search(text) or _HEADED.search(f"{key}：{text}")
+    ):
+        # The figures may also be those of another list: the voting rounds, or the seats to fill.
+        lists = [field.name for field in schema.fields if field.name in ("投票", "职数")]
+        return "、".join(["候选人、轮次、姓名、得票", *lists])
+    return "、".join(name for name in voters if name not in present and _PERSONS.fullmatch(text))
+
+
+def _judged(
+    rows: _Rows, schema: TableSchema, present: set[str], document: YamlText, file: str, reader: TableReader
+) -> Iterator[Finding]:
+    places: dict[str, Place] = {}
+    texts: dict[str, list[str]] = {}
+    for path, row in rows:
+        for key, value in row.items():
+            places.setdefault(key, Place(file, document.line_of(*path, key), reader.shown(key)))
+            texts.setdefault(key, []).extend(leaves(value))
+    # No figure depends on an optional free-text field, so a typo in its key is not an error.
+    remarks = {
+        f.name
+        for f in schema.fields
+        if f.type == "string" and not f.is_required and "enum" not in f.constraints
+    }
+    inline = {
+        key for path, row in rows for key in row if path and document.line_of(*path) == places[key].line
+    }
+    extras = []
+    for key, place in places.items():
+        name, colon, _value = key.partition("：")
+        field = field_for(name, schema)
+        shown = reader.shown(key)
+        if field and colon:
+            yield Finding.of(
+                "yaml-colon",
+                replace(place, column=None),
+                key=name.strip(),
+                what=translate_message(CHINESE_COLON),
+            )
+        elif field and field.name in present - remarks and any(texts[key]):
+            yield Finding.of("yaml-duplicate-key", place, key=field.name)
+        elif key in inline and not any(texts[key]):
+            # In {votes: 1,203}, YAML ends the value at the comma and reads 203 as another key.
+            yield Finding.of("yaml-quotes", place, what=_("the value contains a comma"))
+        elif key.lower() not in schema.unshown and (known := _counted(key, texts[key], schema, present)):
+            yield Finding.of("key-unknown", place, key=shown, known=known)
+        else:
+            extras.append(Extra(key, shown, place, texts[key]))
+    yield from extra_findings(extras, schema, present | remarks)

@@ -1,0 +1,247 @@
+"""Expands a hand-written document into its full form, which has the schema's own keys and structure.
+
+Anything ambiguous is left as it was written, so that validation reports it. The "head" of a document is its
+top-level fields, and its "parts" are its lists.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, YamlText
+from generator.core.values.english_names import english_name
+from generator.core.values.item import TableSchema
+from generator.read.documents.document_keys import (
+    Row,
+    field_for,
+    is_english_name,
+    main_list,
+    names_list,
+    role_for,
+    row_about,
+    row_of,
+)
+from generator.read.documents.elections.election_rows import complete_election
+from generator.read.documents.elections.named_winners import listed_winners
+from generator.read.documents.elections.stated_round import take_stated_round
+from generator.read.documents.elections.tally_dates import settle_dates
+from generator.read.documents.list_entries import ListEntries, ShapeError, caption_cell, tally_keys
+from generator.read.documents.prose.rules_dates import date_by_amendment
+from generator.read.documents.quoted_values import quote_undated_votes, quote_values_in_words
+from generator.read.documents.typed_articles import (
+    is_rule,
+    mark_unnumbered,
+    number_articles,
+    take_chapters,
+    take_own_keys,
+)
+from generator.read.formats.cells.article_numbers import is_article
+from generator.read.formats.cells.normalise_label import listed_word
+
+_Parts = Mapping[str, TableSchema]
+_Lists = dict[str, list[Row]]
+
+
+def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = "") -> YamlText:
+    """Return ``document`` with the schema's keys and spellings. Line numbers still refer to the original."""
+    if not isinstance(document.value, dict):
+        return document
+    document = _unwrapped(document, head, parts)
+    rest = dict(document.value)
+    main = main_list(parts)
+    doubts = list(document.doubts)
+    lists: _Lists = {}
+    for name in sorted(parts, key=lambda name: name != main):
+        entries = ListEntries(document, head, parts[name])
+        with suppress(ShapeError):
+            rows = _take_list(rest, name, entries, head, parts)
+            take_chapters([row.cells for row in rows if row.cells], parts[name])
+            lists[name] = [row for row in rows if row.cells]
+        rest = entries.for_head | rest
+        if entries.has_unnumbered_prose:
+            document = replace(document, has_unnumbered_prose=True)
+        if entries.positions:
+            document = replace(document, positions=entries.positions)
+        doubts += entries.doubts
+        doubts = [one for one in doubts if one.code != "yaml-folded" or one.line not in entries.unfolded]
+    if lists.get(main):
+        doubts += _misspelt_list(document, main, head, parts[main])
+    top = _head(rest, document, head, parts)
+    is_election = bool(main and parts[main].name_of("votes"))
+    if is_election and lists.get(main) == []:
+        lists[main] = listed_winners(rest, top, head, parts)
+    unwritten = [name for name, rows in lists.items() if not rows]
+    for name in unwritten:
+        if parts[name].short.in_head:
+            lists[name] += _take_from_head(top, head, parts[name])
+    _fill_defaults(lists, parts)
+    for name in unwritten:
+        for row in lists.get(parts[name].short.implied_by, ()):
+            row_about(row, lists[name], parts[name])
+    if lists.get(main) and is_election:
+        doubts += complete_election(top, lists, head, parts)
+        cells = {name: [row.cells for row in rows] for name, rows in lists.items()}
+        take_stated_round(top.cells, cells, parts, file)
+        settle_dates([(top, head), *((row, parts[name]) for name in lists for row in lists[name])], file)
+    elif lists.get(main) and parts[main].name_of("label"):
+        if date_by_amendment(top, head):
+            quote_undated_votes(top, lists, head, parts)
+        take_own_keys(top, lists[main], head, parts[main])
+        doubts += mark_unnumbered(lists[main], parts[main])
+    quoted = quote_values_in_words(top, lists, head, parts) if lists.get(main) else set()
+    lists = {name: lists[name] for name in parts if lists.get(name)}
+    for name, rows in lists.items():
+        _share_with_head(rows, parts[name], top)
+        number_articles([row.cells for row in rows], parts[name])
+    values = {name: [row.cells for row in rows] for name, rows in lists.items()}
+    lines = document.lines | _lines(top, lists)
+    for path in quoted:
+        lines.pop(path, None)
+    return replace(document, value=top.cells | values, lines=lines, doubts=tuple(doubts))
+
+
+def _misspelt_list(
+    document: YamlText, name: str, head: TableSchema, schema: TableSchema
+) -> Iterator[YamlProblem]:
+    """Yield an error for a typo of the list's English name, which would be read as a chapter or a post."""
+    if any(names_list(key, name, head) for key in document.value):
+        return
+    known = english_name(name)
+    for key in filter(str.isascii, document.value):
+        # The reader of tables is slow to load, and few documents get this far.
+        from generator.read.grids.columns.extra_columns import is_one_off
+
+        if key.isalpha() and is_one_off(key.lower(), known) and not field_for(key, schema):
+            yield YamlProblem("list-misspelt", document.line_of(key), {"key": key, "known": known})
+
+
+def _unwrapped(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
+    """Return ``document`` with the fields under a wrapper key, such as ``election:``, at the top level."""
+    main = main_list(parts)
+    outer = [head, *(one for one in parts.values() if one.short.in_head)]
+    for key, inner in document.value.items():
+        if not isinstance(inner, dict) or any(names_list(key, name, head) for name in parts if name != main):
+            continue
+        is_own = main and not field_for(key, head) and not tally_keys(inner, head, parts[main])
+        # A nested date or place could describe anything, so it does not make the key a wrapper. Nor is the
+        # key a wrapper if it names one round of voting (轮次).
+        fields = [field for name in inner for one in outer if (field := field_for(name, one))]
+        is_group = is_own and any(field.is_numeric or field.role in ("lead", "outcome") for field in fields)
+        is_group = is_group and 2 * len(fields) > len(inner) and "轮次" not in caption_cell(key, parts[main])
+        if (is_group or role_for(key, head) == "lead") and inner.keys().isdisjoint(document.value):
+            lines = {path[1:] if path[:1] == (key,) else path: line for path, line in document.lines.items()}
+            rest = {name: value for name, value in document.value.items() if name != key}
+            return _unwrapped(replace(document, value=rest | inner, lines=lines), head, parts)
+    return document
+
+
+def _take_list(
+    rest: dict[str, Any], name: str, entries: ListEntries, head: TableSchema, parts: _Parts
+) -> list[Row]:
+    """Return the rows of the list ``name``, and remove its keys from ``rest``, the unread top-level keys.
+
+    Raises ShapeError if the list's value cannot be read as rows.
+    """
+    schema = parts[name]
+    is_main = name == main_list(parts)
+    is_prose = is_main and schema.name_of("chapter")
+    # A key such as 应选名额 (seats to fill) names a field if it has one value, and a list if it has several.
+    others = (
+        key for key in rest if (is_prose or not isinstance(rest[key], str)) and names_list(key, name, head)
+    )
+    keys = [name] if name in rest else list(others)[:1]
+    if is_prose and not keys:
+        groups = _article_keys(rest, head, parts)
+    else:
+        # Seats by post look like votes by name.
+        seat_lists = [part for part in parts if parts[part].name_of("seats")]
+        seat_keys = (key for key in rest for part in seat_lists if names_list(key, part, head))
+        english_keys = (key for key in rest for part in parts if is_english_name(key, part, head))
+        # A title that ends in a year looks like a name with its votes.
+        titles = (
+            key for key in rest if keys and isinstance(rest[key], str) and role_for(key, head) == "lead"
+        )
+        list_keys = (*keys, *seat_keys, *parts, *english_keys, *titles)
+        groups = [key for key in tally_keys(rest, head, schema) if is_main and key not in list_keys]
+    rows = [row for key in keys if rest[key] for row in entries.rows((key,), rest[key])]
+    if groups:
+        rows += entries.rows((), {key: rest[key] for key in groups})
+        rows = [row._replace(cells={**schema.short.defaults, **row.cells}) for row in rows]
+    for key in (*keys, *groups):
+        del rest[key]
+    return rows
+
+
+def _article_keys(rest: Mapping[str, Any], head: TableSchema, parts: _Parts) -> list[str]:
+    """Return the top-level keys that hold articles or chapters, in rules that have no list of articles."""
+    nested = [key for key in rest.keys() - parts if not (isinstance(rest[key], str) or field_for(key, head))]
+    are_chapters = all(is_rule(key, rest[key], head) for key in nested)
+    keys = [key for key in rest if is_article(key) or (are_chapters and key in nested)]
+    if keys or nested:
+        return keys
+    return [key for key in rest if not field_for(key, head) and is_rule(key, rest[key], head)]
+
+
+def _head(written: Mapping[str, Any], document: YamlText, head: TableSchema, parts: _Parts) -> Row:
+    """Return the document's top-level fields as a row.
+
+    Some lists allow the fields of their only row to be written at the top level. A key whose value is one of
+    such a field's choices is left unchanged, for ``_take_from_head`` to move.
+    """
+    lines = {key: document.line_of(key) for key in written}
+    listed = {
+        key: value
+        for schema in parts.values()
+        if schema.short.in_head
+        for key, value in written.items()
+        if (field := field_for(key, schema)) and listed_word(str(value), field)
+    }
+    top = row_of({key: value for key, value in written.items() if key not in listed}, lines, 1, head)
+    return Row(top.cells | listed, lines | top.lines, 1)
+
+
+def _take_from_head(top: Row, head: TableSchema, schema: TableSchema) -> Iterator[Row]:
+    """Remove a list's fields from the top level of the document, and yield them as the list's only row."""
+    own = {field.name for field in head.fields}
+    cells = {key: top.cells.pop(key) for key in list(top.cells) if key not in own and field_for(key, schema)}
+    if any(cells.values()):
+        yield row_of(cells, top.lines, min(top.lines[key] for key in cells), schema)
+
+
+def _fill_defaults(lists: _Lists, parts: _Parts) -> None:
+    """Fill empty cells with the schema's defaults, such as the round of an election.
+
+    If an election has several rounds, a list that names no round is taken to describe the first. That does
+    not apply to the candidates, whose rows must then name their round.
+    """
+    for part, rows in lists.items():
+        for name, usual in parts[part].short.defaults.items():
+            named = [row.cells[name] for others in lists.values() for row in others if name in row.cells]
+            may_be_silent = part != main_list(parts) or len(set(map(str, named))) == 1
+            is_silent = may_be_silent and not any(name in row.cells for row in rows)
+            if is_silent or all(word == usual for word in named):
+                for row in rows:
+                    row.cells.setdefault(name, named[0] if named and usual not in named else usual)
+
+
+def _share_with_head(rows: list[Row], schema: TableSchema, top: Row) -> None:
+    """Copy the election's date to its first round, or the other way round, whichever lacks it."""
+    firsts = [row for row in rows if len(rows) == 1 or schema.short.defaults.items() <= row.cells.items()]
+    if len(firsts) != 1:
+        return
+    for name, source in schema.short.from_head.items():
+        if cell := top.cells.get(source) or firsts[0].cells.get(name):
+            firsts[0].cells.setdefault(name, cell)
+            top.cells.setdefault(source, cell)
+
+
+def _lines(top: Row, lists: Mapping[str, list[Row]]) -> Lines:
+    lines: Lines = {(key,): line for key, line in top.lines.items()}
+    for name, rows in lists.items():
+        for index, row in enumerate(rows):
+            lines[name, index] = row.line
+            lines.update({(name, index, key): line for key, line in row.lines.items()})
+    return lines

@@ -1,0 +1,241 @@
+"""Reads village rules that are written as Markdown or plain text."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import pairwise, takewhile
+from typing import Any, NamedTuple
+
+from generator.core.config.strict_yaml.yaml_document import read_yaml
+from generator.core.config.strict_yaml.yaml_result import YamlProblem, YamlText
+from generator.core.values.conflict_markers import marker_line
+from generator.core.values.item import TableSchema
+from generator.core.values.text_layout import PREAMBLE, keyed_layouts
+from generator.read.documents.document_keys import field_for, leaves, main_list
+from generator.read.documents.prose.articles import Article, RulesBody, article_rows, find_articles
+from generator.read.documents.prose.days import day_in
+from generator.read.documents.prose.frame import ISSUER, Lines, is_annex, read_masthead, read_sign_off
+from generator.read.documents.prose.labelled_values import (
+    LABELLED,
+    add_dates,
+    add_vote,
+    opening_values,
+    vote_counts,
+    written_dates,
+)
+from generator.read.documents.prose.markdown_lines import markdown_lines, without_comments
+from generator.read.documents.prose.pasted_tables import with_piped_tables
+from generator.read.documents.prose.released_anchors import released_positions, with_markup_as_text
+from generator.read.documents.prose.rules_dates import (
+    is_date_line,
+    latest_amendment,
+    newly_read_dates,
+    stated_dates,
+    take_dates_before,
+)
+from generator.read.documents.prose.wrapped_lines import join_wrapped
+from generator.read.formats.cells.article_numbers import BARE, CHAPTER, UNNUMBERED, style_of
+from generator.read.formats.cells.damaged_text import without_unseen
+from generator.read.formats.cells.normalise_label import without_brackets
+from generator.read.formats.office.text_blocks import Paragraph
+
+_FRONT_MATTER = re.compile(r"(?s)(---\n.*?\n)---(?:\n|$)")
+# Dates are looked for in this many characters. No valid preamble and last article are longer together.
+_MOST_DATING = 10_000
+_MOST_CLOSING_PASSAGES = 4
+
+
+def rules_document(
+    text: str, head: TableSchema, parts: Mapping[str, TableSchema], *, is_markdown: bool
+) -> YamlText:
+    """Convert village rules from prose to a document. Every line ends up in a field or in an article."""
+    text = "\n".join(without_unseen(line.expandtabs(4)) for line in with_piped_tables(text.splitlines()))
+    if marker := _conflict_line(text):
+        return YamlText(None, {}, (YamlProblem("row-unmerged", marker),))
+    document, text = _split_front_matter(text)
+    lines = join_wrapped(markdown_lines(text.split("\n")), is_markdown=is_markdown)
+    name = main_list(parts)
+    if not lines and name in document.value:
+        return document
+    front_matter = replace(document, value=dict(document.value), lines={})
+    body, newly_read = _read_into(document, lines, head, parts)
+    articles = body.articles
+    if not articles:
+        return YamlText(None, {}, ())
+    document.value[name] = list(article_rows(articles, parts[name]))
+    document.lines.update({(name, index): min(one.texts) for index, one in enumerate(articles)})
+    doubts = [*document.doubts, *_unclosed_comments(text)]
+    if body.broken_at is not None:
+        doubts.append(YamlProblem("numbering-unclear", body.broken_at))
+    keyed = keyed_layouts(PREAMBLE, document.value.get(head.name_of("text"), ""), body.layouts[0])
+    for article, own in zip(articles, body.layouts[1:], strict=True):
+        keyed |= keyed_layouts(min(article.texts), article.titled[1], own)
+    if head.has_exact_keys and (escaped := with_markup_as_text(text)) != text:
+        lines = join_wrapped(markdown_lines(escaped.split("\n")), is_markdown=is_markdown)
+        released, _newly_read = _read_into(front_matter, lines, head, parts)
+        document = replace(document, positions=released_positions(articles, released.articles))
+    return replace(document, doubts=tuple(doubts), layouts=keyed, newly_read=newly_read)
+
+
+class RunningText(NamedTuple):
+    """The line and the cells of each article, and their anchors' ``positions`` if those may be out of step.
+
+    The other fields are as in ``RulesBody``.
+    """
+
+    rows: list[tuple[int, dict[str, str]]]
+    positions: tuple[int, ...]
+    broken_at: int | None
+    was_numbered: bool
+
+
+def articles_in(value: str | Sequence[str], schema: TableSchema) -> RunningText:
+    """Read a text, or a list of paragraphs, that has no title or sign-off."""
+    body = _bare_body(value)
+    rows = [
+        (min(article.texts), {name: cell for name, cell in cells.items() if cell})
+        for article, cells in zip(body.articles, article_rows(body.articles, schema), strict=True)
+    ]
+    if isinstance(value, str) and (escaped := with_markup_as_text(value)) != value:
+        released = _bare_body(escaped)
+        positions = released_positions(body.articles, released.articles)
+        return RunningText(rows, positions, body.broken_at, released.was_numbered)
+    return RunningText(rows, (), body.broken_at, body.was_numbered)
+
+
+def _bare_body(value: str | Sequence[str]) -> RulesBody:
+    """Return the body of a text whose preamble counts as its first passage."""
+    if isinstance(value, str):
+        lines = join_wrapped(markdown_lines(value.splitlines()), is_markdown=False)
+    else:
+        lines = markdown_lines(value)
+    body = find_articles(lines)
+    if body.preamble:
+        body.articles.insert(0, Article(0, UNNUMBERED, {}, body.preamble))
+    return body
+
+
+def _conflict_line(text: str) -> int | None:
+    """Return the number of the first line that is one of git's conflict markers, or None."""
+    lines = text.split("\n")
+    # Git's divider is also how Markdown underlines a heading.
+    without_underlines = (
+        "" if line.startswith("=") and _may_be_underlined(above.strip(), number) else line
+        for number, (above, line) in enumerate(pairwise(["", *lines]))
+    )
+    return marker_line("\n".join(without_underlines))
+
+
+def _unclosed_comments(text: str) -> Iterator[YamlProblem]:
+    before, opening, _rest = without_comments(text).partition("<!--")
+    if opening:
+        yield YamlProblem("comment-unclosed", before.count("\n") + 1)
+
+
+def _may_be_underlined(line: str, number: int) -> bool:
+    is_title = BARE.fullmatch(line) or CHAPTER.fullmatch(line) or (number == 1 and line.isalnum())
+    return bool(is_title) and not style_of(line) and not line.startswith(("#", "- "))
+
+
+def _split_front_matter(text: str) -> tuple[YamlText, str]:
+    """Return the YAML at the top of ``text``, and the text with empty lines in its place."""
+    if (front := _FRONT_MATTER.match(text)) and isinstance((stated := read_yaml(front[1])).value, dict):
+        return stated, "\n" * front[0].count("\n") + text[front.end() :]
+    return YamlText({}, {}, ()), text
+
+
+def _read_into(
+    document: YamlText, lines: Lines, head: TableSchema, parts: Mapping[str, TableSchema]
+) -> tuple[RulesBody, tuple[str, ...]]:
+    """Add the fields that ``lines`` state to the front matter ``document``.
+
+    Returns the text's body, and the names of the fields that version 0.6 did not read from it.
+    """
+    record = document.value
+    keys = {one.name: key for key in record if (one := field_for(key, head))}
+    found, rest = _frame(lines, head, {field: record[key] for field, key in keys.items()})
+    body = find_articles(rest)
+    dating = dating_texts(body)
+    title = found.get(head.name_of("lead") or "", "")
+    other_keys = list(leaves({key: value for key, value in record.items() if key not in keys.values()}))
+    amendment = latest_amendment([title, *other_keys, *dating])
+    superseded: list[str] = []
+    if amendment:
+        superseded += take_dates_before(amendment.day, record, head)
+        superseded += take_dates_before(amendment.day, found, head)
+    opening = head.name_of("text") or ""
+    earlier = leaves([found.get(opening, []), record.pop(keys.pop(opening, ""), [])])
+    found[opening] = "\n".join((*earlier, *superseded, *body.preamble.values()))
+    _name, title_notes = without_brackets(title)
+    texts = [*title_notes, *other_keys, *dating]
+    stated = stated_dates(texts, head, amendment)
+    newly_read = tuple(
+        name
+        for name in newly_read_dates(texts, stated, amendment)
+        if name not in found and keys.get(name) not in record
+    )
+    found = stated | found
+    record |= {key: cell for key, cell in found.items() if cell and keys.get(key) not in record}
+    # Version 0.5 read no further values. They could change or hold back a text that it published.
+    if not head.has_exact_keys:
+        dates = list(written_dates(lines, set(dating), head))
+        values = list(opening_values(rest, body.preamble, head, parts))
+        add_dates(document, dates, values, head)
+        # An amended text does not say which of its votes the counts belong to.
+        if not amendment:
+            add_vote(document, vote_counts(values), head, parts)
+    return body, newly_read
+
+
+def dating_texts(body: RulesBody) -> list[str]:
+    """Return the paragraphs in which rules give their own dates: the preamble, and the end of the main text.
+
+    Dates in other articles, or in an annex, refer to other matters.
+    """
+    main = body.articles[:1]
+    main += takewhile(lambda one: not any(map(is_annex, one.headings.values())), body.articles[1:])
+    texts = list(body.preamble.values())
+    for article in takewhile(lambda one: one.label == UNNUMBERED and one.headings, main):
+        texts += filter(is_date_line, (article.headings | article.texts).values())
+    for article in reversed(main[-_MOST_CLOSING_PASSAGES:]):
+        texts += article.texts.values()
+        if article.label != UNNUMBERED or article.headings:
+            break
+    texts += _amendment_notes(main)
+    return "\n".join(texts)[:_MOST_DATING].split("\n")
+
+
+def _amendment_notes(articles: Sequence[Article]) -> Iterator[str]:
+    """Yield the notes such as （2026年6月8日修订） (amended on that date) at the end of articles."""
+    for article in articles:
+        for text in article.texts.values():
+            note = text.rpartition("。")[2].strip()
+            if is_date_line(note) and latest_amendment([note]):
+                yield note
+
+
+def _frame(lines: Lines, head: TableSchema, written: Mapping[str, Any]) -> tuple[dict[str, str], Lines]:
+    """Split ``lines`` into field values (the title, "label: value" lines and the sign-off) and the body."""
+    masthead = read_masthead(lines[:3])
+    found: dict[str, str] = {}
+    body: list[tuple[int, Paragraph]] = []
+    for number, line in lines:
+        pair = LABELLED.fullmatch(line.text)
+        field = field_for(pair[1], head) if pair and pair[2] else None
+        is_free = field and field.name not in (*found, *written) and field.role != "text"
+        if pair and field and is_free and field.type == "date" and (day := day_in(pair[2], None)):
+            found[field.name] = day.isoformat()
+        elif pair and field and is_free and field.type == "string" and not body:
+            found[field.name] = pair[2]
+        elif (number, line) not in masthead.title:
+            body.append((number, line))
+    lead = head.name_of("lead") or ""
+    if masthead.text not in str(written.get(lead) or found.setdefault(lead, masthead.text)):
+        found[head.name_of("text") or ""] = masthead.text
+    signed = read_sign_off(body)
+    if signed and body[-1][0] in signed.signers and ISSUER not in (*found, *written):
+        found[ISSUER] = " ".join(line.text for number, line in body if number in signed.signers)
+        body = [one for one in body if one[0] not in signed.signers]
+    return found, body

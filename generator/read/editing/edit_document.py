@@ -1,0 +1,104 @@
+"""Writes a corrected document into its YAML file, which keeps its keys, its comments and its extra keys."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from generator.core.config.strict_yaml.yaml_document import read_yaml
+from generator.core.config.strict_yaml.yaml_edit import with_cells
+from generator.core.values.english_names import english_columns
+from generator.core.values.item import DisclosureItem, TableSchema
+from generator.read.documents.document_keys import field_for, names_list, outer_field
+from generator.read.documents.document_yaml import document_text, rows_of
+from generator.read.editing.cell_writer import choice_in_english
+from generator.read.editing.pairing import Cells, paired_rows
+from generator.read.editing.sheet import SheetRow
+from generator.read.editing.yaml_sheet import YamlSheet
+from generator.read.formats.yaml_table import YamlTable, with_one_spelling
+
+
+def edited_document(text: str, item: DisclosureItem, old: Cells, new: Cells) -> str:
+    """Return the YAML ``text``, which has the form fields ``old``, with the fields ``new``.
+
+    The caller must read the result, because a document has short forms that this function cannot edit.
+    """
+    written = read_yaml(text).value
+    if not isinstance(written, dict) or not written:
+        return text
+    is_english = all(map(str.isascii, written))
+    fields = ((key, outer_field(key, item.schema, item.parts)) for key in written)
+    own_keys = {field.name: key for key, field in fields if field}
+    cells = _changed_cells(item.schema, old, new, own_keys, is_english=is_english)
+    for part, schema in item.parts.items():
+        before = rows_of(old, part)
+        after = rows_of(new, part)
+        if before == after:
+            continue
+        key = next((key for key in written if key == part or names_list(key, part, item.schema)), None)
+        if key is not None:
+            text = _edited_list(text, key, schema, before, after, is_english=is_english)
+        elif schema.short.in_head and len(before) <= len(after) == 1:
+            cells |= _changed_cells(schema, (*before, {})[0], after[0], own_keys, is_english=is_english)
+        elif not before:
+            own_fields = {name: cell for name, cell in new.items() if name.startswith(f"{part}.")}
+            text = text.rstrip("\n") + "\n" + document_text(item, own_fields).content.decode()
+    return with_cells(text, cells)
+
+
+def _changed_cells(
+    schema: TableSchema, old: Cells, new: Cells, own_keys: Mapping[str, str], *, is_english: bool
+) -> dict[str, str]:
+    """Return the cells that differ, under the keys that the file has for them or would give them."""
+    keys = (english_columns(schema) if is_english else {}) | dict(own_keys)
+    cells = {}
+    for field in schema.fields:
+        cell = new.get(field.name, "")
+        if cell != old.get(field.name, ""):
+            cells[keys.get(field.name, field.name)] = choice_in_english(field, cell) if is_english else cell
+    return cells
+
+
+def _edited_list(
+    text: str,
+    key: str,
+    schema: TableSchema,
+    before: Sequence[Cells],
+    after: Sequence[Cells],
+    *,
+    is_english: bool,
+) -> str:
+    """Return ``text`` with the rows ``after`` in the list under ``key``, if its entries are rows."""
+    document = read_yaml(text)
+    entries = document.value[key]
+    if not _is_table(entries) or len(entries) != len(before):
+        return text
+    entries = with_one_spelling(entries)
+    keys = tuple(dict.fromkeys(own for entry in entries for own in entry))
+    own_keys = {field.name: own for own in keys if (field := field_for(own, schema))}
+    sheet = YamlSheet(text, YamlTable(document, key, keys, tuple(entries)), [schema.fields[0].name])
+    heading, *stored = sheet.rows
+    columns = {own: column for column, own in heading.cells.items()}
+    # The reader fills in what all the stored entries leave out, such as the round of an election.
+    implied = {name: cell for row in before[:1] for name, cell in row.items() if name not in own_keys}
+    pairs = paired_rows(schema, before, after)
+    sheet.rows = [heading]
+    for index, cells in enumerate(after):
+        if index in pairs:
+            row = stored[pairs[index]]
+            former = before[pairs[index]]
+        else:
+            row = SheetRow({})
+            former = {name: cell for name, cell in implied.items() if cells.get(name) == cell}
+        sheet.rows.append(row)
+        for own, cell in _changed_cells(schema, former, cells, own_keys, is_english=is_english).items():
+            if own not in columns:
+                columns[own] = sheet.add_column(own, [heading], len(sheet.columns))
+            row.cells[columns[own]] = cell
+    return sheet.text()
+
+
+def _is_table(entries: Any) -> bool:
+    if not isinstance(entries, list) or not all(isinstance(entry, dict) for entry in entries):
+        return False
+    return all(isinstance(cell, str) for entry in entries for cell in entry.values())

@@ -1,0 +1,45 @@
+"""What a command wants a stored table to become, and the error if the file cannot become that."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from generator.core.language import _
+from generator.core.values.finding import Finding, Place, SetupError
+from generator.core.values.item import TableSchema
+
+
+@dataclass(frozen=True, slots=True)
+class NextVersion:
+    """The canonical ``rows`` that a file must read as, under the columns ``header``.
+
+    ``computed`` has the same rows with the derived cells that ``rows`` leave empty. Such a cell is written
+    only where the file has one. If the version ``keeps_closing``, the file's stated closing balance must
+    still hold; otherwise it follows the rows. If it ``must_be_valid``, the file may not keep its errors.
+    """
+
+    header: Sequence[str]
+    rows: Sequence[Mapping[str, str]]
+    computed: Sequence[Mapping[str, str]] = ()
+    keeps_closing: bool = False
+    must_be_valid: bool = False
+
+    def full_rows(self, schema: TableSchema) -> Sequence[Mapping[str, str]]:
+        """Return the rows with all the derived cells that are known."""
+        if not self.computed:
+            return self.rows
+        names = [field.name for field in schema.fields if field.is_derived]
+        return [
+            {**row, **{name: row.get(name) or computed.get(name, "") for name in names}}
+            for row, computed in zip(self.rows, self.computed, strict=True)
+        ]
+
+
+class EditError(SetupError):
+    """A file cannot be changed without losing something that it contains. ``finding`` says why."""
+
+    def __init__(self, file: str, why: str, hint: str = "") -> None:
+        own_hint = {"own_hint": hint} if hint else {}
+        self.finding = Finding.of("file-not-edited", Place(file), why=why, **own_hint)
+        super().__init__(self.finding.message + _(". ") + self.finding.hint, file=file)

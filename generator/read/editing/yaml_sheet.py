@@ -1,0 +1,114 @@
+"""A YAML table as a sheet. Each entry keeps its style, and its comments move with it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from generator.core.config.strict_yaml.yaml_edit import entry_text, with_entries
+from generator.core.config.strict_yaml.yaml_reader import read_spans
+from generator.core.config.strict_yaml.yaml_result import Span
+from generator.read.editing.sheet import Sheet, SheetRow
+from generator.read.formats.csv_text import format_csv
+from generator.read.formats.yaml_table import YamlTable
+
+
+class YamlSheet(Sheet):
+    """The title, the keys and the entries of a YAML table, as rows. An empty list gets ``header``."""
+
+    def __init__(self, text: str, table: YamlTable, header: Sequence[str]) -> None:
+        keys = table.keys or header
+        titles = [[table.title or ""]] if table.has_title_row else []
+        entries = [[entry.get(key, "") for key in keys] for entry in table.entries]
+        super().__init__([*titles, keys, *entries])
+        self._end = "\r\n" if "\r\n" in text else "\n"
+        self._text = text if text.endswith("\n") else text + self._end
+        self._table = table
+        self._first = table.header_row
+        self._keys = self.rows[self._first - 1]
+        self._list_path = () if table.title is None else (table.title,)
+
+    def csv_text(self) -> str:
+        """Return the table as CSV."""
+        return format_csv([row.cell(column) for column in self._columns_of(row)] for row in self.rows)
+
+    def text(self) -> str:
+        """Return the text of the file."""
+        rows = self.rows[self._first :]
+        edits = {}
+        for row in rows:
+            if row.origin is not None and not self._is_unchanged(row):
+                edits[row.origin - self._first] = self._changed_cells(row, row.origin)
+        text = with_entries(self._text, self._table.title, edits)
+        if [row.origin for row in rows] != list(range(self._first, len(self._stored))):
+            text = self._rearranged(text, rows)
+        if self._table.has_title_row and not self._is_unchanged(self.rows[0]):
+            start = read_spans(text)[0][self._list_path].start
+            text = text[:start] + text[start:].replace(self._stored[0][0], self.rows[0].cells[0], 1)
+        return text
+
+    def _changed_cells(self, row: SheetRow, origin: int) -> dict[str, str]:
+        stored = dict(enumerate(self._stored[origin]))
+        cells = {
+            self._keys.cells[column]: row.cell(column)
+            for column in self.columns
+            if row.cells.get(column, "") != stored.get(column, "")
+        }
+        # A column that was removed is empty in every entry.
+        stored_keys = self._stored[self._first - 1]
+        for column in stored.keys() - set(self.columns):
+            cells[stored_keys[column]] = ""
+        return self._table.as_written(origin - self._first, cells)
+
+    def _rearranged(self, text: str, rows: Sequence[SheetRow]) -> str:
+        """Return ``text`` with the entries of ``rows``, in their order."""
+        spans, comments = read_spans(text)
+        whole = spans[self._list_path]
+        entries = [spans[self._table.entry_path(index)] for index in range(len(self._table.entries))]
+        if not entries:
+            return self._first_entries(text, whole, rows)
+        bounds = [text.rfind("\n", 0, entries[0].start) + 1]
+        bounds += [text.index("\n", entry.end) + 1 for entry in entries]
+        indent = re.split("[^ ]", text[bounds[0] :])[0]
+        # Each piece is an entry with the comments above it.
+        pieces = []
+        for entry, start, end in zip(entries, bounds, bounds[1:], strict=False):
+            lacks_comma = not whole.is_block and not text[entry.end : end].lstrip().startswith(",")
+            pieces.append(text[start : entry.end] + ("," if lacks_comma else "") + text[entry.end : end])
+        kept = {row.origin - self._first for row in rows if row.origin is not None}
+        notes = {}
+        for index in set(range(len(entries))) - kept:
+            # A comment on a line of its own may be about the entries that follow.
+            above = (
+                text for place, text in comments.items() if bounds[index] <= place < entries[index].start
+            )
+            notes[index] = "".join(f"{indent}{comment}{self._end}" for comment in above)
+        parts = [text[: bounds[0]]]
+        for row in rows:
+            if row.origin is None:
+                parts.append(
+                    self._new_entry(row, indent, is_block=entries[0].is_block, has_dash=whole.is_block)
+                )
+                continue
+            index = row.origin - self._first
+            parts += [notes.pop(earlier) for earlier in sorted(notes) if earlier < index]
+            parts.append(pieces[index])
+        parts += [notes[index] for index in sorted(notes)]
+        if whole.is_block and not rows:
+            parts.append(f"{indent or ' ' * len(self._list_path)}[]{self._end}")
+        return "".join([*parts, text[bounds[-1] :]])
+
+    def _first_entries(self, text: str, empty_list: Span, rows: Sequence[SheetRow]) -> str:
+        """Return the text of a list without entries, in which ``rows`` replace the brackets."""
+        start = text.rindex("[", 0, empty_list.end)
+        end = text.index("\n", empty_list.end) + 1
+        indent = "  " * len(self._list_path)
+        entries = "".join(self._new_entry(row, indent, is_block=True, has_dash=True) for row in rows)
+        line_start = text.rfind("\n", 0, start) + 1
+        rest = text[line_start:start].rstrip(" ") + text[empty_list.end : end]
+        return text[:line_start] + (rest if rest.strip() else "") + entries + text[end:]
+
+    def _new_entry(self, row: SheetRow, indent: str, *, is_block: bool, has_dash: bool) -> str:
+        cells = {self._keys.cells[column]: row.cell(column) for column in self.columns if row.cell(column)}
+        entry = entry_text(cells, f"{self._end}{indent}  " if is_block else None)
+        return f"{indent}- {entry}{self._end}" if has_dash else f"{indent}{entry},{self._end}"

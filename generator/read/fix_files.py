@@ -1,0 +1,83 @@
+"""Converts a county's CSV files to the canonical form, for users who prefer to store them that way."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.resource import Resource
+from generator.read.editing.edit_table import has_only_entries
+from generator.read.folders.find_files import list_files, walk_county
+from generator.read.folders.source_file import SourceFile
+from generator.read.folders.stored_files import format_of
+from generator.read.package_reader import PackageReader
+from generator.read.registers.english_register import in_english, is_english
+from generator.read.tables.csv_file import canonical_csv, read_csv
+from generator.read.tables.table_reader import TableReader
+
+
+class FixedFile(NamedTuple):
+    """A file with its bytes ``before`` and ``after`` the conversion, which may remove some of its text."""
+
+    file: SourceFile
+    before: bytes
+    after: bytes
+    removes_text: bool
+
+
+def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator[FixedFile]:
+    """Yield each CSV file that is not in the canonical form, with its canonical bytes.
+
+    ``below`` restricts the search to these paths. A file with findings is skipped, because rewriting it could
+    lose the text that a finding is about.
+    """
+    reader = PackageReader(config)
+    for village in walk_county(config).villages:
+        listing = list_files(village, config)
+        files = [
+            file
+            for file in (*listing.files, listing.publications)
+            if file and (not below or any(f"{file.display_path}/".startswith(f"{path}/") for path in below))
+        ]
+        if not files:
+            continue
+        package = reader.read_package(village, listing)
+        schemas = {one.path: one.item.schema for one in package.resources if _can_be_rewritten(one)}
+        if all(finding.place.file != package.publications_path for finding in package.findings):
+            schemas[package.publications_path] = config.catalogue.register.schema
+        for file in files:
+            before = file.read()
+            schema = schemas.get(file.display_path)
+            if schema is not None and isinstance(before, bytes):
+                after = canonical_csv(before, schema, file.display_path, file.mappings)
+                if file is listing.publications and is_english(before):
+                    after = in_english(after, config.catalogue)
+                # Rewriting drops the total row, which may be the only proof that another row is an entry and
+                # not a total. Skip the file if a row would become ambiguous.
+                if after != before and not any(
+                    one.code == "row-doubt"
+                    for one in read_csv(after, file.display_path, TableReader(schema))[1]
+                ):
+                    table_reader = TableReader(schema, mappings=file.mappings)
+                    is_lossless = has_only_entries(before, file.display_path, table_reader)
+                    yield FixedFile(file, before, after, removes_text=not is_lossless)
+
+
+def _can_be_rewritten(resource: Resource) -> bool:
+    if resource.item.is_document or resource.findings or resource.table.written is None:
+        return False
+    if format_of(resource.path) != "csv":
+        return False
+    # The canonical form has no codes or private sub-accounts, to which words.csv may refer.
+    if resource.table.written_accounts:
+        return False
+    # Converting a ledger to yuan would hide a wrong unit from the check that compares it with the balance.
+    if resource.table.unconfirmed_unit and resource.item.is_ledger:
+        return False
+    # The commitment (salted hash) of a list may have been computed over the file's original spelling. Rewrite
+    # the list only if the hash also matches the canonical spelling.
+    return resource.commitment is None or resource.commitment.binds(
+        replace(resource.table, written=None), resource.salt
+    )

@@ -1,0 +1,1 @@
+"""Finds the files in a village's folder, and decides which of them are records."""

@@ -1,0 +1,38 @@
+"""Labels several files of the same period for display, since their slugs mean nothing to a villager."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from itertools import groupby
+
+from generator.core.values.resource import Resource
+
+
+def told_apart(resources: Iterable[Resource]) -> Iterator[Resource]:
+    """Yield the already sorted ``resources``, labelling those that share an item and a period.
+
+    ``position`` numbers them from 1. ``owner`` is set if a file covers one entity that no other file covers.
+
+    Items with named subsidy schemes get no labels.
+    """
+    for _period, group in groupby(resources, key=lambda one: (one.item.name, one.period)):
+        files = list(group)
+        if len(files) == 1 or files[0].item.schemes:
+            yield from files
+            continue
+        entities = [_entities(one) for one in files]
+        counts = Counter(entity for own in entities for entity in own)
+        for position, (one, own) in enumerate(zip(files, entities, strict=True), 1):
+            is_only = len(own) == 1 and counts[min(own)] == 1
+            yield replace(one, position=position, owner=min(own) if is_only else "")
+
+
+def _entities(resource: Resource) -> set[str]:
+    schema = resource.table.schema
+    name = schema.name_of("entity")
+    if name and schema.book_fields:
+        return set(resource.table.texts[name])
+    allowed = schema.field_named(name).constraints.get("enum", ()) if name else ()
+    return {cell if cell in allowed else "" for cell in resource.table.values.get(name or "", ())}

@@ -1,0 +1,195 @@
+"""Looks up in the publication log which versions of a record have been published."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import lru_cache
+from math import inf
+from pathlib import Path
+from typing import NamedTuple
+
+from generator.core.values.item import FORMATS
+from generator.core.values.publication_log import read_log
+from generator.core.values.resource import Resource
+from generator.core.values.shown_records import (
+    MAPPING,
+    READER,
+    SCHEMAS,
+    UNREACHED,
+    UNSEALED,
+    VILLAGE,
+    ShownState,
+    read_aspects,
+)
+from generator.read.folders.stored_files import canonical_path, record_key
+
+
+class _Shown(NamedTuple):
+    """An index of the published versions in the publication log.
+
+    ``ever`` maps (name, SHA-256) of every published version to the edition of the readers that first
+    published it. ``newest`` holds that key for each record's last published version, unless the record is
+    now held back.
+
+    ``last`` maps a path to the hash of its last published version. ``offline`` maps the path of a record that
+    is now off the site to the hash of its file, or to None if the file was deleted. ``unsealed`` are the
+    lists that were last shown without a commitment, even if an outage has taken them offline since.
+    """
+
+    ever: dict[tuple[str, str], str]
+    newest: set[tuple[str, str]]
+    last: dict[str, str]
+    offline: dict[str, str | None]
+    unsealed: set[str]
+    # For each table that was ever read with a mapping: that mapping's digest, by log entry.
+    mappings: dict[str, dict[int, str]]
+    # The name of each record, with each edition of the readers that published a new version of it.
+    readers: set[tuple[str, str]]
+    # By village folder, the digest of the county's schemas with which it was last published.
+    schemas: dict[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class ShownFiles:
+    """The published versions of records, according to the publication ``log``.
+
+    The log is read lazily, because records without errors never need it.
+    """
+
+    log: Path
+
+    def __contains__(self, resource: object) -> bool:
+        if not isinstance(resource, Resource):
+            return False
+        return self.has(resource.unique_path, resource.sha256) and not self.is_remapped(resource)
+
+    def is_remapped(self, resource: Resource) -> bool:
+        """Return whether a record is now read with another mapping than when it was last published."""
+        path = resource.unique_path
+        return self.mapping(path) != resource.mapping_digest and self.was_published(path)
+
+    def mapping(self, path: str, line: float = inf) -> str:
+        """Return the digest of the mapping with which a record was shown as of log entry ``line``, or ""."""
+        mapped = self._read().mappings
+        by_line = mapped.get(canonical_path(path), {}) if mapped else {}
+        return next((by_line[number] for number in reversed(by_line) if number <= line), "")
+
+    def was_mapped(self, path: str) -> bool:
+        """Return whether a record was ever shown with a mapping."""
+        return canonical_path(path) in self._read().mappings
+
+    def has(self, path: str, sha256: str) -> bool:
+        """Return whether the record at ``path`` was ever published with this hash."""
+        return (_name(path), sha256) in self._read().ever
+
+    def first_reader(self, path: str, sha256: str) -> str | None:
+        """Return the edition of the readers that first published this version; None if none did."""
+        return self._read().ever.get((_name(path), sha256))
+
+    def was_read_by(self, path: str, edition: str) -> bool:
+        """Return whether the readers of ``edition`` were the first to publish some version of a record."""
+        return (_name(path), edition) in self._read().readers
+
+    def last(self, resource: Resource) -> str:
+        """Return the SHA-256 of the record's last published version.
+
+        Returns "" if there is none, or if the log says that the record's current content was held back.
+        """
+        shown = self._read()
+        path = canonical_path(resource.unique_path)
+        if path not in shown.last:
+            # The path is not in the log, but the village may have moved to another folder.
+            return resource.sha256 if (_name(path), resource.sha256) in shown.newest else ""
+        return "" if shown.offline.get(path) == resource.sha256 else shown.last[path]
+
+    def online(self, path: str) -> str:
+        """Return the SHA-256 of the version of the record that is online now; "" if there is none."""
+        shown = self._read()
+        path = canonical_path(path)
+        return "" if path in shown.offline else shown.last.get(path, "")
+
+    def online_in(self, folder: str) -> dict[str, str]:
+        """Return the SHA-256 of each record of ``folder`` that is online now, by its logged path."""
+        shown = self._read()
+        own = (path for path in shown.last if path.startswith(f"{folder}/"))
+        return {path: shown.last[path] for path in own if path not in shown.offline}
+
+    def supporting(self, path: str) -> str:
+        """Return the last logged SHA-256 of a file without a page, such as words.csv; "" if there is none."""
+        return self._read().offline.get(path) or ""
+
+    def schemas(self, folder: str) -> str:
+        """Return the digest of the schemas with which a village was last published; "" if it is unknown."""
+        return self._read().schemas.get(folder, "")
+
+    def was_published(self, path: str) -> bool:
+        """Return whether any version of the file at ``path`` was ever published."""
+        return canonical_path(path) in self._read().last
+
+    def was_shown_unsealed(self, path: str) -> bool:
+        """Return whether a list was last shown without its commitment, which belongs at ``path``."""
+        return path in self._read().unsealed
+
+    def online_path(self, path: str) -> str:
+        """Return ``path``, with its suffix changed if the record is online in another file format."""
+        others = (f"{record_key(path)}.{suffix}" for suffix in (*FORMATS, "yml", "CSV"))
+        return next(filter(self.online, (path, *others)), path)
+
+    def _read(self) -> _Shown:
+        if not self.log.is_file():
+            return _Shown({}, set(), {}, {}, set(), {}, set(), {})
+        stat = self.log.stat()
+        return _shown(self.log, stat.st_size, stat.st_mtime_ns)
+
+
+def _name(path: str) -> str:
+    """Return "village/file name", which stays the same when a village or a table moves to another folder."""
+    return "/".join(canonical_path(path).split("/")[-3::2])
+
+
+def _is_unreached(path: str, aspects: dict[str, str | None]) -> bool:
+    """Return whether the village of the record at ``path`` was published without the private repository."""
+    folder = path.rsplit("/", 2)[0]
+    return UNREACHED in read_aspects(aspects.get(f"{folder}/{VILLAGE}") or "")
+
+
+@lru_cache(maxsize=1)
+def _shown(log: Path, *_version: int) -> _Shown:
+    digests: dict[str, str | None] = {}
+    aspects: dict[str, str | None] = {}
+    last: dict[str, str] = {}
+    offline: dict[str, str | None] = {}
+    ever: dict[tuple[str, str], str] = {}
+    editions: dict[str, str] = {}
+    schemas: dict[str, str] = {}
+    unsealed: set[str] = set()
+    mappings: dict[str, dict[int, str]] = {}
+    for entry in read_log(log.read_bytes())[0]:
+        changed = {
+            f"{folder}/{name}": text for folder, of in entry.shown.items() for name, text in of.items()
+        }
+        for folder, records in entry.shown.items():
+            if village := records.get(VILLAGE):
+                of_village = read_aspects(village)
+                editions[folder] = of_village.get(READER, "")
+                schemas[folder] = of_village.get(SCHEMAS, "")
+        digests |= entry.changes
+        aspects |= changed
+        for path in {*entry.changes, *changed}:
+            digest = digests.get(path)
+            text = aspects.get(path)
+            if text and f"{UNSEALED}=" in text:
+                unsealed.add(path)
+            elif digest or (path in unsealed and not text and not _is_unreached(path, aspects)):
+                unsealed.discard(path)
+            if digest and text and read_aspects(text).get("state") != ShownState.HELD:
+                ever.setdefault((_name(path), digest), editions.get(path.rsplit("/", 2)[0], ""))
+                last[path] = digest
+                if path in mappings or f"{MAPPING}=" in text:
+                    mappings.setdefault(path, {})[entry.number] = read_aspects(text).get(MAPPING, "")
+                offline.pop(path, None)
+            else:
+                offline[path] = digest
+    newest = {(_name(path), last[path]) for path in last if not offline.get(path)}
+    readers = {(name, edition) for (name, _digest), edition in ever.items()}
+    return _Shown(ever, newest, last, offline, unsealed, mappings, readers, schemas)

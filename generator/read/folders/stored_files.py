@@ -1,0 +1,209 @@
+"""Maps the name of a file to its record.
+
+A name may spell its period in any unambiguous way, and may contain other words. URLs, downloads,
+publications.csv and the publication log use only the *canonical stem*. For 2026年10月财务收支.csv (October
+2026 income and expenses), that is 2026-10.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from functools import lru_cache
+from itertools import starmap
+from pathlib import Path
+
+from generator.core.values.book_kinds import (
+    AccountKind,
+    OwnerKind,
+    account_kind,
+    group_number,
+    owner_kind,
+    released_group_name,
+)
+from generator.core.values.item import FORMATS, TABLE_FORMATS
+from generator.core.values.period import read_stem, stem_of
+from generator.core.values.resource import BOOK_SLUG
+
+_LEDGER_FOLDER = "finance"
+COMMITMENT_SUFFIX = ".sealed.yaml"
+SALT_SUFFIX = ".salt"
+# The suffix of the private file that names the payee, handler and approver of each ledger entry.
+PARTIES_SUFFIX = ".parties.csv"
+_OF_VILLAGE = ("village.yaml", "publications.csv", "township.yaml", "reconciled.csv")
+# The content folder may explain its layout in this file, which is not a record.
+CONTENT_README = "README.md"
+
+
+def format_of(name: str) -> str:
+    """Return a file's normalised suffix: "csv" for 2026-03.CSV, "yaml" for 2026.yml."""
+    suffix = name.rpartition(".")[2].lower()
+    return "yaml" if suffix == "yml" else suffix
+
+
+def precedence(path: str, *, is_online: bool) -> tuple[bool, bool]:
+    """Return a key that sorts first the table which is kept, if two files have the same rows or period.
+
+    A table that is online is kept. Otherwise a CSV file is: version 0.6 read that, and skipped the YAML.
+    """
+    return not is_online, format_of(path) != "csv"
+
+
+def record_stem(path: str) -> str:
+    """Return the canonical stem of the record in the file at ``path``; "" if its name states no period."""
+    return _read_name(path.rpartition("/")[2])[0]
+
+
+def canonical_path(path: str) -> str:
+    """Return ``path`` with the file's name reduced to its canonical stem and its suffix.
+
+    The publication log and the pages use this form, because other words in a name may be personal data.
+
+    The stem is the period, as in 2026-10.csv. A path without a period or a record's suffix is returned
+    unchanged.
+    """
+    folder, slash, name = path.rpartition("/")
+    stem, suffix = _read_name(name)
+    return f"{folder}{slash}{stem}{suffix}" if stem and format_of(suffix) in FORMATS else path
+
+
+def record_key(path: str) -> str:
+    """Return the folder and canonical stem, which identify a record whatever its file name and format.
+
+    A path that is not a record's is returned unchanged.
+    """
+    folder, slash, name = path.rpartition("/")
+    stem, suffix = _read_name(name)
+    is_record = stem and format_of(suffix) in FORMATS and suffix != COMMITMENT_SUFFIX
+    return f"{folder}{slash}{stem}" if is_record else path
+
+
+# Caching pays off because all villages use much the same file names.
+@lru_cache(maxsize=4_096)
+def _read_name(name: str) -> tuple[str, str]:
+    """Return the canonical stem, or "", and the suffix as it is written."""
+    own = next((suffix for suffix in (COMMITMENT_SUFFIX, SALT_SUFFIX) if name.endswith(suffix)), "")
+    written = name.removesuffix(own) if own else name.rpartition(".")[0] or name
+    suffix = name.removeprefix(written)
+    with suppress(ValueError):
+        return stem_of(*read_stem(written)), suffix
+    # The program chooses the names of these files itself, so do not search them for a freely written period.
+    if own or name.endswith(PARTIES_SUFFIX) or name.startswith(".") or name in _OF_VILLAGE:
+        return "", suffix
+    # Reject a name that is not valid UTF-8 or has control characters. It is displayed in an altered form,
+    # under which git cannot find the file.
+    if re.search("[\x00-\x1f\udc80-\udcff\ufffd]", name):
+        return "", suffix
+    from generator.read.formats.cells.name_dates import period_in_name
+
+    words, _dashes, slug = written.rpartition("--")
+    if period := period_in_name(words):
+        with suppress(ValueError):
+            return stem_of(*read_stem(stem_of(period, slug.lower()))), suffix
+    period = period_in_name(written)
+    return period.text if period else "", suffix
+
+
+def book_in_name(path: str, village: str = "") -> Mapping[str, str]:
+    """Return the "entity" and the "account" that the name of a ledger's file states, if any.
+
+    ``village`` is the name of the ledger's village, which is not a part of a group's name.
+    """
+    folder, _slash, name = path.rpartition("/")
+    # Only a group's name can depend on the village. Other names are cached once for all villages.
+    village = village if owner_kind(name) is OwnerKind.GROUP else ""
+    return _read_book(name, village) if folder.rpartition("/")[2] == _LEDGER_FOLDER else {}
+
+
+@lru_cache(maxsize=4_096)
+def _read_book(name: str, village: str) -> Mapping[str, str]:
+    stem, suffix = _read_name(name)
+    if not stem or name == stem + suffix or format_of(name) not in TABLE_FORMATS:
+        return {}
+    from generator.read.formats.cells.book_names import name_in_titles, names_a_statement
+
+    if names_a_statement(name):
+        return {}
+    names = {role: name_in_titles(role, [name], village) for role in ("entity", "account")}
+    return {role: found for role, found in names.items() if found}
+
+
+def with_short_group(names: Mapping[str, str]) -> Mapping[str, str]:
+    """Return the result of ``book_in_name`` as version 0.6 read it, which knew 东三组 only as 三组."""
+    if "entity" not in names:
+        return names
+    return {**names, "entity": released_group_name(names["entity"])}
+
+
+def book_path(path: str) -> str:
+    """Return the canonical path that a file has as a further book of its period: 2026-10--book-cash.csv.
+
+    For a file that names no book, or has a slug already, this is its ``canonical_path``.
+    """
+    return _path_of_book(path, book_in_name(path))
+
+
+def short_book_path(path: str) -> str:
+    """Return the ``book_path`` that version 0.6 gave a file, which differs for a group such as 东三组."""
+    return _path_of_book(path, with_short_group(book_in_name(path)))
+
+
+def _path_of_book(path: str, names: Mapping[str, str]) -> str:
+    canonical = canonical_path(path)
+    if not names or canonical == path or "--" in record_stem(path):
+        return canonical
+    stem, dot, suffix = canonical.rpartition(".")
+    return f"{stem}--{BOOK_SLUG}{'-'.join(starmap(_in_ascii, names.items()))}{dot}{suffix}"
+
+
+def _in_ascii(role: str, name: str) -> str:
+    kind = owner_kind(name) if role == "entity" else account_kind(name)
+    if kind is OwnerKind.GROUP or (kind is AccountKind.BANK and name != kind.value):
+        # A village may have several of these kinds.
+        return f"{kind.name.lower()}-{group_number(name) or hashlib.sha256(name.encode()).hexdigest()[:6]}"
+    return kind.name.lower()
+
+
+def possible_paths(path: str) -> tuple[str, ...]:
+    """Return the canonical paths under which a file may be published, depending on the files beside it."""
+    return tuple(dict.fromkeys((canonical_path(path), book_path(path), short_book_path(path))))
+
+
+def book_key(path: str) -> str:
+    """Return a ``record_key`` that tells apart the files that are named after different books."""
+    return record_key(book_path(path))
+
+
+def name_rank(path: str, usual_format: str = "csv") -> tuple[object, ...]:
+    """Return a key that sorts first the file which gets a record's canonical name, if none is published.
+
+    The format decides only between files of the same book, because a further book can have its own slug.
+    """
+    name = path.rpartition("/")[2]
+    suffix = format_of(name)
+    # A document's formats have been read alike in every version.
+    is_second_format = usual_format == "csv" and suffix != "csv"
+    unusual = canonical_path(name) != name, suffix != usual_format, not name.endswith(f".{suffix}")
+    # A file that names no book can have no other place. The village's book comes before a group's.
+    book = book_in_name(path)
+    is_of_group = owner_kind(book.get("entity", "")) is OwnerKind.GROUP
+    has_own_slug = book_path(path) != canonical_path(path)
+    return has_own_slug, is_of_group, is_second_format, bool(book), *unusual, len(name), name
+
+
+def renamed_books(deleted: Iterable[str], added: Iterable[str]) -> dict[str, str]:
+    """Map each of the ``added`` paths to the ``deleted`` one that it continues, if any.
+
+    A period's file stays the same record if its name gains, loses or changes a book.
+    """
+    left = {record_key(path): path for path in sorted(deleted)}
+    return {path: left.pop(record_key(path)) for path in added if record_key(path) in left}
+
+
+def stored_files(folder: Path, suffix: str = "", pattern: str = "*.*") -> list[Path]:
+    """Return the files of one format in ``folder``, or else its tables, in the order of their periods."""
+    formats = (suffix,) if suffix else TABLE_FORMATS
+    found = (path for path in folder.glob(pattern) if format_of(path.name) in formats)
+    return sorted(found, key=lambda path: (path.parent, f"{record_stem(path.name)}.", path.name))

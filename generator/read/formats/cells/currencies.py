@@ -1,0 +1,84 @@
+"""Recognises the currency that an amount or a heading states, by its sign or its ISO 4217 code."""
+
+from __future__ import annotations
+
+import unicodedata
+from collections.abc import Collection
+from functools import lru_cache
+
+from generator.core.system.lazy_regex import lazy_regex
+from generator.read.formats.cells.units import FOREIGN_MONEY, money_factor
+
+YUAN_SIGNS = frozenset(("¥", "￥", "CNY", "RMB"))
+_CODE = lazy_regex(r"(?<![A-Za-z])[A-Z]{3}(?![A-Za-z])")
+_SIGNED_FIGURE = lazy_regex(r"([-−+( ]*)([^-−+() 0-9]{0,3})([-−+() 0-9.,]{1,40})([^-−+() 0-9]{0,3})(\)?)")
+
+
+def split_currency(text: str) -> tuple[str, str]:
+    """Return an amount without its currency, and that currency: "$ (5.00)" gives "(5.00)" and "$"."""
+    match = _SIGNED_FIGURE.fullmatch(" ".join(text.split()))
+    if match is None or bool(match[2]) == bool(match[4]):
+        return text, ""
+    sign = match[2] or match[4]
+    if not _is_currency(sign):
+        return text, ""
+    return match[1].strip() + match[3].strip() + match[5], sign
+
+
+def currencies_in(heading: str) -> list[str]:
+    """Return the currencies that a heading states, codes first."""
+    codes = _CODE.findall(heading)
+    if heading.isupper():
+        # Some words are also codes, as in ALL INCOME. A unit comes last.
+        codes = [code for code in codes if heading.rstrip(")]） ").endswith(code)]
+    words = "".join(one if one.isalpha() else " " for one in heading).split()
+    names = [word.upper() for word in words if FOREIGN_MONEY.fullmatch(word)]
+    return [sign for sign in (*codes, *names, *heading) if _is_currency(sign)]
+
+
+@lru_cache(maxsize=256)
+def means_unit(sign: str, unit: str) -> bool:
+    """Return whether a currency's sign, code or name can mean a field's ``unit``, such as 元 or USD."""
+    if money_factor(unit):
+        return sign in YUAN_SIGNS
+    from babel.numbers import get_currency_name, get_currency_symbol
+
+    symbol = get_currency_symbol(unit, "en")
+    # Canadians write CA$ as $.
+    return sign in (unit, symbol, symbol[-1:], get_currency_name(unit, locale="zh"))
+
+
+@lru_cache(maxsize=256)
+def currency_code(sign: str) -> str:
+    """Return the ISO 4217 code that a sign, code or Chinese name usually means; "" if there is none."""
+    if sign in YUAN_SIGNS:
+        return "CNY"
+    from babel import Locale
+    from babel.numbers import is_currency
+
+    if is_currency(sign):
+        return sign
+    names = (*Locale("en").currency_symbols.items(), *Locale("zh").currencies.items())
+    return next((str(code) for code, name in names if name == sign), "")
+
+
+def are_currencies(texts: Collection[str]) -> bool:
+    """Return whether there are any ``texts``, and each is only a currency's sign, code or name."""
+    return bool(texts) and all(text and _is_currency(text) for text in texts)
+
+
+def is_foreign_currency(unit: str) -> bool:
+    """Return whether a field's unit is a currency other than yuan."""
+    return bool(unit) and unit not in YUAN_SIGNS and _is_currency(unit)
+
+
+@lru_cache(maxsize=1024)
+def _is_currency(sign: str) -> bool:
+    if sign in YUAN_SIGNS or FOREIGN_MONEY.fullmatch(sign):
+        return True
+    if not _CODE.fullmatch(sign):
+        return unicodedata.category(sign[-1]) == "Sc" and (len(sign) == 1 or sign[:-1].isupper())
+    # Imported late, because Babel's data is slow to load and few sheets have such a word.
+    from babel.numbers import is_currency
+
+    return is_currency(sign)

@@ -1,0 +1,62 @@
+"""Reads the period in a file's name, by spelling its dates out as a title would."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+
+from generator.core.values.period import Period
+from generator.read.formats.cells.date_parser import MONTHS
+from generator.read.formats.cells.title_dates import find_dates, times_of
+
+_WORDS = {
+    **{name[:length]: f"{number}月" for number, name in enumerate(MONTHS, 1) for length in (3, 4, None)},
+    **{name: f"第{number}" for number, name in enumerate(("first", "second", "third", "fourth"), 1)},
+    **dict.fromkeys(("st", "nd", "rd", "th"), ""),
+    "quarter": "q",
+    "half": "h",
+}
+_YEAR = r"(?<!\d)((?:19|20)\d\d)"
+# The number of a villagers' group (3组) is not a part of a date.
+_PART = r"(\d\d?)(?!\d|组(?!织))"
+_GAP = "[-—–._, ]+"
+_FIRST = rf"(?<!\d)(?<!\d[-—–._ ]){_PART}"
+# In this order, each on what those before it have left.
+_SPELLINGS = (
+    (rf"(?<![a-z\d])([1-4])(?:{_GAP})?([qh])(?![a-z])", r" \2\1 "),
+    (rf"(?<![a-z])q(?:{_GAP})?(\d)(?!\d)", r"第\1季度"),
+    (r"(?<![a-z])h1(?!\d)", "上半年"),
+    (r"(?<![a-z])h2(?!\d)", "下半年"),
+    (rf"{_FIRST}{_GAP}{_PART}月{_GAP}{_YEAR}", r"\3年\2月\1日"),
+    (rf"{_PART}月{_GAP}{_PART}{_GAP}{_YEAR}", r"\3年\1月\2日"),
+    (rf"{_YEAR}{_GAP}(?=[\d-]{{1,5}}[月季])", r"\1年"),
+    (rf"{_YEAR}(\d\d)(\d\d)(?!\d)", r"\1年\2月\3日"),
+    (rf"{_YEAR}({_GAP}){_PART}\2{_PART}", r"\1年\3月\4日"),
+    (rf"{_YEAR}(?:{_GAP}|(?=\d\d)|年(?=\d+$)){_PART}", r"\1年\2月"),
+    (rf"{_FIRST}{_GAP}{_YEAR}(?![\d年])", r"\2年\1月"),
+    (rf"(?<!\d[-—–._ ]){_YEAR}(?![\d年])", r"\1年"),
+)
+_PART_OF_YEAR = r"[\d一二三四五六七八九十元正腊][月季]|半年|(?<![a-z])[qh](?![a-z])|年[-—–._]\d"
+
+
+def period_in_name(stem: str) -> Period | None:
+    """Return the period that a file's name states; None if it states none, several or an impossible one."""
+    words = _as_title(stem)
+    dates = find_dates(words)
+    times = times_of([dates], None)
+    if len(times.fitting) != 1 or times.year is None:
+        return None
+    period = times.fitting[0]
+    # What could not be read must not widen the period: 2026-13 is no year, and 2026-02-30 no month.
+    if not dates.spans and not dates.parts and re.search(_PART_OF_YEAR, words):
+        return None
+    days = {int(day) for day in re.findall(r"月(\d+)[日号]", words)}
+    return period if days <= {period.start.day, period.end.day} else None
+
+
+def _as_title(stem: str) -> str:
+    words = unicodedata.normalize("NFKC", stem).lower()
+    words = re.sub("[a-z]+", lambda word: f" {_WORDS[word[0]]} " if word[0] in _WORDS else word[0], words)
+    for pattern, spelt in _SPELLINGS:
+        words = re.sub(pattern, spelt, words)
+    return words

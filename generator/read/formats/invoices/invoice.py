@@ -1,0 +1,99 @@
+"""What was read from an invoice, and how several readings of one are joined."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from generator.core.language import N_, _, translate_message
+
+FIELDS = {
+    "number": N_("invoice number"),
+    "day": N_("date of issue"),
+    "total": N_("total with tax"),
+    "net": N_("amount before tax"),
+    "buyer": N_("buyer"),
+    "seller": N_("seller"),
+}
+# The rates of VAT since April 2019, the highest last.
+_RATES = tuple(Decimal(percent) / 100 for percent in (0, 1, 3, 5, 6, 9, 13))
+_FEN = Decimal("0.01")
+# Tax is rounded line by line.
+_ROUNDING = 5 * _FEN
+
+
+@dataclass(frozen=True, slots=True)
+class Invoice:
+    """An invoice; what is not known is None or "". Buyer and seller may be private persons.
+
+    ``number`` has 20 digits, or is an older invoice's code, a hyphen and 8 digits. ``total`` includes the
+    tax and ``net`` does not. ``doubts`` are the FIELDS on which its sources disagree.
+    """
+
+    number: str
+    day: date | None = None
+    total: Decimal | None = None
+    net: Decimal | None = None
+    buyer: str = ""
+    seller: str = ""
+    doubts: tuple[str, ...] = ()
+    is_red: bool = False
+
+    @property
+    def short_number(self) -> str:
+        """Return the last eight digits, by which people tell invoices apart."""
+        return self.number[-8:]
+
+    @property
+    def doubted(self) -> str:
+        """Return the names of what is in doubt."""
+        return _(", ").join(translate_message(FIELDS[name]) for name in self.doubts)
+
+    @property
+    def most(self) -> Decimal | None:
+        """Return the most that it can be for: without its total, the net amount at the highest rate."""
+        if "total" in self.doubts:
+            return None
+        if self.total is None and self.net is not None:
+            return (self.net * (1 + _RATES[-1])).quantize(_FEN) + _ROUNDING
+        return self.total
+
+    def is_for(self, paid: Decimal) -> bool:
+        """Return whether ``paid`` is its total, or can be where only the net amount is known."""
+        if self.total is not None or self.net is None:
+            return paid == self.total
+        return any(abs(self.net * (1 + rate) - paid) <= _ROUNDING for rate in _RATES)
+
+
+def joined(readings: Sequence[Invoice]) -> Invoice:
+    """Return what readings of one invoice agree on; of differing numbers the first stands."""
+    if any(one.total is not None and one.net is not None for one in readings):
+        # Some issuers put the net amount into the code.
+        nets = {one.net for one in readings} - {None}
+        readings = [
+            replace(one, total=None) if one.net is None and one.total in nets else one for one in readings
+        ]
+    agreed: dict[str, Any] = {}
+    doubts = {name for one in readings for name in one.doubts}
+    for name in FIELDS:
+        values = {getattr(one, name) for one in readings} - {None, ""}
+        if name in ("buyer", "seller") and values and all(one in max(values, key=len) for one in values):
+            values = {max(values, key=len)}  # a long name is printed on two lines
+        if len(values) > 1:
+            doubts.add(name)
+        elif values and name not in doubts:
+            agreed[name] = values.pop()
+    agreed["number"] = readings[0].number
+    is_red = any(one.is_red or (one.total or one.net or 0) < 0 for one in readings)
+    return Invoice(**agreed, doubts=tuple(name for name in FIELDS if name in doubts), is_red=is_red)
+
+
+def by_number(readings: Iterable[Invoice]) -> tuple[Invoice, ...]:
+    """Return one invoice for each number."""
+    groups: dict[str, list[Invoice]] = {}
+    for one in readings:
+        groups.setdefault(one.number, []).append(one)
+    return tuple(map(joined, groups.values()))

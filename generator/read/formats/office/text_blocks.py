@@ -1,0 +1,64 @@
+"""The block types of a text: paragraphs, tables, and content that cannot be read."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from generator.core.values.text_layout import NO_LAYOUT, Layout
+
+
+@dataclass(frozen=True, slots=True)
+class Paragraph:
+    """One paragraph. Where Word numbers it (``is_numbered``, at ``level``), its text begins with ``label``.
+
+    A row of a table that is read as a line of text has its ``cells``. A line ``is_heading`` where it is
+    centred or has a heading's style, and ``is_section`` where markup says that a section begins with it.
+    A line of a text file ``follows_soft_break`` if it may continue the paragraph of the line above.
+    """
+
+    text: str
+    is_numbered: bool = False
+    label: str = ""
+    level: int = 0
+    cells: tuple[str, ...] = ()
+    is_heading: bool = False
+    is_section: bool = False
+    follows_soft_break: bool = False
+    layout: Layout = NO_LAYOUT
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentTable:
+    """A table among paragraphs: its cells, row by row; a cell merged downwards appears in each of its rows.
+
+    ``merges`` are top, left, bottom and right of such blocks in a Word file. In a workbook, ``name`` is the
+    sheet's, and ``exact`` has all digits of the numbers that are shown rounded, by row and column.
+    ``sheet_rows`` has each row's number in the sheet.
+    """
+
+    rows: tuple[tuple[str, ...], ...]
+    name: str = ""
+    merges: tuple[tuple[int, int, int, int], ...] = ()
+    exact: Mapping[tuple[int, int], str] = field(default_factory=dict, hash=False)
+    sheet_rows: tuple[int, ...] = field(default=(), compare=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Omission:
+    """Something in the file that is not read, such as struck-out words; ``what`` never quotes it.
+
+    It ``may_matter`` where a reader sees it as part of the text, like a picture between two paragraphs.
+    """
+
+    what: str
+    may_matter: bool = False
+
+
+Block = Paragraph | DocumentTable | Omission
+
+
+def row_text(cells: Sequence[str]) -> str:
+    """Return a row of a table as one line; an empty cell keeps its location, so that columns stay apart."""
+    last = max((number for number, text in enumerate(cells) if text), default=-1)
+    return " ｜ ".join(cells[: last + 1]).strip()

@@ -1,0 +1,85 @@
+"""Reads the relations, the list of sheets and the cell notes of an .xlsx.
+
+A "part" is a file inside the workbook's zip file.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from dataclasses import dataclass
+from typing import Protocol
+
+from generator.read.formats.office.xml_parts import local, parse_xml
+
+MAIN = "xl/workbook.xml"
+
+
+class Parts(Protocol):
+    """The files inside an office document by their names."""
+
+    def get(self, name: str, /) -> bytes | None:
+        """Return what a part holds, or None where there is no such part."""
+
+
+@dataclass(frozen=True, slots=True)
+class SheetPart:
+    """A sheet as the workbook lists it: name, state ("" or hidden) and the part that holds it."""
+
+    name: str
+    state: str
+    part: str
+
+
+def read_relations(parts: Parts, part: str) -> dict[str, tuple[str, str]]:
+    """Return what ``part`` refers to inside the document: kind and path by identifier."""
+    folder, name = posixpath.split(part)
+    found: dict[str, tuple[str, str]] = {}
+
+    def start(tag: str, attributes: dict[str, str]) -> None:
+        if tag == "Relationship" and attributes.get("TargetMode") != "External":
+            path = posixpath.join("/", folder, attributes.get("Target", "").replace("\\", "/"))
+            kind = attributes.get("Type", "").rpartition("/")[2]
+            found[attributes.get("Id", "")] = (kind, posixpath.normpath(path).lstrip("/"))
+
+    content = parts.get(posixpath.join(folder, "_rels", f"{name}.rels"))
+    if content is not None:
+        parse_xml(content, start)
+    return found
+
+
+def read_sheet_list(parts: Parts, workbook: bytes) -> list[SheetPart]:
+    """Return the sheets that the main part ``workbook`` lists, hidden ones too."""
+    relations = read_relations(parts, MAIN)
+    found: list[SheetPart] = []
+
+    def start(tag: str, attributes: dict[str, str]) -> None:
+        if tag == "sheet":
+            identifier = next((value for key, value in attributes.items() if local(key) == "id"), "")
+            path = relations.get(identifier, ("", ""))[1]
+            found.append(SheetPart(attributes.get("name", ""), attributes.get("state", ""), path))
+
+    parse_xml(workbook, start)
+    return found
+
+
+def read_notes(content: bytes) -> list[tuple[str, str]]:
+    """Return the notes and conversations in a part, and their authors, each with its cell ("" for none)."""
+    found: list[tuple[str, str]] = []
+    texts: list[str] = []
+    address = ""
+
+    def start(tag: str, attributes: dict[str, str]) -> None:
+        nonlocal address
+        if tag in ("comment", "threadedComment", "author"):
+            address = attributes.get("ref", "")
+            texts.clear()
+
+    def end(tag: str) -> None:
+        if tag in ("comment", "threadedComment", "author"):
+            text = "".join(texts).strip()
+            texts.clear()
+            if text:
+                found.append((address, text))
+
+    parse_xml(content, start, end, texts.append)
+    return found

@@ -1,0 +1,224 @@
+"""Converts a table that is written as a YAML list of entries to the CSV text of the same table.
+
+Everything that reads a table works on that text, so the two formats cannot give different rows or verdicts.
+The content decides what is converted, because git's history and the desk pass tables without their file
+names. ``read/tables/yaml_file.py`` makes sure that a record's suffix agrees with its content.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache
+from typing import NamedTuple
+
+from generator.core.config.strict_yaml.yaml_document import read_yaml
+from generator.core.config.strict_yaml.yaml_result import YamlPath, YamlProblem, YamlText
+from generator.core.language import _
+from generator.core.system.lazy_regex import lazy_regex
+from generator.read.formats.cells.normalise_label import folded, plain_heading
+from generator.read.formats.cells.text_file import COLUMN_LIMIT, ROW_LIMIT
+from generator.read.formats.csv_text import format_csv
+
+# Any blank lines, comments and markers of a document, then perhaps one key, then the beginning of a list.
+_PREAMBLE = r"(?:\s++|[#%][^\r\n]*+|---(?=\s))*+"
+_LIST_START = lazy_regex(rf"\ufeff?{_PREAMBLE}(?:[^\r\n:]++:{_PREAMBLE})?(?:-\s|\[)")
+_FIRST_LINE = 1_000
+_SIZE_CODES = ("rows-too-many", "columns-too-many")
+
+
+class YamlTable(NamedTuple):
+    """A list of entries. Its keys are the headings, and the key above the list, if any, is the ``title``.
+
+    A key that the file spells in several ways has its first spelling in ``keys`` and in all ``entries``.
+    """
+
+    document: YamlText
+    title: str | None
+    keys: tuple[str, ...]
+    entries: tuple[Mapping[str, str], ...]
+    # Whether the CSV text has the title as a row above its headings.
+    has_title_row: bool = False
+
+    @property
+    def header_row(self) -> int:
+        """Return the number, from 1, of the row of the CSV text that has the headings."""
+        return 2 if self.has_title_row else 1
+
+    def csv_text(self, blank_header: Sequence[str] = ()) -> str:
+        """Return the table as CSV. A list without entries has no keys, and gets ``blank_header``."""
+        rows: list[Sequence[str]] = []
+        if self.has_title_row:
+            rows.append([self.title or ""])
+        rows.append(self.keys or blank_header)
+        for entry in self.entries:
+            rows.append([entry.get(key, "") for key in self.keys])
+        return format_csv(rows)
+
+    def entry_path(self, index: int) -> YamlPath:
+        """Return the path of an entry in the document."""
+        return (index,) if self.title is None else (self.title, index)
+
+    def entry_line(self, index: int) -> int:
+        """Return the line on which an entry begins."""
+        return self.document.line_of(*self.entry_path(index))
+
+    def written_key(self, index: int, key: str) -> str:
+        """Return ``key`` as an entry spells it in the file; unchanged if the entry lacks that key."""
+        entries = self.document.value if self.title is None else self.document.value[self.title]
+        entry: Mapping[str, str] = entries[index]
+        if key in entry:
+            return key
+        return next((own for own in entry if folded_key(own) == folded_key(key)), key)
+
+    def as_written(self, index: int, cells: Mapping[str, str]) -> dict[str, str]:
+        """Return new ``cells`` for an entry, with the keys as that entry spells them."""
+        return {self.written_key(index, key): cell for key, cell in cells.items()}
+
+    def line_of(self, row: int, key: str = "") -> int:
+        """Return the YAML line for a ``row`` of the CSV text: that of ``key``, or else of the entry.
+
+        A heading is on the line where its key first appears.
+        """
+        index = row - self.header_row - 1
+        if index == -1 and key in self.keys:
+            index = next(number for number, entry in enumerate(self.entries) if key in entry)
+        if not 0 <= index < len(self.entries):
+            return self.document.line_of(self.title or 0)
+        return self.document.line_of(*self.entry_path(index), self.written_key(index, key))
+
+
+def folded_key(key: str) -> str:
+    """Return what all spellings of a key have in common, such as expense for Expense and EXPENSE."""
+    return folded(plain_heading(key)) or key
+
+
+def as_csv(text: str, blank_header: Sequence[str] = ()) -> str:
+    """Return the CSV text of a YAML table. Any other text, such as CSV, is returned unchanged."""
+    table = yaml_table(text)
+    return text if table is None else table.csv_text(blank_header)
+
+
+def yaml_table(text: str) -> YamlTable | None:
+    """Return the table in ``text``, or None unless the text is a valid YAML table."""
+    # Most tables are CSV, and must not wait for a YAML parser.
+    if not may_be_yaml_table(text):
+        return None
+    table = read_yaml_table(text)
+    return table if isinstance(table, YamlTable) else None
+
+
+def size_problem(text: str) -> YamlProblem | None:
+    """Return the problem of a YAML table that has too many rows or columns; None for any other text."""
+    problems = read_yaml_table(text) if may_be_yaml_table(text) else []
+    if isinstance(problems, YamlTable):
+        return None
+    return next((problem for problem in problems if problem.code in _SIZE_CODES), None)
+
+
+def may_be_yaml_table(text: str) -> bool:
+    """Return whether ``text`` begins as a YAML list does, alone or under a key."""
+    # Most CSV files begin with a heading, and the commit hook then need not compile the pattern.
+    first_line = text[:_FIRST_LINE].partition("\n")[0]
+    if first_line.removeprefix("\ufeff")[:1].isalnum() and ":" not in first_line:
+        return False
+    return _LIST_START.match(text) is not None
+
+
+# One file is converted for the privacy scan, for the reader and for its download.
+@lru_cache(maxsize=4)
+def read_yaml_table(text: str) -> YamlTable | list[YamlProblem]:
+    """Return the table in a YAML text, or the problems that prevent it from being read."""
+    document = read_yaml(text.removeprefix("\ufeff"))
+    if document.problems:
+        return list(document.problems)
+    title = None
+    entries = document.value
+    if isinstance(entries, dict) and len(entries) == 1:
+        [(title, entries)] = entries.items()
+    if not isinstance(entries, list) or not may_be_yaml_table(text):
+        return [_shape_problem(document.line_of(title or ""), _("the file is not one list of entries"))]
+    if len(entries) > ROW_LIMIT:
+        return [YamlProblem("rows-too-many", 1, {"limit": str(ROW_LIMIT)})]
+    # Count the columns first, because the search for problems reads a line once for each of its keys.
+    if len({key for entry in entries if isinstance(entry, dict) for key in entry}) > COLUMN_LIMIT:
+        return [YamlProblem("columns-too-many", 1, {"limit": str(COLUMN_LIMIT)})]
+    table = YamlTable(document, title, (), ())
+    lines = re.split("\r\n?|\n", text)
+    problems = list(_entry_problems(table, entries, lines))
+    if problems:
+        return problems
+    entries = [_without_nulls(entry, table, index) for index, entry in enumerate(entries)]
+    entries = with_one_spelling(entries)
+    return YamlTable(document, title, _ordered_keys(entries), tuple(entries), has_title_row=bool(title))
+
+
+def with_one_spelling(entries: Sequence[Mapping[str, str]]) -> list[dict[str, str]]:
+    """Return ``entries`` with each key spelt as it is where it first appears."""
+    first_spellings: dict[str, str] = {}
+    spellings: dict[str, str] = {}
+    for key in dict.fromkeys(key for entry in entries for key in entry):
+        spellings[key] = first_spellings.setdefault(folded_key(key), key)
+    return [{spellings[key]: cell for key, cell in entry.items()} for entry in entries]
+
+
+def _ordered_keys(entries: Sequence[Mapping[str, str]]) -> tuple[str, ...]:
+    """Return all keys. One that earlier entries left out comes before the key that follows it."""
+    keys: list[str] = []
+    for entry in entries:
+        if set(keys).issuperset(entry):
+            continue
+        position = len(keys)
+        for key in reversed(list(entry)):
+            if key in keys:
+                position = keys.index(key)
+            else:
+                keys.insert(position, key)
+    return tuple(keys)
+
+
+def _entry_problems(
+    table: YamlTable, entries: Sequence[object], lines: Sequence[str]
+) -> Iterator[YamlProblem]:
+    """Yield a problem for each entry that is not a row, repeated key, and value that is not a cell."""
+    previous_line = 0
+    for index, entry in enumerate(entries):
+        path = table.entry_path(index)
+        line = table.document.line_of(*path)
+        if line == previous_line:
+            # Findings and pages identify a row by its line.
+            yield _shape_problem(line, _("several entries begin on this line"))
+            return
+        previous_line = line
+        if isinstance(entry, dict):
+            seen_keys = set()
+            for key, value in entry.items():
+                key_line = table.document.line_of(*path, key)
+                if folded_key(key) in seen_keys:
+                    yield YamlProblem("yaml-duplicate-key", key_line, {"key": key})
+                seen_keys.add(folded_key(key))
+                yield from _cell_problems(key, value, key_line, lines[key_line - 1])
+        else:
+            yield _shape_problem(line, _("this entry has no keys"))
+
+
+def _cell_problems(key: str, value: object, line: int, source: str) -> Iterator[YamlProblem]:
+    if not isinstance(value, str):
+        yield _shape_problem(line, _("this key has a list or further keys instead of one value"))
+    elif not value and not _has_colon(key, source):
+        # In {income: 1,200}, YAML ends the value at the comma, and reads 200 as another key.
+        yield YamlProblem("yaml-quotes", line, {"what": _("the value contains a comma")})
+
+
+def _has_colon(key: str, source: str) -> bool:
+    return re.search(rf"{re.escape(key)}[\"']?\s*:", source) is not None
+
+
+def _without_nulls(entry: Mapping[str, str], table: YamlTable, index: int) -> dict[str, str]:
+    """Return an entry in which an unquoted null, which programs write for an empty cell, is empty."""
+    path = table.entry_path(index)
+    return {key: "" if (*path, key) in table.document.nulls else value for key, value in entry.items()}
+
+
+def _shape_problem(line: int, what: str) -> YamlProblem:
+    return YamlProblem("yaml-table", line, {"what": what})

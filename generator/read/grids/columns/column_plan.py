@@ -1,0 +1,255 @@
+"""The mapping from a table's columns to schema fields, while it is built and once it is final.
+
+A block is one of the tables that stand side by side under one header row; most sheets have only one. A label
+(``HeadingLabel``) is the heading of one column.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from generator.core.language import _, translate_message
+from generator.core.values.item import Field
+from generator.core.values.surnames import SURNAMES
+from generator.read.formats.cells.grid import Cell, Grid, column_name
+from generator.read.formats.cells.header_names import Vocabulary
+from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.cells.quoting import quoted_heading, typed
+from generator.read.formats.cells.title_dates import find_dates, times_of
+from generator.read.formats.cells.units import MEASURES, money_factor, unit_of_heading
+from generator.read.grids.answers import Answers
+from generator.read.grids.cell_findings import HIDDEN, CellFinding, FindingFactory, SkippedCells
+from generator.read.grids.columns.column_contents import ColumnCells
+from generator.read.grids.columns.listed_columns import listed_columns
+from generator.read.grids.heading.header_rows import HeadingLabel, MappedColumn, TableBlock
+from generator.read.grids.heading.split_tables import SheetTable
+
+
+@dataclass(slots=True)
+class ColumnPlan:
+    """The result of mapping a table's columns to schema fields, with the findings of that step.
+
+    - ``stated`` holds values that a heading implies for all rows: 面积（亩） (area in mu) gives the unit.
+    - ``inferred`` are the fields that no heading names, and that captions or arithmetic fill.
+    - ``added`` are virtual columns, to the right of the sheet, for fields that the sheet lacks.
+    - ``cells`` override the sheet's cells by row and column, for example to join a split voucher number.
+    - ``passed`` are the rows to skip, and ``skipped`` gives the reasons.
+    - ``label_values`` are field values from section headings, by row and the block's first column.
+    - ``address_groups`` are the groups that the rows' addresses name, by row; "" if an address names none.
+    - ``villages`` are village names from section headings, by row.
+    - ``serial`` is the field for row numbers. ``numbered`` is that field if its values must be generated.
+    - ``currencies`` are the rows and cells of a column that states each row's currency.
+    - ``around`` are the sheet and file names.
+    - ``headings`` gives the field of every heading, or "" if the column has no field of its own.
+    - ``signed_amount`` is a single amount column in which only convention says that a minus is money out.
+    - ``other_accounts`` gives each entry of a voucher register the account that it was booked against, or ""
+      if its voucher does not show which.
+    """
+
+    blocks: list[TableBlock] = field(default_factory=list)
+    findings: list[CellFinding] = field(default_factory=list)
+    skipped: list[SkippedCells] = field(default_factory=list)
+    serial: Field | None = None
+    numbered: Field | None = None
+    stated: dict[str, str] = field(default_factory=dict)
+    added: dict[int, Field] = field(default_factory=dict)
+    around: tuple[str, ...] = ()
+    currencies: list[tuple[int, str]] = field(default_factory=list)
+    cells: dict[tuple[int, int], Cell] = field(default_factory=dict)
+    passed: set[int] = field(default_factory=set)
+    label_values: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
+    villages: dict[int, str] = field(default_factory=dict)
+    headings: dict[str, str] = field(default_factory=dict)
+    signed_amount: HeadingLabel | None = None
+    other_accounts: dict[int, str] = field(default_factory=dict)
+    inferred: set[str] = field(default_factory=set)
+    address_groups: dict[int, str] = field(default_factory=dict)
+
+
+def _by_position(label: HeadingLabel) -> HeadingLabel:
+    """Name a column by its letter ("column C"), for use when its heading may be a person's name."""
+    return replace(label, upper="", lower=f"{column_name(label.column)}列", original="")
+
+
+@dataclass
+class BlockDraft:
+    """The column mapping of one block while it is being built.
+
+    Each of ``labels`` is mapped (in ``columns``), undecided (in ``unplaced``), or ignored. ``supplied`` are
+    fields that get their values without a column. ``vocabulary`` matches headings to fields. ``span`` is the
+    first and last day of the period.
+    """
+
+    grid: Grid
+    table: SheetTable
+    vocabulary: Vocabulary
+    reporter: FindingFactory
+    plan: ColumnPlan
+    answers: Answers
+    span: tuple[date, date] | None
+    first: int
+    last: int
+    labels: Sequence[HeadingLabel]
+    columns: list[MappedColumn] = field(default_factory=list)
+    unplaced: list[HeadingLabel] = field(default_factory=list)
+    supplied: set[str] = field(default_factory=set)
+
+    def __post_init__(self) -> None:
+        """Number duplicate headings, as in 第2个金额 (2nd amount), so that the clerk can map each one."""
+        counts = Counter(label.text for label in self.labels)
+        seen = Counter[str]()
+        self.twins: dict[int, HeadingLabel] = {}
+        for label in (label for label in self.labels if counts[label.text] > 1):
+            seen[label.text] += 1
+            self.twins[label.column] = replace(label, upper=f"第{seen[label.text]}个{label.upper}")
+        answered = {
+            at: twin for at, twin in self.twins.items() if self.vocabulary.answer(twin.text) is not None
+        }
+        if self.vocabulary.confirmed:
+            for label in self.labels:
+                words = (label.upper, label.lower)
+                placed = _by_position(label)
+                is_known = self.vocabulary.field_of(*words) or self.vocabulary.personal_kind(*words)
+                if (
+                    self.vocabulary.is_confirmed("", placed.text)
+                    and not is_known
+                    and self.heading(label) == HIDDEN
+                ):
+                    answered[label.column] = placed
+        self.labels = [answered.get(label.column, label) for label in self.labels]
+
+    @cached_property
+    def cells(self) -> ColumnCells:
+        """Return the cached texts and numbers of this table's columns."""
+        return ColumnCells(self.grid, self.table.rows, self.first, self.last)
+
+    @property
+    def above(self) -> list[str]:
+        """Return the titles above the table, nearest first, then the sheet and file names."""
+        rows = (self.grid.rows[row][self.first : self.last + 1] for row in reversed(self.table.title_rows))
+        texts = [cell.text for cells in rows for cell in cells if not cell.is_blank]
+        return [*texts, *reversed(self.table.titles), *self.plan.around]
+
+    @property
+    def is_of_payments(self) -> bool:
+        """Return whether the table lists payments to individual people."""
+        return all(self.vocabulary.schema.name_of(role) for role in ("person", "amount"))
+
+    @property
+    def span_word(self) -> str:
+        """Return 月 (month), 季 (quarter) or 年 (year) for the length of the table's period, else ""."""
+        if self.span is None:
+            return ""
+        first, last = self.span
+        return {0: "月", 2: "季", 11: "年"}.get(12 * (last.year - first.year) + last.month - first.month, "")
+
+    def labels_of(self, name: str | None) -> list[HeadingLabel]:
+        """Return the headings of the columns that are mapped to the field ``name``."""
+        indexes = {column.index for column in self.columns if column.field.name == name}
+        return [label for label in self.labels if label.column in indexes]
+
+    def in_role(self, role: str) -> HeadingLabel | None:
+        """Return the heading of the first column that is mapped to the field with ``role``, or None."""
+        return next(iter(self.labels_of(self.vocabulary.schema.name_of(role))), None)
+
+    def take(self, label: HeadingLabel, column: Field, heading: str = "") -> None:
+        """Map a column to a field; ``heading`` replaces the sheet's heading text if given."""
+        self.release(label)
+        unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+        factor = money_factor(unit.partition("/")[0]) if unit and column.unit == "元" else None
+        self.columns.append(MappedColumn(label.column, heading or label.text, column, factor))
+
+    def release(self, label: HeadingLabel) -> None:
+        """Remove a column from both the mapped and the undecided columns."""
+        self.columns = [column for column in self.columns if column.index != label.column]
+        self.unplaced = [other for other in self.unplaced if other != label]
+
+    def leave(self, label: HeadingLabel, why: str) -> None:
+        """Ignore a column, and record ``why``."""
+        self.release(label)
+        self.plan.skipped.append(SkippedCells(self.reporter.sheet, None, column_name(label.column), why))
+
+    def heading(self, label: HeadingLabel) -> str:
+        """Return a heading for use in a message, or a placeholder if it may be personal data."""
+        reporter = replace(self.reporter, hides_all=False) if self._is_no_name(label) else self.reporter
+        if reporter.heading(label.text, self.vocabulary.schema) == HIDDEN:
+            return translate_message(HIDDEN)
+        return quoted_heading(label.written)
+
+    def _is_no_name(self, label: HeadingLabel) -> bool:
+        """Return whether a heading cannot be a person's name, so that it may be quoted."""
+        if self.cells.figures(label):
+            return True
+        person = self.in_role("person")
+        if person is None or self.in_role("amount") is None or not self.cells.texts(label):
+            return False
+        # The row is a header, but one of its cells may still be a signature.
+        return label.text[:1] not in SURNAMES and label.text not in self.cells.texts(person).values()
+
+    def is_just_mapped(self, label: HeadingLabel) -> bool:
+        """Return whether the clerk mapped a heading in this import, and not in an earlier one."""
+        return any(normalise_label(text) in self.answers.just_mapped for text in (label.text, label.lower))
+
+    def is_of_other_period(self, label: HeadingLabel) -> bool:
+        """Return whether a heading names a month, quarter or year that is outside the table's period."""
+        if self.span is None:
+            return False
+        first, last = self.span
+        named = times_of([find_dates(label.text)], None, first.year).fitting
+        return any(period.end < first or last < period.start for period in named)
+
+    def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:
+        """Add the finding ``code`` at a cell, row or column."""
+        self.plan.findings.append(self.reporter.finding(code, row, column, **facts))
+
+    def say(self, code: str, label: HeadingLabel, under: str | None = None, **facts: object) -> None:
+        """Report a finding at a column's heading; ``facts`` are the message's arguments."""
+        heading = self.heading(self.twins.get(label.column, label))
+        row = self.table.heading.row + label.down
+        name = typed(_by_position(label).text if heading == HIDDEN else heading)
+        self.report(code, row, label.column, under=under, **{"heading": heading, "typed": name, **facts})
+
+    def say_left(self, label: HeadingLabel) -> None:
+        """Report that a column is ignored; the finding is routine for the usual columns of a bank export."""
+        self.say("sheet-heading-left", label)
+        if self.vocabulary.sides and label.text.startswith(("交易", "对手", "日志")):
+            self.plan.findings[-1] = replace(self.plan.findings[-1], is_routine=True)
+
+    def ask(self, code: str, label: HeadingLabel, **facts: object) -> None:
+        """Ask about a column, which is not read until the clerk has answered."""
+        self.leave(label, _("not read until it is known what this column is"))
+        self.say(code, label, None, **facts)
+
+    def ask_meaning(self, label: HeadingLabel, column: Field, doubt: str, option_hint: str = "") -> None:
+        """Ask whether a column's figures are those of the field ``column``, unless that is asked already."""
+        code = "sheet-amount-meaning"
+        asked = (one.finding for one in self.plan.findings if one.finding.code == code)
+        if not any(finding.place.column == column.name for finding in asked):
+            self.say(code, label, column.name, column=column.name, doubt=doubt, option_hint=option_hint)
+
+    def ask_for_field(self, label: HeadingLabel) -> None:
+        """Ask the clerk which schema field a column belongs to."""
+        schema = self.vocabulary.schema
+        self.ask("sheet-heading-unknown", label, columns=listed_columns(schema.fields, schema))
+
+    def compare_unit(self, label: HeadingLabel, column: Field) -> None:
+        """Report a heading that states a different unit from the one that its schema field uses."""
+        unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+        is_money = bool(unit) and money_factor(unit) is not None
+        is_other = unit in MEASURES and bool(column.unit) and normalise_label(column.unit) != unit
+        if label.text.removeprefix("每").startswith("月") and column.name.startswith("年"):
+            unit = _("Every month")
+            is_other = True
+        if (is_money and column.unit not in ("元", "", None)) or is_other:
+            message_args = {
+                "heading": label.text,
+                "unit": unit,
+                "column": column.name,
+                "expected": column.unit,
+            }
+            self.say("sheet-unit", label, column.name, **message_args)

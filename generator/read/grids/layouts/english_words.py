@@ -1,0 +1,63 @@
+"""Lets an English table be read as a Chinese one, while its records keep the writer's own words."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from generator.core.values.english_names import english_name
+from generator.read.formats.cells.grid import Cell, Grid, text_cell
+from generator.read.formats.cells.header_names import Vocabulary
+from generator.read.formats.cells.normalise_label import folded
+from generator.read.grids.heading.split_tables import SheetTable
+from generator.read.grids.table_reading import TableReading
+
+
+def with_chinese_heading(table: SheetTable, vocabulary: Vocabulary) -> SheetTable:
+    """Return ``table`` with its English headings and units translated into Chinese."""
+    labels = tuple(
+        replace(one, lower=word, original=one.lower)
+        if (word := chinese_heading(one.lower, vocabulary)) != one.lower
+        else one
+        for one in table.heading.labels
+    )
+    return replace(table, heading=replace(table.heading, labels=labels))
+
+
+def chinese_heading(heading: str, vocabulary: Vocabulary) -> str:
+    """Translate a heading by the glossary, or else to the name of the column whose English name it is."""
+    word = vocabulary.in_chinese(heading)
+    if word != heading or vocabulary.answer(heading) is not None:
+        return word
+    field = vocabulary.field_called(heading)
+    if field is None or folded(english_name(field.name)) != folded(heading):
+        return heading
+    return field.name
+
+
+def chinese_labels(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> dict[tuple[int, int], Cell]:
+    """Return the Chinese translation of each cell that is in the glossary, by row and column."""
+    if not vocabulary.schema.glossary:
+        return {}
+    rows = (*table.title_rows, *table.rows)
+    texts = {cell.text for row in rows for cell in grid.rows[row]}
+    words = {text: word for text in texts if (word := vocabulary.glossary.label(text)) != text}
+    return {
+        (row, column): text_cell(words[cell.text])
+        for row in rows
+        for column, cell in enumerate(grid.rows[row])
+        if cell.text in words
+    }
+
+
+def restore_own_words(reading: TableReading, written: Grid, labels: Mapping[tuple[int, int], Cell]) -> None:
+    """Restore the original English text wherever a translated cell ended up as free text in a record."""
+    if not labels:
+        return
+    translated_rows = {row for row, _column in labels}
+    for record in (record for record in reading.records if record.row in translated_rows):
+        for column in reading.plan.blocks[record.block].columns:
+            label = labels.get((record.row, column.index))
+            field = column.field
+            if label and record.cells[field.name] == label.text not in field.constraints.get("enum", ()):
+                record.cells[field.name] = written.rows[record.row][column.index].text.strip()

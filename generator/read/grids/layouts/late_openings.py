@@ -1,0 +1,42 @@
+"""Asks about an opening balance that is dated after other entries of its book."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from generator.core.values.item import TableSchema
+from generator.read.formats.cells.row_words import Role
+from generator.read.grids.cell_findings import CellFinding, FindingFactory
+from generator.read.grids.row_data.row_records import Record, TableRows
+from generator.read.grids.schema_roles import account_columns
+
+
+def late_openings(rows: TableRows, schema: TableSchema, reporter: FindingFactory) -> Iterator[CellFinding]:
+    """Yield an error for each such balance, which may or may not include the earlier entries.
+
+    Any other balance of the book settles that by arithmetic, so the clerk is not asked then.
+    """
+    day = schema.name_of("date") or ""
+    first_day = min(filter(None, (record.cells[day] for record in rows.records)), default="")
+    for opening in (one for one in rows.records if one.is_opening and one.cells[day] > first_day):
+        earlier = [one for one in rows.records if "" < one.cells[day] < opening.cells[day]]
+        earlier = [one for one in earlier if _is_of_book(one, opening, schema)]
+        if opening.cells[day].endswith("-01"):
+            # An entry of the month before may be booked late, below the month's opening balance.
+            earlier = [one for one in earlier if one.row < opening.row]
+        if not earlier:
+            continue
+        others = [one for one in rows.records if one is not opening and _is_of_book(one, opening, schema)]
+        if not _has_other_balance(others, rows):
+            first = min(one.cells[day] for one in earlier)
+            yield reporter.finding("sheet-opening-late", opening.row, day=opening.cells[day], first=first)
+
+
+def _is_of_book(record: Record, opening: Record, schema: TableSchema) -> bool:
+    return all(opening.cells[name] in ("", record.cells[name]) for name in account_columns(schema))
+
+
+def _has_other_balance(records: Sequence[Record], rows: TableRows) -> bool:
+    if any(record.has_balance for record in records):
+        return True
+    return any(claim.role in (Role.CLOSING, Role.BALANCE) for claim in rows.claims)

@@ -1,0 +1,177 @@
+"""Lists the mappings that the contents of a ledger's columns allow."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import product
+
+from generator.core.values.column_mapping import DECIMAL_COMMA, NEGATIVE_PAYMENTS, ColumnMapping
+from generator.core.values.finding import Place
+from generator.core.values.item import TableSchema
+from generator.core.values.period import Period
+from generator.read.formats.cells.currencies import currency_code, means_unit
+from generator.read.formats.cells.entry_texts import is_bare_label
+from generator.read.formats.cells.header_names import PARTY_COLUMNS, SINGLE_AMOUNT, Vocabulary
+from generator.read.grids.columns.extra_columns import Extra, extra_findings
+from generator.read.grids.columns.mapped_headings import heads_people
+from generator.read.grids.layouts.short_days import possible_orders
+from generator.read.grids.proposals.column_kinds import Column, ColumnKind
+from generator.read.grids.proposals.money_columns import (
+    MONEY_ROLES,
+    Roles,
+    balance_as_amounts,
+    money_choices,
+)
+
+PROPOSED_ROLES = ("date", "lead", *MONEY_ROLES)
+
+
+def candidate_mappings(
+    columns: Sequence[Column], schema: TableSchema, period: Period | None, given: ColumnMapping
+) -> Iterator[ColumnMapping]:
+    """Yield the possible mappings, likeliest first. They respect the ``given`` answers."""
+    plain = Vocabulary(schema)
+    vocabulary = Vocabulary(schema, given.columns)
+    public = [column for column in columns if not heads_people(column.heading, plain)]
+    public = [column for column in public if vocabulary.answer(column.heading) not in PARTY_COLUMNS]
+    answers = {one.heading: name for one in public if (name := vocabulary.answer(one.heading)) is not None}
+    named = _named_columns(public, vocabulary)
+    unknown = [one for one in public if one.heading not in answers and not plain.field_called(one.heading)]
+    free = [column for column in unknown if not _qualifies_amounts(column, plain)]
+    row_signs = {sign for one in unknown if one.kind is ColumnKind.CURRENCIES for sign in one.texts.values()}
+    dates = named["date"] or [column for column in free if column.kind is ColumnKind.DATES]
+    possible_texts = _descriptions(free) or _descriptions(_remarks(public, vocabulary))
+    texts: Sequence[Column | None] = named["lead"] or _names_last(possible_texts, schema)
+    known = {role: named[role][0] for role in MONEY_ROLES if len(named[role]) == 1}
+    numbers = [column for column in free if column.kind in (ColumnKind.NUMBERS, ColumnKind.EMPTY)]
+    numbers += [column for role in MONEY_ROLES if role not in known for column in named[role]]
+    numbers += [column for column in public if answers.get(column.heading) == SINGLE_AMOUNT]
+    numbers = _in_own_currency(numbers, schema)
+    numbers.sort(key=lambda column: not vocabulary.is_amount(column.heading))
+    # An empty column stays unanswered, because a later file may have amounts in it.
+    unshown = [one for one in public if one.texts and (one in free or _role(one, plain) in PROPOSED_ROLES)]
+    left_out = {column.heading: "" for column in unshown}
+    headings = tuple(column.heading for column in columns)
+    span = (period.start, period.end) if period else None
+    choices = money_choices(numbers, known)
+    is_amount_named = any(vocabulary.is_amount(column.heading) for column in numbers)
+    if not is_amount_named and schema.name_of("balance") not in answers.values():
+        choices += balance_as_amounts(choices, known)
+    # Only the first few mappings are tried, so references must not crowd out the amounts.
+    choices.sort(key=lambda money: any(column.holds_references for column in money.values()))
+    for day, text, money in product(dates, texts, choices):
+        chosen = _field_names({"date": day, **({"lead": text} if text else {}), **money}, schema)
+        needed = _without_known(left_out | answers | chosen, plain)
+        decimals = DECIMAL_COMMA if any(column.has_decimal_comma for column in money.values()) else ""
+        # The files that the importer writes have only known headings, and their payments are positive.
+        is_negative = _has_negative_payments(money) and not all(map(plain.field_called, headings))
+        payments = NEGATIVE_PAYMENTS if is_negative else ""
+        currency = _other_currency(money, row_signs, schema, given.currency)
+        optional = tuple(_lacking_cells(day, text, money))
+        for order in possible_orders(day.texts.values(), span):
+            mapping = ColumnMapping(
+                needed,
+                headings=headings,
+                dates=order,
+                decimals=decimals,
+                payments=payments,
+                currency=currency,
+                optional=optional,
+            )
+            if needed or mapping.notation:
+                yield mapping
+
+
+def may_hold_names(column: Column, schema: TableSchema) -> bool:
+    """Return whether most cells of a column could be names. Only the clerk can tell Paint from Peter."""
+    texts = set(column.texts.values())
+    return 2 * sum(is_bare_label(text, schema) for text in texts) > len(texts)
+
+
+def _names_last(texts: Sequence[Column], schema: TableSchema) -> list[Column | None]:
+    """Return the choices of a description, of which the first publishes no names. None is no description."""
+    phrases = [column for column in texts if not may_hold_names(column, schema)]
+    described = max((len(column.texts) for column in phrases), default=0)
+    names = [column for column in texts if len(column.texts) > described]
+    return [*phrases, *names] if phrases else [None, *names]
+
+
+def _lacking_cells(day: Column, text: Column | None, money: Roles) -> Iterator[str]:
+    """Yield the cells that some entries lack, as a mapping's ``optional`` lists them."""
+    if day.lacks_days:
+        yield "date"
+    amounts = (column for role, column in money.items() if role != "balance")
+    entries = {row for column in amounts for row in column.figures if row in day.texts}
+    if text is None or not entries.issubset(text.texts):
+        yield "description"
+
+
+def _other_currency(money: Roles, row_signs: set[str], schema: TableSchema, given: str) -> str:
+    """Return the code that the clerk, the amounts or the rows state, unless that is the schema's currency."""
+    unit = Vocabulary(schema).sides["income"].unit
+    signs = {given} if given else row_signs.union(*(column.currencies for column in money.values()))
+    if not unit or all(means_unit(sign, unit) for sign in signs):
+        return ""
+    codes = sorted(filter(None, map(currency_code, signs)))
+    return next((code for code in codes if all(means_unit(sign, code) for sign in signs)), "")
+
+
+def _in_own_currency(columns: list[Column], schema: TableSchema) -> list[Column]:
+    """Drop the columns that repeat, in another currency, amounts that are stated in the schema's."""
+    unit = Vocabulary(schema).sides["income"].unit
+    foreign = [one for one in columns if not all(means_unit(sign, unit) for sign in one.currencies)]
+    own_rows = {row for one in columns if one.currencies and one not in foreign for row in one.figures}
+    return [one for one in columns if one not in foreign or not own_rows.issuperset(one.figures)]
+
+
+def _has_negative_payments(money: Roles) -> bool:
+    """Return whether several payments all have a minus or brackets, and no balance shows what that means."""
+    if money.keys() != {"income", "expense"}:
+        return False
+    payments = [figure for figure in money["expense"].figures.values() if figure]
+    return len(payments) > 1 and max(payments) < 0
+
+
+def _without_known(answers: Mapping[str, str], vocabulary: Vocabulary) -> dict[str, str]:
+    """Drop the answers that repeat a known heading, so that balances still decide what "debit" means."""
+    known = {heading: field.name for heading in answers if (field := vocabulary.field_called(heading))}
+    names = list(known.values())
+    return {text: name for text, name in answers.items() if known.get(text) != name or names.count(name) > 1}
+
+
+def _role(column: Column, vocabulary: Vocabulary) -> str | None:
+    field = vocabulary.field_called(column.heading)
+    return field.role if field else None
+
+
+def _named_columns(columns: Sequence[Column], vocabulary: Vocabulary) -> dict[str, list[Column]]:
+    """Return the columns that the clerk, or else their headings, give each role."""
+    named = {}
+    for role in PROPOSED_ROLES:
+        found = [column for column in columns if _role(column, vocabulary) == role]
+        named[role] = [column for column in found if vocabulary.answer(column.heading)] or found
+    return named
+
+
+def _descriptions(columns: Sequence[Column]) -> list[Column]:
+    """Return the columns of text, those with the most varied text first."""
+    texts = (column for column in columns if column.kind is ColumnKind.TEXTS)
+    return sorted(texts, key=lambda column: -sum(map(str.isalpha, "".join(set(column.texts.values())))))
+
+
+def _remarks(columns: Sequence[Column], vocabulary: Vocabulary) -> list[Column]:
+    known = (column for column in columns if vocabulary.field_called(column.heading))
+    return [column for column in known if _role(column, vocabulary) in (None, "", "category")]
+
+
+def _qualifies_amounts(column: Column, vocabulary: Vocabulary) -> bool:
+    """Return whether a column gives the side, unit or status of amounts, and so must not be left out."""
+    if column.kind is not ColumnKind.TEXTS:
+        return column.kind is ColumnKind.CURRENCIES
+    extra = Extra(vocabulary.in_chinese(column.heading), "", Place(""), list(column.texts.values()))
+    names = [field.name for field in vocabulary.schema.fields]
+    return any(finding.is_error for finding in extra_findings([extra], vocabulary.schema, names))
+
+
+def _field_names(roles: Roles, schema: TableSchema) -> dict[str, str]:
+    return {column.heading: schema.name_of(role) or SINGLE_AMOUNT for role, column in roles.items()}

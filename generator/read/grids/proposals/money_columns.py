@@ -1,0 +1,114 @@
+"""Lists the ways in which a ledger's columns of numbers can be its amounts and its balance."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
+from itertools import permutations
+
+from generator.core.values.table import ZERO
+from generator.read.grids.proposals.column_kinds import Column
+
+# The column of each role. "amount" is a single column whose direction the sheet shows row by row.
+Roles = dict[str, Column]
+MONEY_ROLES = ("income", "expense", "amount", "balance")
+_MOST_COLUMNS = 10
+
+
+def money_choices(free: Sequence[Column], known: Roles) -> list[Roles]:
+    """Return the choices that explain most balances, or every possible one if none explains them.
+
+    ``known`` are the roles that headings or the clerk have settled, and ``free`` the other columns.
+    """
+    free = sorted(free, key=lambda column: not column.figures)[:_MOST_COLUMNS]
+    for sides in (("income", "expense"), ("income",), ("expense",), ("amount",)):
+        scored = [(_explained(one), one) for one in _assignments((*sides, "balance"), free, known)]
+        best = max((score for score, _one in scored), default=0)
+        if best:
+            return [one for score, one in scored if score == best]
+    balance = ("balance",) if "balance" in known else ()
+    pairs = [one for one in _assignments(("income", "expense", *balance), free, known) if _are_sides(one)]
+    if {"income", "expense"} <= known.keys():
+        return [known]
+    filled_pairs = [one for one in pairs if one["income"].figures and one["expense"].figures]
+    # A column with only negative figures is unlikely to be the money in.
+    filled_pairs.sort(key=lambda one: max(one["income"].figures.values()) <= 0)
+    singles = [
+        one
+        for side in ("amount", "expense", "income")
+        for one in _assignments((side, *balance), free, known)
+        if one[side].figures
+    ]
+    return filled_pairs or singles
+
+
+def balance_as_amounts(choices: Sequence[Roles], known: Roles) -> list[Roles]:
+    """Return the choices in which a column headed as the balance, such as Net, is the single amount.
+
+    There are none if the amounts of ``choices`` explain that balance, or are clearly money in and out.
+    """
+    if known.keys() != {"balance"} or len(known["balance"].figures) < 2:
+        return []
+    if any(_explained(one) or {"income", "expense"} <= one.keys() for one in choices):
+        return []
+    return money_choices([known["balance"]], {})
+
+
+def _assignments(roles: Sequence[str], free: Sequence[Column], known: Roles) -> Iterator[Roles]:
+    if known.keys() <= set(roles):
+        missing = [role for role in roles if role not in known]
+        for columns in permutations(free, len(missing)):
+            yield known | dict(zip(missing, columns, strict=True))
+
+
+def _are_sides(roles: Roles) -> bool:
+    """Return whether most rows fill only one of the two columns, as with money in and money out."""
+    received, paid = (_filled_rows(roles[side]) for side in ("income", "expense"))
+    return 4 * len(received & paid) <= len(received | paid)
+
+
+def _filled_rows(column: Column) -> set[int]:
+    return {row for row, figure in column.figures.items() if figure}
+
+
+def _explained(roles: Roles) -> int:
+    """Return how many changes of the balance the amounts explain; 0 unless they explain most of them."""
+    sides = {role: column for role, column in roles.items() if role != "balance"}
+    if len(sides) > 1 and not _are_sides(roles):
+        return 0
+    is_lopsided = len(sides) > 1 and not all(column.figures for column in sides.values())
+    has_minus = any(figure < 0 for column in sides.values() for figure in column.figures.values())
+    if has_minus and (is_lopsided or sides.keys() == {"expense"}):
+        return 0
+    flows: dict[int, Decimal] = {}
+    for role, column in sides.items():
+        is_taken_off = role == "expense" and any(figure > 0 for figure in column.figures.values())
+        for row, figure in column.figures.items():
+            flows[row] = flows.get(row, ZERO) + (-figure if is_taken_off else figure)
+    balances = roles["balance"].figures
+    rows = sorted({*flows, *balances})
+    counts = [0]
+    for order in (rows, rows[::-1]):
+        steps = list(_steps(order, flows, balances))
+        exact = sum(change == flow for change, flow in steps)
+        opposite = sum(change == -flow for change, flow in steps)
+        fitting = exact + opposite if "amount" in roles else exact
+        # A wrong figure may be a typo, but a figure on the wrong side disproves the choice.
+        if 2 * fitting > len(steps) and ("amount" in roles or not opposite):
+            counts.append(fitting)
+    return max(counts)
+
+
+def _steps(
+    rows: Sequence[int], flows: Mapping[int, Decimal], balances: Mapping[int, Decimal]
+) -> Iterator[tuple[Decimal, Decimal]]:
+    """Yield each change of the balance, with the sum of the amounts since the previous balance."""
+    previous = None
+    flow = ZERO
+    for row in rows:
+        flow += flows.get(row, ZERO)
+        if row in balances:
+            if previous is not None and (flow or balances[row] != previous):
+                yield balances[row] - previous, flow
+            previous = balances[row]
+            flow = ZERO

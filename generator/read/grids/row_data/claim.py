@@ -1,0 +1,52 @@
+"""A balance or total stated in a sheet, to be verified once the table is complete."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Any
+
+from generator.read.formats.cells.row_words import Role
+from generator.read.grids.cell_findings import CellFinding, FindingFactory, answer_address
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """A balance, or a total of the column ``field``, that the sheet states and that must be verified.
+
+    - ``role`` is None if it is not known what the number is.
+    - ``word`` is its label in a form that is safe to quote in a message.
+    - ``after`` is the row of the preceding transaction, for a balance in the middle of the table.
+    - ``is_aside`` marks a number that a note only mentions, which is reported only if it is a near miss.
+    - ``series`` is the entity and account in the figure's own row, with "" for each that the row omits.
+
+    Rows and columns count from 0.
+    """
+
+    file: str
+    sheet: str
+    row: int
+    column: int
+    role: Role | None
+    amount: Decimal
+    label: str
+    word: str
+    after: int | None = None
+    field: str = ""
+    is_aside: bool = False
+    series: tuple[str, ...] = ()
+
+    def may_refer_to(self, account: Sequence[str]) -> bool:
+        """Return whether ``account`` has every name that the figure's row states."""
+        return all(name in ("", own) for name, own in zip(self.series, account, strict=False))
+
+
+def wrong_counts(claims: Sequence[Claim], rows: int) -> Iterator[CellFinding]:
+    """Report each stated household count that differs from the number of rows, which the site will show."""
+    for claim in claims:
+        if claim.amount != rows:
+            message_args: dict[str, Any] = {"stated": claim.amount, "counted": rows}
+            location = answer_address(claim.sheet, claim.row, claim.column)
+            reporter = FindingFactory(claim.file, claim.sheet, bool)
+            yield reporter.finding("sheet-households", claim.row, claim.column, cell=location, **message_args)

@@ -1,0 +1,115 @@
+"""A row reduced to what reconciliation needs: its amounts, and hints about its role.
+
+An entry is a data row, as opposed to a total or a balance. A block is one of several side-by-side tables.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import IntEnum
+
+from generator.read.formats.cells.row_words import Role
+
+# Keys for two further sums that a ledger's total may state: income minus expense, and income plus expense.
+NET = "net"
+GROSS = "gross"
+Amounts = Mapping[str, Decimal]
+
+
+class Likeness(IntEnum):
+    """How strong the evidence is that a row is a data row, and not a total or a balance."""
+
+    NONE = 0
+    WORDS = 1  # its label reads like a payment or a person's name
+    CELLS = 2  # it has a voucher number, or other cells that only data rows fill
+
+
+@dataclass(slots=True, eq=False)
+class FigureLine:
+    """A row's amounts, and the evidence for whether it is a data row, a total or a balance.
+
+    - ``row`` and ``column`` locate its main amount, ``figure``, and count from 0.
+    - ``amounts`` are its numbers in the summable columns. ``flow`` is income minus expense.
+    - ``series`` is its entity and account.
+    - ``as_total`` lists its possible meanings as a total, likeliest first.
+    - ``worded`` is the role given by an unambiguous keyword or the clerk. ``hint`` is only suggested.
+    - ``is_bare`` means that it lacks the date or row number that data rows have. ``lacks_mark`` also covers
+      a missing voucher number or group.
+    - ``is_summary`` means that it has a formula over its column, a place name as its label, or no label.
+    - ``slack`` is the most that its number format rounds away.
+    - ``may_be_entry`` means that it is numbered like a sub-item, but the amounts do not confirm that.
+    """
+
+    row: int
+    block: int
+    column: int
+    label: str
+    amounts: Amounts
+    as_total: tuple[Amounts, ...]
+    figure: Decimal | None = None
+    flow: Decimal = Decimal(0)
+    balance: Decimal | None = None
+    series: tuple[str, ...] = ()
+    day: str = ""
+    section: tuple[str, ...] = ()
+    worded: Role | None = None
+    hint: Role | None = None
+    likeness: Likeness = Likeness.NONE
+    is_bare: bool = False
+    is_described: bool = True  # its table has a column of descriptions or categories
+    lacks_mark: bool = False
+    is_summary: bool = False
+    slack: Decimal = Decimal(0)
+    may_be_entry: bool = False
+    voucher: str = ""
+    # The clerk classified this row itself, and not just an earlier row with the same label.
+    is_answered: bool = False
+    # The clerk said in an earlier import that a row with this label is an entry.
+    is_recalled: bool = False
+    # The row is certainly data: it states a category, or is a complete row under the schema's own header.
+    is_settled: bool = False
+    # The category is a custom one, which may be the village's word for a balance.
+    has_own_category: bool = False
+    # The label is in Latin letters, in which a person's name cannot be told from a word for a total.
+    is_label_unknown: bool = False
+
+    @property
+    def sole_figure(self) -> Decimal | None:
+        """Return the row's amount if read as an opening or closing balance, or None if it is unclear."""
+        if self.balance is not None and (self.balance or not self.figure):
+            return self.balance
+        return self.figure if sum(map(bool, self.amounts.values())) <= 1 else None
+
+
+@dataclass(frozen=True, slots=True)
+class TableFacts:
+    """The facts about a whole table that are needed to classify its rows.
+
+    ``names`` are the summable columns, ``money`` those that must add up to confirm a total, ``sides`` a
+    ledger's income and expense columns. ``opening`` and ``stated_closings`` are balances in titles or notes,
+    ``closings`` the previous period's. Unless ``is_searched``, totals are recognised by keyword only, not by
+    arithmetic: a financial statement keeps its sums as records.
+    """
+
+    names: tuple[str, ...]
+    money: tuple[str, ...]
+    sides: tuple[str, str] | None = None
+    opening: Decimal | None = None
+    closings: tuple[Decimal, ...] = ()
+    first_day: str = ""
+    last_day: str = ""
+    is_searched: bool = True
+    stated_closings: tuple[Decimal, ...] = ()
+    # A later check compares the first row with the previous period's closing balance.
+    is_opened_later: bool = False
+    # Whether a row without a date or a description gets no error for that.
+    has_waived_cells: bool = False
+    # Whether each row is a payment to a person or under a scheme. Such a row may have any name and any size.
+    is_of_payments: bool = False
+
+    @property
+    def known_openings(self) -> tuple[Decimal, ...]:
+        """Return the opening balance from a title or note, or else the previous closing balances."""
+        return self.closings if self.opening is None else (self.opening,)

@@ -1,0 +1,325 @@
+"""The records of a table, and the state that its rows share while they are read.
+
+A block is one of several side-by-side tables, an entry a data row, a side income or expense. An opening is
+the row with the balance brought forward; the role ``lead`` is a row's main text.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Container, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+from decimal import Decimal
+from typing import Any
+
+from generator.core.language import _
+from generator.core.values.item import NO_LEDGER_COLUMNS, Field, LedgerColumns, TableSchema
+from generator.core.values.period import Period
+from generator.core.values.table import WrittenAccount
+from generator.read.formats.cells.amounts import written
+from generator.read.formats.cells.cell_parser import Answer, CellProblem, ParseOptions
+from generator.read.formats.cells.grid import Cell, Grid, parse_cell_name
+from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.cells.row_words import Role
+from generator.read.grids.cell_findings import CellFinding, FindingFactory, SkippedCells, SkippedKind
+from generator.read.grids.heading.footers import Footer
+from generator.read.grids.heading.header_rows import (
+    MappedColumn,
+    TableBlock,
+)
+from generator.read.grids.row_data.claim import Claim
+from generator.read.grids.schema_roles import opening_categories, opening_words
+
+
+@dataclass(slots=True)
+class Record:
+    """One record: its cells by column, its row in the sheet, and its village if the row names one.
+
+    Cells are edited in place, so the typed properties of a ledger's row read them again on every use.
+
+    - ``added`` names the virtual columns for fields that the sheet lacks, by index.
+    - ``is_summed`` means that a verified total includes the record.
+    - ``has_balance`` means that the sheet states the balance, so it is not a derived balance.
+    - ``inferred`` names the columns whose values were inferred from other text in the row.
+    - ``parties`` are the payee, handler and approver that the sheet names, by position in ``Parties``.
+    """
+
+    cells: dict[str, str]
+    row: int
+    block: int
+    village: str = ""
+    file: str = ""
+    sheet: str = ""
+    added: Mapping[int, str] = field(default_factory=dict)
+    is_opening: bool = False
+    is_summed: bool = False
+    has_balance: bool = False
+    inferred: set[str] = field(default_factory=set)
+    parties: Mapping[int, str] = field(default_factory=dict)
+    # The columns whose value was inferred from the summary alone, and which the linking step may revise.
+    left_to_link: set[str] = field(default_factory=set)
+    # The standard value that each custom value counts as, by column.
+    standards: dict[str, str] = field(default_factory=dict)
+    # The account from which the reader made a ledger row's category.
+    account: WrittenAccount | None = None
+    # The clerk has answered that the row is an entry.
+    is_confirmed: bool = False
+    # The row is the last of its book, and another row or a trial balance states its balance as the closing.
+    has_stated_closing: bool = False
+    # The row equals an earlier one, except in a column that is not read.
+    is_lookalike: bool = False
+    # The month of a ledger entry that states no day. Its date cell is empty.
+    month: Period | None = None
+    # The titles of the source file and sheet that the privacy scan reads together with the cells.
+    titles: tuple[str, ...] = ()
+    # Where the typed properties find their cells. A record of no ledger has no amounts and no book.
+    ledger_columns: LedgerColumns = NO_LEDGER_COLUMNS
+
+    def meaning(self, name: str) -> str:
+        """Return the standard value that the cell in column ``name`` counts as, or else the cell itself."""
+        return self.standards.get(name) or self.cells[name]
+
+    def amount(self, name: str) -> Decimal:
+        """Return the number in the column ``name``. An empty cell counts as zero."""
+        return Decimal(self.cells.get(name) or 0)
+
+    @property
+    def book(self) -> tuple[str, ...]:
+        """Return the cells that name the row's book."""
+        return tuple(map(self.cells.__getitem__, self.ledger_columns.book))
+
+    @property
+    def category(self) -> str:
+        """Return the row's category as written; "" if it has none."""
+        return self.cells.get(self.ledger_columns.category, "")
+
+    @property
+    def income(self) -> Decimal:
+        """Return the row's money in."""
+        return self.amount(self.ledger_columns.income)
+
+    @property
+    def expense(self) -> Decimal:
+        """Return the row's money out."""
+        return self.amount(self.ledger_columns.expense)
+
+    @property
+    def net_amount(self) -> Decimal:
+        """Return the row's money in minus its money out."""
+        cells, columns = self.cells, self.ledger_columns
+        return Decimal(cells.get(columns.income) or 0) - Decimal(cells.get(columns.expense) or 0)
+
+    @property
+    def balance(self) -> Decimal | None:
+        """Return the balance after the row; None if its cell is empty."""
+        text = self.cells.get(self.ledger_columns.balance)
+        return Decimal(text) if text else None
+
+    @property
+    def balance_before(self) -> Decimal | None:
+        """Return the balance before the row; None if its own balance is empty."""
+        balance = self.balance
+        return None if balance is None else balance - self.net_amount
+
+
+@dataclass(frozen=True, slots=True)
+class Divider:
+    """A total or balance row between data rows. ``counted`` are the rows that a monthly total adds up."""
+
+    row: int
+    block: int
+    label: str
+    counted: Sequence[int] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Subtotal:
+    """A verified subtotal and the rows that it adds up. For "Group 2 subtotal", ``name`` is "Group 2"."""
+
+    row: int
+    block: int
+    column: int
+    name: str
+    rows: Sequence[int]
+
+
+@dataclass(slots=True)
+class TableRows:
+    """A table's records in sheet order, its footer, its findings and its skipped rows.
+
+    ``says_nothing`` is set if the table declares an empty period. ``claims`` are totals and balances stated
+    outside the records, to be checked later. ``opening`` is the opening balance from a title or note.
+    ``ends_early`` is the row that refers to a next page which is missing.
+    """
+
+    records: list[Record] = field(default_factory=list)
+    footer: Footer = field(default_factory=Footer)
+    findings: list[CellFinding] = field(default_factory=list)
+    skipped: list[SkippedCells] = field(default_factory=list)
+    says_nothing: bool = False
+    is_backwards: bool = False
+    # An empty date means that the day is unknown, and not that the date above applies.
+    keeps_empty_dates: bool = False
+    claims: list[Claim] = field(default_factory=list)
+    opening: Decimal | None = None
+    ends_early: int | None = None
+    dividers: list[Divider] = field(default_factory=list)
+    subtotals: list[Subtotal] = field(default_factory=list)
+
+
+@dataclass(frozen=True, slots=True)
+class ReadContext:
+    """The state shared by all rows of one table; ``reading`` collects the result.
+
+    - ``constants`` are values for fields that the sheet lacks, and ``added`` the indexes of such columns.
+    - ``filled`` maps vertically merged cells to their top cell.
+    - ``has_open_columns`` means that the column mapping has errors.
+    - ``is_record`` means that the table is a committed file (see ``Answers``).
+    - ``has_own_heading`` means that the header is exactly as cunwu writes it.
+    - ``parsed`` caches results by cell, field and unit factor, because most columns repeat a few values.
+    """
+
+    grid: Grid
+    schema: TableSchema
+    options: ParseOptions
+    constants: Mapping[str, str]
+    added: Collection[int]
+    reporter: FindingFactory
+    filled: Mapping[tuple[int, int], tuple[int, int]]
+    reading: TableRows
+    carried: dict[str, Decimal] = field(default_factory=dict)
+    captions: list[str] = field(default_factory=list)
+    unit_rows: Collection[int] = ()
+    has_open_columns: bool = False
+    is_record: bool = False
+    has_own_heading: bool = False
+    heading_width: int = 0
+    parsed: dict[tuple[Cell | str, str, Decimal | None], Answer] = field(default_factory=dict)
+
+    def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:
+        """Add the finding ``code`` at a cell, row or column."""
+        self.reading.findings.append(self.reporter.finding(code, row, column, **facts))
+
+    def skip(
+        self,
+        row: int,
+        why: str,
+        amounts: Mapping[str, str] | None = None,
+        *,
+        block: TableBlock | None = None,
+        is_understood: bool = True,
+        role: Role | None = None,
+        kind: SkippedKind | None = None,
+    ) -> None:
+        """Record that a row, or its part in ``block``, is not imported, and ``why``."""
+        bounds = None if block is None else (block.first, block.last)
+        entry = SkippedCells(
+            self.reporter.sheet, row + 1, None, why, amounts or {}, is_understood, bounds, role, kind
+        )
+        self.reading.skipped.append(entry)
+
+
+def opening_category(context: ReadContext, category: str, label: str, openings: Container[str]) -> str:
+    """Return the one of the categories ``openings`` that a row's category or label names, or ""."""
+    respelt = context.options.spellings.get((context.schema.ledger_columns.category, label), "")
+    for word in (category, label, respelt):
+        if word in openings:
+            return word
+    return ""
+
+
+def opening_record(
+    context: ReadContext, record: Record, label: str, amount: Decimal | None, problems: Sequence[CellFinding]
+) -> tuple[Record, tuple[CellFinding, ...]]:
+    """Return a completed copy of an opening balance row's record, and the findings that still apply.
+
+    Clerks often write only 上月结转 (brought forward) and an amount, each in whichever column has room.
+    """
+    schema = context.schema
+    cells = dict(record.cells)
+    summary_column = schema.name_of("lead")
+    kind = schema.name_of("category")
+    day = schema.name_of("date")
+    balance = schema.name_of("balance")
+    problems = tuple(problem for problem in problems if not _is_irrelevant(context, problem, label, kind))
+    problem_columns = {problem.finding.place.column for problem in problems}
+    if amount is not None and balance is not None and balance not in problem_columns:
+        _move_to_balance(cells, amount, schema=schema, balance=balance)
+    if summary_column is not None and summary_column not in record.added.values():
+        cells[summary_column] = cells[summary_column] or label
+    filled = []
+    first_day = context.options.first_day
+    if kind is not None and cells[kind] not in opening_words(context.schema):
+        allowed = _allowed_opening_words(schema, kind)
+        named = opening_category(context, cells[kind], label, opening_categories(schema))
+        cells[kind] = named or next(iter(allowed), cells[kind])
+        filled.append(kind)
+    if day is not None and day not in problem_columns and not cells[day] and first_day is not None:
+        cells[day] = first_day.isoformat()
+        filled.append(day)
+    if day is not None and first_day and kind in filled and cells[day] == str(first_day - timedelta(days=1)):
+        # A balance dated the last day of the previous period opens this period.
+        cells[day] = first_day.isoformat()
+    if filled:
+        problems = (
+            *problems,
+            context.reporter.finding("sheet-opening", record.row, columns=_(", ").join(filled)),
+        )
+    return replace(record, cells=cells, is_opening=True), problems
+
+
+def _move_to_balance(cells: dict[str, str], amount: Decimal, *, schema: TableSchema, balance: str) -> None:
+    """Write an opening amount in the ``balance`` column, and clear any income or expense in the row."""
+    if not cells[balance] or Decimal(cells[balance]) != amount:
+        cells[balance] = written(amount, schema.field_named(balance)) or ""
+    for role in ("income", "expense"):
+        name = schema.name_of(role)
+        if name and cells[name] and Decimal(cells[name]):
+            cells[name] = ""
+
+
+def _allowed_opening_words(schema: TableSchema, category: str) -> list[str]:
+    """Return the words for an opening balance that the ``category`` column accepts."""
+    words = schema.rows.openings or sorted(opening_words(schema))
+    allowed = schema.field_named(category).constraints.get("enum", words)
+    return [word for word in words if word in allowed]
+
+
+def _is_irrelevant(context: ReadContext, problem: CellFinding, label: str, kind: str | None) -> bool:
+    """Return whether a finding on an opening balance row can be ignored.
+
+    It can if it is about the row's label or category, or says that the row is neither income nor expense.
+    """
+    position = parse_cell_name(problem.cell)
+    text = normalise_label(context.grid.rows[position[0]][position[1]].text) if position else ""
+    is_side = problem.finding.code in ("cell-required", "cell-enum") and problem.finding.place.column in (
+        context.schema.name_of("income"),
+        context.schema.name_of("expense"),
+    )
+    return text == label or problem.finding.place.column == kind or is_side
+
+
+def odd_cell(context: ReadContext, problem: CellProblem, row: int, column: MappedColumn) -> str:
+    """Report a cell that could not be read, and return "" as its value."""
+    context.reading.findings.append(
+        problem_finding(context.reporter, problem, column.field, row, column.index)
+    )
+    return ""
+
+
+def problem_finding(
+    reporter: FindingFactory,
+    problem: CellProblem,
+    field_: Field,
+    row: int | None = None,
+    index: int | None = None,
+) -> CellFinding:
+    """Return the finding for a cell that could not be read."""
+    example = field_.example
+    message_args = {
+        "value": reporter.shown(problem.value),
+        "column": field_.name,
+        "example": _(", such as {example}").format(example=example) if example else "",
+        **problem.facts,
+    }
+    return reporter.finding(problem.code, row, index, under=field_.name, **message_args)

@@ -1,0 +1,171 @@
+"""Identifies the totals and breakdowns in a financial statement, so that each amount is counted once."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from decimal import Decimal
+from itertools import accumulate, takewhile
+
+from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.item import TableSchema
+from generator.core.values.table import ZERO
+from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.cells.row_words import Role, proposed_role
+from generator.read.grids.statements.statement_lines import (
+    CLOSING,
+    EXPENSE,
+    INCOME,
+    KINDS,
+    OPENING,
+    SIDES,
+    Line,
+    kind_named,
+    side_named,
+)
+
+# A row whose amount is wrong, with the expected amount. That is None if the row could not be classified.
+Fault = tuple[Line, Decimal | None]
+# Words that mark a real balance. Without one, 本期结余 (surplus for the period) may be income minus expense.
+_MONEY_HELD = lazy_regex("(?i)余额|[末底存转]|closing")
+
+
+def settle_lines(lines: Sequence[Line], schema: TableSchema) -> tuple[dict[str, list[Line]], list[Fault]]:
+    """Return the rows to keep, grouped by kind with at most one total each, and the rows that are wrong.
+
+    All ``lines`` must belong to the same entity.
+    """
+    _give_sides(lines, schema)
+    _split_by_result(lines)
+    kinds = _group_by_kind(lines)
+    opening, income, expense = (_total(kinds[kind]) for kind in KINDS[:3])
+    net = income - expense
+    closing = opening + income - expense
+    repeats = {net, closing, opening + income}
+    is_closed = bool(kinds[CLOSING])
+    faults: list[Fault] = [
+        (one, None) for one in lines if not one.kind and (one.amount not in repeats or not expense)
+    ]
+    faults += _remove_net_results(kinds, net)
+    for kind, own in kinds.items():
+        total = _total(own)
+        stated = [one for one in own if one.is_sum and one.amount == total]
+        if kind in SIDES and not stated:
+            faults += _doubts(own, (net, closing) if own[-1:] == lines[-1:] else ())
+        # Some forms make both sides equal: opening balance + income = expense + closing balance.
+        may_include_balance = kind == INCOME or (kind == EXPENSE and is_closed)
+        accepted = (total, opening + income) if may_include_balance else (total,)
+        for one in _wrong_sums(own, accepted, schema=schema, has_total=bool(stated)):
+            # Only the first fault is reported, and a figure of unknown kind may explain a wrong sum.
+            after_unknown = sum(not line.kind for line, _figure in faults)
+            faults.insert(after_unknown, (one, total))
+        kinds[kind] = [one for one in own if not one.is_sum] + stated[-1:]
+    return kinds, faults
+
+
+def _group_by_kind(lines: Sequence[Line]) -> dict[str, list[Line]]:
+    """Group the figures by kind, drop a minus that every expense has, and mark breakdown rows."""
+    kinds = {kind: [one for one in lines if one.kind == kind] for kind in KINDS}
+    if all(one.amount <= 0 for one in kinds[EXPENSE]):
+        for one in kinds[EXPENSE]:
+            one.amount = abs(one.amount)
+    for own in kinds.values():
+        _mark_parts(own)
+    return kinds
+
+
+def _remove_net_results(kinds: Mapping[str, list[Line]], net: Decimal) -> list[Fault]:
+    """Remove each supposed closing balance that is really ``net``, the income minus the expense.
+
+    Without an opening balance, an ambiguously labelled figure must equal ``net``. Return those that do not.
+    """
+    faults: list[Fault] = []
+    ambiguous = [one for one in kinds[CLOSING] if one.is_sum and not _MONEY_HELD.search(one.label)]
+    for one in ambiguous:
+        if one.amount == net:
+            kinds[CLOSING].remove(one)
+        elif not kinds[OPENING]:
+            faults.append((one, net))
+    return faults
+
+
+def _wrong_sums(
+    lines: Sequence[Line], accepted: Sequence[Decimal], *, schema: TableSchema, has_total: bool
+) -> Iterator[Line]:
+    """Yield each sum that is neither an ``accepted`` amount nor a subtotal of the rows next to it."""
+    for at, one in enumerate(lines):
+        if not one.is_sum or one.amount in accepted:
+            continue
+        may_be_subtotal = one.kind in SIDES and (
+            has_total or "小计" in one.label or kind_named(one.label, schema) is None
+        )
+        above = takewhile(lambda line: not line.is_sum, reversed(lines[:at]))
+        below = takewhile(lambda line: not line.is_sum, lines[at + 1 :])
+        if not (may_be_subtotal and one.amount in (_added(above), _added(below))):
+            yield one
+
+
+def _added(lines: Iterable[Line]) -> Decimal:
+    return sum((one.amount for one in lines if not one.is_sum and not one.is_part), ZERO)
+
+
+def _total(lines: Sequence[Line]) -> Decimal:
+    has_entries = any(not one.is_sum and not one.is_part for one in lines)
+    return _added(lines) if has_entries or not lines else lines[0].amount
+
+
+def _give_sides(lines: Sequence[Line], schema: TableSchema) -> None:
+    """Classify rows outside any section as income or expense: by the total below, by sign or by label."""
+    entries = [one for one in lines if not one.is_sum and one.kind in ("", *SIDES)]
+    is_signed = not any(one.kind for one in entries) and any(one.amount < 0 for one in entries)
+    below: list[Line] = []
+    for at, one in reversed(list(enumerate(lines))):
+        if one.is_sum:
+            below = list(takewhile(lambda line: line.is_sum and line.kind in SIDES, lines[at:]))
+        elif not one.kind and len(below) == 1:
+            one.kind = below[0].kind
+        elif not one.kind:
+            one.kind = SIDES[one.amount < 0] if is_signed else side_named(one.label, schema)
+
+
+def _split_by_result(lines: Sequence[Line]) -> None:
+    """Split the unclassified rows into income followed by expense, so that the closing balance matches.
+
+    This sets their ``kind`` in place. Nothing changes if there is no closing balance, or no split fits it.
+    """
+    entries = [one for one in lines if not (one.is_sum or one.is_part) and one.kind in ("", *SIDES)]
+    opening, closing = ([one for one in lines if one.kind == kind] for kind in (OPENING, CLOSING))
+    income = (_added(entries) + _total(closing) - _total(opening)) / 2
+    cuts = list(accumulate((one.amount for one in entries), initial=ZERO))
+    if closing and income in cuts:
+        cut = cuts.index(income)
+        for at, one in enumerate(entries):
+            one.kind = one.kind or SIDES[at >= cut]
+
+
+def _mark_parts(lines: Sequence[Line]) -> None:
+    """Mark the rows that break down the row above. Rows that add up to a total stay ordinary data rows."""
+    for at, one in enumerate(lines):
+        below = list(takewhile(lambda line: not line.is_sum, lines[at + 1 :]))
+        if not below or one.is_part:
+            continue
+        ranks = {line.rank for line in lines[: at + 1] if not (line.is_part or line.is_sum)}
+        deeper = below[: next((n for n, line in enumerate(below) if line.rank in ranks), len(below))]
+        runs = (below[:end] for end in range(1, len(below) + 1)) if below[0].is_part else [deeper]
+        whole = next((run for run in runs if sum(line.amount for line in run) == one.amount), [])
+        for line in whole:
+            line.is_part = not one.is_sum
+        if one.rank and not one.is_sum and not any(one.rank.startswith(line.rank) for line in deeper):
+            for line in deeper:
+                line.is_part = True
+
+
+def _doubts(lines: Sequence[Line], results: Iterable[Decimal]) -> Iterator[Fault]:
+    """Yield the rows that may really be a total or a balance, in a section that has no correct total."""
+    entries = [one for one in lines if not one.is_sum and not one.is_part and one.amount]
+    for one in entries:
+        is_last = one is entries[-1] and len(entries) > 1
+        # If the last expense leaves exactly 0, it may be the remaining balance and not an expense.
+        is_rest = is_last and one.kind != INCOME and ZERO in results
+        is_sum = is_last and len(entries) > 2 and 2 * one.amount == _added(entries)
+        if is_rest or is_sum or proposed_role(normalise_label(one.label)) in (Role.OPENING, Role.CLOSING):
+            yield one, None

@@ -1,0 +1,110 @@
+"""Decides which book a ledger belongs to if it has no column for its owner or its account.
+
+The layout or the titles may say so: 现金日记账 (cash book) names an account, and 二组收支明细 an owner.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from generator.core.language import _
+from generator.core.language.translate import translate_term, translated_as
+from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.book_kinds import OwnerKind, owner_kind
+from generator.core.values.item import Field
+from generator.read.formats.cells.book_names import name_in_titles, own_name
+from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.cells.title_dates import longest_names
+from generator.read.grids.answers import Answers
+from generator.read.grids.cell_findings import FindingFactory
+from generator.read.grids.columns.column_plan import ColumnPlan
+from generator.read.grids.value_spellings import SPELLINGS
+
+Spellings = Mapping[tuple[str, str], str]
+_NAMES_A_BOOK = lazy_regex("(?:单位|主体|账套|户名|组别|账户):")
+
+
+class SheetBook(NamedTuple):
+    """The names, by column, that a table's layout and its titles give to all its rows."""
+
+    by_layout: Mapping[str, str] = {}
+    by_titles: Mapping[str, str] = {}
+    # An owner that the titles only suggest, because a committee may post the cooperative's ledger under its
+    # own name. Earlier ledgers can overrule this owner; see ``omitted_names``.
+    likely_owner: str = ""
+
+
+def sheet_book(plan: ColumnPlan, answers: Answers, reporter: FindingFactory) -> SheetBook:
+    """Return what is known of the book of a table's rows, and report in ``plan`` what the titles gave."""
+    labelled = {name for values in plan.label_values.values() for name in values}
+    absent = {column.name: (index, column) for index, column in reversed(plan.added.items())}
+    by_layout = {}
+    by_titles = {}
+    likely_owner = ""
+    for name, (index, column) in absent.items():
+        if column.role == "account" and answers.layout_account is not None:
+            by_layout[name] = answers.layout_account or column.default
+        elif name in labelled:
+            continue
+        elif word := _stated_name(column, answers):
+            by_titles[name] = word
+            facts = {"column": name, "source": _("Title"), "value": translated_as(word, translate_term(word))}
+            plan.findings.append(reporter.finding("sheet-column-filled", None, index, under=name, **facts))
+        elif column.role == "entity":
+            likely_owner = _likely_owner(column, answers)
+    return SheetBook(by_layout, by_titles, likely_owner)
+
+
+def _stated_name(column: Field, answers: Answers) -> str:
+    """Return the account, or the villagers' group, that the titles name."""
+    name = ""
+    if column.names_books:
+        name = own_name(name_in_titles(column.role, _naming_texts(answers), answers.village_name), column)
+    if column.role == "account":
+        return name or value_from_titles(column, (*answers.book_titles, *answers.names), answers.spellings)
+    return name if owner_kind(name) is OwnerKind.GROUP else ""
+
+
+def _likely_owner(column: Field, answers: Answers) -> str:
+    texts = (*answers.book_titles, *answers.names)
+    owner = titled_name(column, texts, answers.spellings, answers.village_name)
+    if owner_kind(owner) is OwnerKind.GROUP:
+        # A note below the title may mention a group whose ledger this is not.
+        return titled_name(column, _naming_texts(answers), answers.spellings, answers.village_name)
+    return owner
+
+
+def _naming_texts(answers: Answers) -> Sequence[str]:
+    """Return the main title, the lines that are labelled as naming a book, and the sheet's names."""
+    titles = answers.book_titles
+    labelled = [title for title in titles[1:] if _NAMES_A_BOOK.search(normalise_label(title))]
+    return [*titles[:1], *labelled, *answers.names]
+
+
+def titled_name(column: Field, texts: Sequence[str], spellings: Spellings, village_name: str) -> str:
+    """Return the value of ``column`` that ``texts`` name. An owner keeps the name that they give it."""
+    word = value_from_titles(column, texts, spellings)
+    if column.role != "entity" or not column.names_books:
+        return word
+    name = name_in_titles(column.role, texts, village_name)
+    return name if name and word in ("", column.standard_name(name)) else word
+
+
+def value_from_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
+    """Return the enum value in the first text that names any; "" for none or several."""
+    by_spelling = values_by_spelling(column, spellings)
+    for text in texts:
+        found = {by_spelling[name] for name in longest_names(text, by_spelling)}
+        if found:
+            return found.pop() if len(found) == 1 else ""
+    return ""
+
+
+def values_by_spelling(column: Field, spellings: Spellings) -> dict[str, str]:
+    """Return each value of ``column`` by every way of writing it. ``spellings`` add to the usual ones."""
+    values = [str(value) for value in column.constraints.get("enum", ())]
+    usual = {normalise_label(text): value for value in values for text in SPELLINGS.get(value, ())}
+    exact = {normalise_label(value): value for value in values}
+    given = {text: value for (name, text), value in spellings.items() if name == column.name}
+    return usual | exact | given

@@ -1,0 +1,117 @@
+"""Splits the titles and notes around a table into texts, each with its label, such as 单位 (body)."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator
+from dataclasses import dataclass
+from enum import Enum, auto
+
+from generator.core.system.lazy_regex import lazy_regex
+from generator.read.formats.cells.grid import Grid, Kind
+from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.grids.heading.row_kinds import RowKind, role_of
+from generator.read.grids.heading.split_tables import SheetTable
+
+_OWNER = "(?<!金额)(?<!计量)(?<!监督)(?<!代理)(?<!审核)单位(?:名称)?|村名|村别|行政村|户名|[账帐]套|主体"
+_TIME = "所属(?:期间?|月份|时间|季度|年度)|(?<!公[示开])期间|(?:发放|补贴)(?:月份|时段|季度)|期别"
+_OF_OWNER = lazy_regex(rf"(?:{_OWNER})(?:\(.*\))?$")
+_OF_TIME = lazy_regex(f"(?:{_TIME}|[本此]表[为是系])$")
+_SCHEME = "(?:补贴|补助|资金)(?:项目|名称|类型|种类)"
+SCHEME_LABEL = lazy_regex(f"(?:{_SCHEME}|[本此]表[为是系])$")
+_LABEL = lazy_regex(r".*?[本此]表[为是系]|[^:]*:")
+_NEXT_LABEL = lazy_regex(r"(?<=[^\s:：])[\s,，;；]+(?=[^\s:：,，;；]{2,10}[:：])")
+_NOTE = lazy_regex("^(?:[备附]?注|(?:填表|编制)?说明)[0-9]*$")
+_SENTENCE = lazy_regex("[,;。]|[0-9]元|结余|余额|结转|结存")
+_LINES = (RowKind.FOOTER, RowKind.NOTE, RowKind.CAPTION, RowKind.LONE)
+
+
+class Where(Enum):
+    """Where a text is found."""
+
+    TITLE = auto()
+    LINE = auto()  # below or between the entries
+    COLUMN = auto()
+    TAB = auto()
+    FILE = auto()
+    FOLDER = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class SheetText:
+    """A normalised text, or the ``value`` behind a ``label``, and its cell if it has one."""
+
+    where: Where
+    value: str
+    label: str = ""
+    row: int | None = None
+    column: int | None = None
+
+    @property
+    def text(self) -> str:
+        """Return the label and the value."""
+        return f"{self.label}:{self.value}" if self.label else self.value
+
+    @property
+    def is_name(self) -> bool:
+        """Return whether this is the name of the file or of a folder."""
+        return self.where in (Where.FILE, Where.FOLDER)
+
+    @property
+    def is_note(self) -> bool:
+        """Return whether this is a remark, which may speak of other places and times."""
+        is_in_sheet = self.where in (Where.TITLE, Where.LINE)
+        is_sentence = is_in_sheet and not self.label and _SENTENCE.search(self.value)
+        return bool(is_sentence or _NOTE.match(self.label))
+
+    @property
+    def is_of_owner(self) -> bool:
+        """Return whether the label announces whose table it is."""
+        return _OF_OWNER.search(self.label) is not None
+
+    @property
+    def is_signature(self) -> bool:
+        """Return whether the text names the table's owner, by a label or as a seal below the table."""
+        is_seal = self.where is Where.LINE and not self.label and self.value.endswith("章)")
+        return self.is_of_owner or is_seal
+
+    @property
+    def is_of_time(self) -> bool:
+        """Return whether a time in this text is the table's; a bare date below is that of signing."""
+        if self.label:
+            return _OF_TIME.search(self.label) is not None
+        has_time = self.where is not Where.TITLE or any(letter in self.value for letter in "年月季")
+        return has_time and self.where is not Where.LINE and not self.is_note
+
+    @property
+    def is_of_scheme(self) -> bool:
+        """Return whether the label announces what is paid."""
+        return self.where is Where.COLUMN or SCHEME_LABEL.search(self.label) is not None
+
+
+def signers_of(grid: Grid, table: SheetTable, entries: Container[int]) -> list[str]:
+    """Return whom the titles and notes of a table name as its owner. ``entries`` are its rows of data."""
+    titles = texts_in(grid, table.title_rows, Where.TITLE)
+    notes = texts_in(grid, other_rows(grid, table, entries), Where.LINE)
+    return [text.value for text in (*titles, *notes) if text.is_signature]
+
+
+def other_rows(grid: Grid, table: SheetTable, entries: Container[int]) -> Iterator[int]:
+    """Return the rows of a table that are notes, captions or signatures, and not among its ``entries``."""
+    width = len(table.heading.labels)
+    return (row for row in table.rows if row not in entries and role_of(grid.rows[row], width, ()) in _LINES)
+
+
+def texts_in(grid: Grid, rows: Iterable[int], where: Where) -> Iterator[SheetText]:
+    """Yield the texts in ``rows``. A cell with several labels gives several texts."""
+    for row in rows:
+        label = ""  # its value may be in the next cell
+        for column, cell in enumerate(grid.rows[row]):
+            if cell.kind is Kind.TEXT:
+                for segment in _NEXT_LABEL.split(cell.text):
+                    value = normalise_label(segment)
+                    if match := _LABEL.match(value):
+                        label = match[0].rstrip(":")
+                        value = value[match.end() :]
+                    if value:
+                        yield SheetText(where, value, label, row, column)
+                        label = ""

@@ -1,0 +1,535 @@
+"""Reads all data files of one village into a ``Package``.
+
+The register is the village's publications.csv. A commitment is the salted hash of a list of persons.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from typing import cast
+
+from generator.core.config.county_config import CountyConfig, mask_digits
+from generator.core.language import _, translate_message
+from generator.core.system.verbose import log_step
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.finding import Finding, Place
+from generator.core.values.item import DisclosureItem
+from generator.core.values.list_commitment import ListCommitment
+from generator.core.values.mapped_item import mapped_item
+from generator.core.values.period import Period, read_stem
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.resource import (
+    Package,
+    PartyFile,
+    Publication,
+    Resource,
+    SkippedTable,
+    WordLine,
+)
+from generator.core.values.table import Table
+from generator.core.values.village import Village
+from generator.read.books.other_ledgers import without_other_ledger
+from generator.read.books.stated_books import was_published_without_titles, with_stated_books
+from generator.read.books.unnamed_books import with_books
+from generator.read.documents.document_file import read_document, read_published_document
+from generator.read.documents.exact_keys import needs_exact_keys, with_exact_keys
+from generator.read.folders.find_files import VillageFiles, list_files, placed
+from generator.read.folders.overlapping_ledgers import without_overlaps
+from generator.read.folders.oversized_files import read_or_published
+from generator.read.folders.period_files import told_apart
+from generator.read.folders.shown_files import ShownFiles
+from generator.read.folders.source_file import SourceFile
+from generator.read.folders.stored_files import PARTIES_SUFFIX, format_of, precedence, record_key
+from generator.read.formats.decode_text import GB18030, decode
+from generator.read.formats.yaml_table import yaml_table
+from generator.read.registers.commitment_file import read_commitment, read_salt
+from generator.read.registers.held_displays import with_holds
+from generator.read.registers.link_file import link_findings
+from generator.read.registers.marks_file import mark_findings
+from generator.read.registers.publications_file import PERIOD_FORMS, read_register
+from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
+from generator.read.tables.table_reader import TableReader
+from generator.read.tables.tied_files import without_new_tie
+
+
+class PackageReader:
+    """Reads villages; made once per process, so that each schema is compiled once.
+
+    With ``reads_tables=False`` all tables stay empty, for callers that need only bytes and digests.
+    """
+
+    def __init__(self, config: CountyConfig, *, reads_tables: bool = True) -> None:
+        self._config, self._reads_tables = config, reads_tables
+        self._shown = ShownFiles(config.root / LOG)
+        self._register = TableReader(config.catalogue.register.schema)
+        self._readers: dict[int, tuple[TableReader, dict[str, TableReader]]] = {}
+
+    @property
+    def config(self) -> CountyConfig:
+        """Return the configuration of the county that is read."""
+        return self._config
+
+    def read_package(self, village: Village, listing: VillageFiles | None = None) -> Package:
+        """Return the village's package; bad data becomes findings and reading goes on.
+
+        Pass the ``listing`` that the privacy gate scanned, so that no file is opened twice.
+        """
+        log_step(_("Reading {folder}").format(folder=village.folder))
+        listing = listing or list_files(village, self._config)
+        findings = list(listing.findings)
+        mapping_errors = self._assign_mappings(listing.mappings, listing.files) if listing.mappings else []
+        findings += mapping_errors
+        resources: list[Resource] = []
+        seen: dict[tuple[str, str], SourceFile] = {}
+        files = [(one, placed(one, self._config)) for one in self._records(village, listing.files, findings)]
+        if len({(file.item, file.stem) for _listed, file in files}) < len(files):
+            files.sort(key=lambda pair: self._precedence(pair[0]))
+        for listed, file in files:
+            # A period must be unique both in its folder, by which the publication log identifies a record,
+            # and in its item, by which the site does. The two differ when items share a folder.
+            other = seen.setdefault((listed.item, file.stem), listed)
+            other = seen.setdefault((file.item, file.stem), other)
+            if other is not listed:
+                from generator.read.tables.misnamed_files import duplicate_finding
+
+                findings.append(duplicate_finding(listed, other, self._config))
+                continue
+            resource = self._read_resource(village, file)
+            if isinstance(resource, Finding):
+                findings.append(resource)
+            else:
+                resources.append(resource)
+        resources = self._with_commitments(village, resources, listing.commitments, findings)
+        if any(format_of(one.path) == "yaml" and not one.item.is_document for one in resources):
+            from generator.read.folders.yaml_copies import without_yaml_copies
+
+            resources, copies = without_yaml_copies(resources, self._shown.online)
+            findings += copies
+        resources, overlaps = without_overlaps(resources, self._shown.online)
+        findings += overlaps
+        resources = self._without_new_ties(self._as_shown(resources, listing.files), listing.files)
+        resources = [self._with_meaning(one) for one in resources]
+        resources = [self._with_questions(one, resources, mapping_errors) for one in resources]
+        publications, wrong, register = self._read_register(listing)
+        findings.extend(wrong)
+        # An item that mixes quarterly and monthly tables is sorted by end date, so that the newest table
+        # comes last.
+        resources.sort(
+            key=lambda r: (
+                r.item.name,
+                r.period.end if r.item.also_covers else r.period.start,
+                r.period,
+                r.slug,
+            )
+        )
+        path = listing.publications.display_path if listing.publications else ""
+        apart = tuple(told_apart(with_books(resources)))
+        parties = tuple(map(_party_file, listing.parties))
+        marks = b""
+        for file in (file for file in listing.bank if not file.is_private):
+            marks = self._supporting_content(file, findings)
+            findings += mark_findings(marks, file.display_path)
+        bank = {file.name: _content(file) for file in listing.bank if file.is_private}
+        links = self._supporting_content(listing.links, findings) if listing.links else b""
+        findings += link_findings(links, listing.links.display_path) if listing.links else ()
+        words = self._read_words(listing.words, findings) if listing.words else ()
+        return Package(
+            village,
+            apart,
+            publications,
+            tuple(findings),
+            path,
+            register,
+            parties,
+            marks,
+            bank,
+            links,
+            self._shown,
+            words,
+            self._skipped(listing, resources) if findings and self._reads_tables else (),
+        )
+
+    def _precedence(self, file: SourceFile) -> tuple[bool, bool]:
+        return precedence(file.name, is_online=bool(self._shown.online(file.display_path)))
+
+    def _assign_mappings(self, saved: SourceFile, files: Iterable[SourceFile]) -> list[Finding]:
+        """Give each file its item's mappings, and return the error in mappings.yaml, if it has one."""
+        # Imported late, because most villages have no mappings.
+        from generator.read.registers.village_mappings import usable_mappings
+
+        mappings, error = usable_mappings(saved.read(), saved.display_path, self._config)
+        for file in files:
+            file.mappings = mappings.get(file.item, ())
+        return [error] if error else []
+
+    def _with_questions(
+        self, resource: Resource, resources: Sequence[Resource], mapping_errors: Sequence[Finding]
+    ) -> Resource:
+        is_open = (
+            resource.table.signed_amount or resource.mappings or (resource.findings and resource.is_withheld)
+        )
+        if not (is_open and resource.item.is_ledger and resource.committed):
+            return resource
+        from generator.read.tables.mapping_questions import with_questions
+
+        return with_questions(resource, resources, self._shown, mapping_errors)
+
+    def _skipped(self, listing: VillageFiles, resources: Sequence[Resource]) -> tuple[SkippedTable, ...]:
+        # Imported late, because most villages have no skipped file.
+        from generator.read.tables.skipped_tables import skipped_tables
+
+        read = {resource.path for resource in resources}
+        files = (*listing.files, *listing.strays)
+        unread = [file for file in files if not file.is_private and file.display_path not in read]
+        return tuple(skipped_tables(unread, resources, self._config, lambda item: self._readers_of(item)[0]))
+
+    def _supporting_content(self, file: SourceFile, findings: list[Finding]) -> bytes:
+        content, errors = read_or_published(file, self._config.root)
+        findings += errors
+        return content or b""
+
+    def _read_words(self, file: SourceFile, findings: list[Finding]) -> tuple[WordLine, ...]:
+        # Imported late, because most villages have no words.csv.
+        from generator.read.registers.village_words import resolved_words, word_findings
+
+        content = self._supporting_content(file, findings)
+        findings += word_findings(content, file.display_path, self._config.catalogue)
+        return resolved_words(content, self._config.catalogue)
+
+    def read_publications(self, village: Village) -> tuple[Publication, ...]:
+        """Return the valid rows of the village's publications.csv, without reading any other file."""
+        return self._read_register(list_files(village, self._config))[0]
+
+    def read_lists(self, village: Village) -> list[Resource]:
+        """Return a village's lists of persons with their commitments, without reading its other records.
+
+        A deleted list whose commitment remains is included, with ``is_forgotten`` set. But if the private
+        folder holds no list at all, the result is empty.
+        """
+        listing = list_files(village, self._config)
+        files = self._records(village, (file for file in listing.files if file.is_private), [])
+        found = [self._read_resource(village, file) for file in files]
+        lists = [resource for resource in found if isinstance(resource, Resource)]
+        return self._as_shown(
+            self._with_commitments(village, lists, listing.commitments, []) if lists else [], listing.files
+        )
+
+    def read_version(
+        self, resource: Resource, content: bytes, mappings: Sequence[ColumnMapping] = ()
+    ) -> Resource:
+        """Parse ``content`` as another version of ``resource``; a list keeps its commitment and salt."""
+        return cast("Resource", self.try_version(resource, content, mappings))
+
+    def try_version(
+        self, resource: Resource, content: bytes, mappings: Sequence[ColumnMapping] = ()
+    ) -> Resource | None:
+        """Do what ``read_version`` does, but return None if the path fits no item or period."""
+        name = resource.unique_path.rpartition("/")[2]
+        file = SourceFile("", resource.path, resource.item.name, name, resource.item.is_private).holding(
+            content
+        )
+        file.mappings = mappings
+        version = self._read_resource(resource.village, file)
+        if isinstance(version, Finding):
+            return None
+        version = replace(version, commitment=resource.commitment, salt=resource.salt)
+        return self._with_meaning(self._as_shown([version], [file])[0])
+
+    def _with_meaning(self, resource: Resource) -> Resource:
+        """Return a ledger with the names of its books, or with the finding that it is not the village's."""
+        return without_other_ledger(with_stated_books(resource, self._shown), self._shown)
+
+    def _as_shown(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:
+        """Return ``resources``, after leniently rereading held-back tables that were already published.
+
+        A question that the reader did not ask at the time must not take a published table offline.
+        """
+        for index, one in enumerate(resources):
+            if not one.is_held_back or not (one.commitment or one in self._shown):
+                continue
+            file = next(file for file in files if file.display_path == one.path)
+            content = _content(file)
+            if one.item.is_document:
+                readers = self._document_readers(one.item, content, one.path)
+                if document := read_published_document(content, one.path, *readers, village=one.village):
+                    table, parts, notes = document
+                    resources[index] = replace(one, table=table, parts=parts, findings=tuple(notes))
+                continue
+            if _format_errors(content, file):
+                continue
+            reader = self._table_reader(one.item, file)
+            if was_published_without_titles(one, self._shown):
+                reader = _without_titled_books(reader)
+            found = read_as_shown(content, one.path, reader, one.village)
+            # The publication log identifies a list of persons by its commitment (salted hash). Accept the
+            # lenient reading only if it matches that hash, and so is what was published.
+            if found and (one.commitment is None or (one.salt and one.commitment.binds(found[0], one.salt))):
+                resources[index] = replace(one, table=found[0], findings=tuple(found[1]))
+        return resources
+
+    def _without_new_ties(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:
+        """Return ``resources``, with an error for each new file whose encoding is ambiguous."""
+        for index, resource in enumerate(resources):
+            if resource.encoding == GB18030:
+                content = _content(next(file for file in files if file.display_path == resource.path))
+                resources[index] = without_new_tie(resource, content, self._shown)
+        return resources
+
+    def _read_register(self, listing: VillageFiles) -> tuple[tuple[Publication, ...], list[Finding], bytes]:
+        if listing.publications is None:
+            return (), [], b""
+        content, errors = read_or_published(listing.publications, self._config.root)
+        if content is None:
+            return (), errors, b""
+        display_path = listing.publications.display_path
+        rows, findings = read_register(content, display_path, self._register, self._config.catalogue)
+        rows = with_holds(rows, display_path.rpartition("/")[0], self._config)
+        return rows, [*errors, *findings], content
+
+    def _with_commitments(
+        self,
+        village: Village,
+        resources: list[Resource],
+        commitment_files: Iterable[SourceFile],
+        findings: list[Finding],
+    ) -> list[Resource]:
+        """Return ``resources`` with each list of persons joined to its commitment (salted hash) and its salt.
+
+        A commitment without a list is added as an expired list. Invalid files are reported in ``findings``.
+        """
+        by_key = {(resource.item.name, resource.stem): resource for resource in resources}
+        for file in commitment_files:
+            resource = by_key.get((file.item, file.stem))
+            found = self._read_commitment_or_salt(village, file, resource)
+            if isinstance(found, Finding):
+                findings.append(found)
+            elif found is not None:
+                by_key[file.item, file.stem] = found
+        return list(_without_personal_slugs(by_key.values(), findings))
+
+    def _read_commitment_or_salt(
+        self, village: Village, file: SourceFile, resource: Resource | None
+    ) -> Resource | Finding | None:
+        content = file.read()
+        if isinstance(content, Finding):
+            return content
+        if file.is_private:
+            salt = read_salt(content, file.display_path)
+            # The salt of a deleted list is ignored; expiry removes both files.
+            return salt if isinstance(salt, Finding) else resource and replace(resource, salt=salt)
+        commitment = read_commitment(content, file.display_path, file.parse_yaml)
+        if isinstance(commitment, Finding):
+            return commitment
+        return (
+            replace(resource, commitment=commitment)
+            if resource
+            else self._expired_list(village, file, content, commitment)
+        )
+
+    def _expired_list(
+        self, village: Village, file: SourceFile, content: bytes, commitment: ListCommitment
+    ) -> Resource | Finding:
+        found = self._empty_resource(village, file, "csv")
+        if isinstance(found, Finding):
+            return found
+        digest = hashlib.sha256(content).hexdigest()
+        return replace(found, sha256=digest, committed=content, commitment=commitment, is_forgotten=True)
+
+    def _records(
+        self, village: Village, files: Iterable[SourceFile], findings: list[Finding]
+    ) -> Iterator[SourceFile]:
+        """Yield one file for each record, and add a finding for each misnamed or duplicate file."""
+        records: dict[str, list[SourceFile]] = {}
+        for file in files:
+            suffix = format_of(file.name)
+            versions = self._config.catalogue.versions[file.item]
+            if file.stem and any(suffix in item.formats for item in versions):
+                records.setdefault(record_key(file.book_name or file.display_path), []).append(file)
+            else:
+                from generator.read.tables.misnamed_files import misnamed_finding
+
+                findings.append(misnamed_finding(file, village, self._config))
+        for twins in records.values():
+            if len(twins) > 1:
+                from generator.read.folders.standing_files import standing_file
+                from generator.read.tables.misnamed_files import duplicate_finding
+
+                # Use the paths in the county's root: the commit hook reads temporary copies, from which the
+                # publication log cannot be found.
+                paths = [self._config.root / file.display_path for file in twins]
+                usual_format = suffix_of(self._config.catalogue.versions[twins[0].item][-1])
+                standing = standing_file(paths, usual_format)
+                twins.sort(key=lambda file: file.name != standing.name)
+                findings += (duplicate_finding(file, twins[0], self._config) for file in twins[1:])
+            yield twins[0]
+
+    def _empty_resource(self, village: Village, file: SourceFile, suffix: str) -> Resource | Finding:
+        """Return an empty resource for a file, or the finding that its path fits no item or period."""
+        place = Place(file.display_path)
+        try:
+            period, slug = read_stem(file.stem)
+        except ValueError:
+            return Finding.of(
+                "period-unknown", place, name=mask_digits(file.name), advice=translate_message(PERIOD_FORMS)
+            )
+        item = self._config.catalogue.governing(file.item, period)
+        if item is None:
+            title = self._config.catalogue.versions[file.item][-1].title
+            return Finding.of("schema-not-valid", place, item=title, period=period.title)
+        if file.mappings:
+            item = mapped_item(item, file.mappings)
+        wrong = next(_path_findings(item, village, period, file, suffix), None)
+        return wrong or Resource(village, item, period, slug, file.display_path, "", Table.empty(item.schema))
+
+    def _read_resource(self, village: Village, file: SourceFile) -> Resource | Finding:
+        found = self._empty_resource(village, file, file.suffix)
+        if isinstance(found, Finding):
+            return found
+        item = found.item
+        content = file.read()
+        if isinstance(content, Finding):
+            # The file exists but is unreadable, so treat the record as held back rather than missing.
+            table, parts, findings = self._unreadable_result(item, content)
+            content = b""
+        else:
+            table, parts, findings = self._read_tables(village, item, content, file)
+        if file.mappings:
+            from generator.read.registers.village_mappings import own_mappings
+
+            found = replace(found, mappings=own_mappings(content, file.mappings, item.schema))
+        decoded = decode(content)
+        resource = replace(
+            found,
+            encoding=decoded.encoding if decoded else "",
+            sha256=hashlib.sha256(content).hexdigest(),
+            table=table,
+            parts=parts,
+            findings=tuple(findings),
+            committed=None if item.is_private else content,
+        )
+        is_saved_by_hand = table.written is not None or file.name != f"{file.stem}.csv"
+        if item.is_private and item.open_schemes and is_saved_by_hand:
+            from generator.read.tables.stated_schemes import with_stated_scheme
+
+            return with_stated_scheme(resource, file.name, content, self._config.settings.county_name)
+        if not (table.titles.book and was_published_without_titles(resource, self._shown)):
+            return resource
+        reader = _without_titled_books(self._table_reader(item, file))
+        table, findings = read_csv(content, file.display_path, reader, village)
+        return replace(resource, table=table, findings=tuple(findings))
+
+    @staticmethod
+    def _unreadable_result(
+        item: DisclosureItem, finding: Finding
+    ) -> tuple[Table, dict[str, Table], list[Finding]]:
+        return Table.empty(item.schema), {}, [finding]
+
+    def _read_tables(
+        self, village: Village, item: DisclosureItem, content: bytes, file: SourceFile
+    ) -> tuple[Table, dict[str, Table], list[Finding]]:
+        if not self._reads_tables:
+            return Table.empty(item.schema), {}, []
+        if item.is_document:
+            head, parts = self._document_readers(item, content, file.display_path)
+            return read_document(content, file.display_path, head, parts, file.parse_yaml, village=village)
+        if errors := _format_errors(content, file):
+            return Table.empty(item.schema), {}, errors
+        table, findings = read_csv(content, file.display_path, self._table_reader(item, file), village)
+        if any(finding.is_error for finding in findings):
+            from generator.read.tables.misnamed_files import income_statement_finding
+
+            if statement := income_statement_finding(file, village, self._config):
+                return self._unreadable_result(item, statement)
+        return table, {}, findings
+
+    def _table_reader(self, item: DisclosureItem, file: SourceFile) -> TableReader:
+        if file.mappings:
+            return TableReader(item.schema, mappings=file.mappings)
+        return self._readers_of(item)[0]
+
+    def _document_readers(
+        self, item: DisclosureItem, content: bytes, path: str
+    ) -> tuple[TableReader, dict[str, TableReader]]:
+        head, parts = self._readers_of(item)
+        if needs_exact_keys(content, path, item, self._shown):
+            return with_exact_keys(head), {name: with_exact_keys(part) for name, part in parts.items()}
+        return head, parts
+
+    def _readers_of(self, item: DisclosureItem) -> tuple[TableReader, dict[str, TableReader]]:
+        readers = self._readers.get(id(item))
+        if readers is None:
+            hides = item.is_private
+            head = TableReader(item.schema, hides_values=hides)
+            parts = {
+                name: TableReader(part_schema, hides_values=hides) for name, part_schema in item.parts.items()
+            }
+            readers = self._readers[id(item)] = (head, parts)
+        return readers
+
+
+def _without_personal_slugs(resources: Iterable[Resource], findings: list[Finding]) -> Iterator[Resource]:
+    """Yield ``resources``, except for new lists whose slug names one of their people.
+
+    A slug is public for ever, in the page's address and title, even if the page shows only totals.
+    """
+    for resource in resources:
+        name = resource.item.unconfirmed_name(resource.slug)
+        if name and resource.commitment is None and resource.lists_anyone_in(name):
+            findings.append(Finding.of("scheme-names-person", Place(resource.path)))
+        else:
+            yield resource
+
+
+def _without_titled_books(reader: TableReader) -> TableReader:
+    hides_values = reader.hides_values
+    return TableReader(
+        reader.schema, hides_values=hides_values, mappings=reader.mappings, reads_titled_books=False
+    )
+
+
+def _content(file: SourceFile) -> bytes:
+    content = file.read()
+    return content if isinstance(content, bytes) else b""
+
+
+def _format_errors(content: bytes, file: SourceFile) -> list[Finding]:
+    """Return the errors of a table whose content is not in the format that its suffix states."""
+    text = decode_csv(content, file.display_path)
+    if isinstance(text, Finding):
+        return []
+    if format_of(file.name) == "yaml":
+        # Imported late, because most tables are CSV.
+        from generator.read.tables.yaml_file import yaml_errors
+
+        return yaml_errors(text, file.display_path)
+    if yaml_table(text) is None:
+        return []
+    what = _("the content is YAML, but the file's name ends in .csv")
+    return [Finding.of("yaml-table", Place(file.display_path), what=what)]
+
+
+def _party_file(file: SourceFile) -> PartyFile:
+    return PartyFile(file.item, file.name.removesuffix(PARTIES_SUFFIX), file.display_path, _content(file))
+
+
+def suffix_of(item: DisclosureItem) -> str:
+    """Return the suffix that the program gives the item's files."""
+    return item.formats[0]
+
+
+def _path_findings(
+    item: DisclosureItem, village: Village, period: Period, file: SourceFile, ending: str
+) -> Iterator[Finding]:
+    place = Place(file.display_path)
+    suffix = suffix_of(item)
+    if format_of(ending) not in item.formats:
+        advice = _("Please save it as a .{suffix} file; renaming alone is not enough").format(suffix=suffix)
+        yield Finding.of("file-type", place, item=item.title, suffix=suffix, advice=advice)
+    if village.kind not in item.applies_to:
+        yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)
+    if item.period_kind is not None and not item.takes(period.kind):
+        example = Period.holding(period.start, item.period_kind).text
+        message_args = {"item": item.title, "name": mask_digits(file.name), "example": f"{example}.{suffix}"}
+        yield Finding.of("period-kind", place, **message_args)

@@ -1,0 +1,1 @@
+"""Reads the files beside the records, such as publications.csv, saved mappings and receipts."""

@@ -1,0 +1,122 @@
+"""Reads and writes list commitments (public salted hashes) and their private salts."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Mapping
+from decimal import Decimal, InvalidOperation
+
+from generator.core.config.strict_yaml.yaml_document import read_yaml
+from generator.core.config.strict_yaml.yaml_result import YamlText
+from generator.core.language import N_
+from generator.core.language.languages import ENGLISH, SOURCE
+from generator.core.values.finding import Finding, Place
+from generator.core.values.list_commitment import ListCommitment
+from generator.read.tables.csv_file import decode_csv
+from generator.read.tables.row_doubts import DOUBTS_OF_A_LIST
+
+_HEX = re.compile(r"[0-9a-f]{64}")
+_COUNT = re.compile(r"0|[1-9][0-9]{0,6}")
+_KEYS = {"rows", "totals", "root"}
+# Commitments written by version 0.1 lack these keys.
+_OPTIONAL_KEYS = {"standard", "groups", "rates", "warnings"}
+# The comment follows the county and never the user, because the publication log records the file's hash.
+_COMMENT = N_(
+    "# Commitment of a list, written by cunwu privacy seal; do not edit by hand. "
+    "The list is in the private folder and is deleted when its display period ends."
+)
+_ENGLISH_COMMENT = "# The salted hash of the list, written by cunwu privacy seal. Do not edit."
+
+
+def read_commitment(
+    content: bytes, file: str, parse_yaml: Callable[[str], YamlText] = read_yaml
+) -> ListCommitment | Finding:
+    """Return the list commitment in a ``.sealed.yaml`` file, or the finding that the file is malformed."""
+    text = decode_csv(content, file)
+    if isinstance(text, Finding):
+        return text
+    document = parse_yaml(text)
+    value = document.value
+    if document.problems or not isinstance(value, dict) or not _KEYS <= set(value) <= _KEYS | _OPTIONAL_KEYS:
+        return Finding.of("seal-form", Place(file))
+    totals, standard, groups = (_sums(value.get(name)) for name in ("totals", "standard", "groups"))
+    rows, root = value["rows"], value["root"]
+    rates = _rates(value.get("rates", {}))
+    if totals is None or standard is None or groups is None or rates is None:
+        return Finding.of("seal-form", Place(file))
+    if not isinstance(rows, str) or not isinstance(root, str):
+        return Finding.of("seal-form", Place(file))
+    if not _COUNT.fullmatch(rows) or not _HEX.fullmatch(root):
+        return Finding.of("seal-form", Place(file))
+    warnings = value.get("warnings", [])
+    if not isinstance(warnings, list) or not all(code in DOUBTS_OF_A_LIST for code in warnings):
+        return Finding.of("seal-form", Place(file))
+    return ListCommitment(int(rows), totals, root, content, standard, groups, rates, tuple(warnings))
+
+
+def _sums(entry: object) -> dict[str, Decimal] | None:
+    """Return a YAML mapping of names to amounts as decimals; {} if it is absent, None if it is malformed."""
+    if not entry:
+        return {}
+    if not isinstance(entry, dict) or not all(isinstance(amount, str) for amount in entry.values()):
+        return None
+    try:
+        sums = {name: Decimal(amount) for name, amount in entry.items()}
+    except InvalidOperation:
+        return None
+    return sums if all(amount.is_finite() for amount in sums.values()) else None
+
+
+def _rates(entry: object) -> dict[str, tuple[Decimal, ...]] | None:
+    """Return a YAML mapping of units to lists of rates; None if it is malformed."""
+    if not isinstance(entry, dict):
+        return None
+    rates = {}
+    for unit, texts in entry.items():
+        amounts = _sums(dict(enumerate(texts))) if isinstance(texts, list) else None
+        if not amounts:
+            return None
+        rates[unit] = tuple(amounts.values())
+    return rates
+
+
+def read_salt(content: bytes, file: str) -> str | Finding:
+    """Return the salt in a ``.salt`` file, or the finding that the file is malformed."""
+    text = content.decode("ascii", "replace").strip()
+    return text if _HEX.fullmatch(text) else Finding.of("seal-form", Place(file))
+
+
+def commitment_bytes(commitment: ListCommitment) -> bytes:
+    """Return the bytes that a commitment was read from, or serialise a new commitment."""
+    return commitment.written or commitment_text(commitment).encode()
+
+
+def commitment_text(commitment: ListCommitment, language: str = SOURCE) -> str:
+    """Return the text of a ``.sealed.yaml`` file in a county of ``language``."""
+    return "".join(
+        (
+            _ENGLISH_COMMENT if language == ENGLISH else _COMMENT,
+            f'\nrows: "{commitment.rows}"\n',
+            _block("totals", commitment.totals) or "totals: {}\n",
+            # A rate without a unit has an empty key, which needs quotes.
+            _block("standard", {unit or '""': rate for unit, rate in commitment.standard.items()}),
+            # Quoted, because a clerk's group names may hold characters that are special in YAML.
+            _block(
+                "groups",
+                {json.dumps(name, ensure_ascii=False): total for name, total in commitment.groups.items()},
+            ),
+            _rates_line(commitment.rates),
+            f"warnings: {json.dumps(commitment.warnings)}\n" if commitment.warnings else "",
+            f"root: {commitment.root}\n",
+        )
+    )
+
+
+def _block(title: str, sums: Mapping[str, Decimal]) -> str:
+    lines = "".join(f'  {name}: "{amount}"\n' for name, amount in sums.items())
+    return f"{title}:\n{lines}" if lines else ""
+
+
+def _rates_line(rates: Mapping[str, tuple[Decimal, ...]]) -> str:
+    return f"rates: {json.dumps(rates, ensure_ascii=False, default=str)}\n" if rates else ""

@@ -1,0 +1,188 @@
+"""Reads and writes the private files that name each ledger entry's parties: payee, handler and approver.
+
+Each line repeats the date, amount and description of its entry, and is matched to the ledger by those values,
+so it survives renumbering. The row number only distinguishes otherwise equal entries.
+"""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import NamedTuple
+
+from generator.core.values.table import ERASED, Table
+from generator.read.folders.stored_files import PARTIES_SUFFIX
+from generator.read.formats.cells.amounts import is_nothing, read_amount
+from generator.read.formats.cells.date_parser import read_stored_day
+from generator.read.formats.cells.header_names import PARTY_COLUMNS
+from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
+from generator.read.formats.cells.party_headings import PAYEE, PAYER, PLACES, party_headed
+from generator.read.formats.csv_text import format_csv, headed_rows
+
+HEADER = ("序号", "日期", "摘要", "金额", *PARTY_COLUMNS)
+# The columns for the former payee, handler and approver, whose names a later import replaced. They are
+# written only if a name was replaced.
+_FORMER = ("原对方", "原经办人", "原审批人")
+
+
+class Parties(NamedTuple):
+    """The parties to a ledger entry, each "" if not named. For income, ``payee`` holds the payer."""
+
+    payee: str = ""
+    handler: str = ""
+    approver: str = ""
+
+
+NOBODY = Parties()
+
+
+class EntryKey(NamedTuple):
+    """The values that match a line of parties to its ledger entry; ``amount`` is the income or expense."""
+
+    number: str
+    day: date | None
+    summary: str
+    amount: Decimal | None
+
+
+@dataclass(frozen=True, slots=True)
+class PartyLine:
+    """One line of a .parties.csv file: the key of a ledger entry, and the parties to that entry."""
+
+    key: EntryKey
+    parties: Parties
+    line: int = 0
+    former: Parties = NOBODY
+
+    @property
+    def unread(self) -> str:
+        """Return the heading of the date or amount column if its cell is unreadable; otherwise ""."""
+        if self.key.day is None:
+            return "日期"
+        return "金额" if self.key.amount is None else ""
+
+
+def parties_path(private: Path, village: str, item: str, stem: str) -> Path:
+    """Return the path of a ledger's .parties.csv; ``village`` is a folder below ``private``."""
+    return private / village / item / f"{stem}{PARTIES_SUFFIX}"
+
+
+def party_name(text: str) -> str:
+    """Normalise a name to one line without a formula prefix; return "" for a dash or an erased name."""
+    return "" if is_nothing(text) or ERASED in text else " ".join(text.split()).lstrip("=+-@ ")
+
+
+def joined_names(place: int, names: Iterable[str]) -> str:
+    """Join the names from several columns into one value for the field of ``Parties`` at index ``place``.
+
+    For the payee (index 0), all names after the first go in brackets.
+    """
+    first, *others = dict.fromkeys(filter(None, names)) or [""]
+    if place or not others:
+        return "、".join((first, *others))
+    return f"{first}（{'、'.join(others)}）"
+
+
+def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
+    """Parse a .parties.csv file, perhaps hand-edited; None unless it has date, amount and party columns."""
+    found = headed_rows(content, _is_heading)
+    if found is None:
+        return None
+    rows, top = found
+    headings = [without_brackets(cell)[0] for cell in rows[top]]
+    named = sorted((party, at) for at, cell in enumerate(rows[top]) if (party := party_headed(cell)))
+    columns = [[headings.index(name)] if name in headings else [] for name in HEADER[:4]]
+    kinds = ((0, PAYEE), (1,), (2,), (PAYER,))
+    columns += [[at for (_rank, party), at in named if party in own] for own in kinds]
+    columns += [[headings.index(name)] if name in headings else [] for name in _FORMER]
+    body = enumerate(rows[top + 1 :], start=top + 2)
+    return [_line(cells, columns, line, year) for line, cells in body if any(map(str.strip, cells))]
+
+
+def _is_heading(row: Sequence[str]) -> bool:
+    return {"日期", "金额"} <= {without_brackets(cell)[0] for cell in row} and any(map(party_headed, row))
+
+
+def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, year: int) -> PartyLine:
+    texts = [[cells[at].strip() for at in places if at < len(cells)] for places in columns]
+    number, written, summary, money = map("".join, texts[:4])
+    payee, handler, approver, payer = (
+        joined_names(at, map(party_name, own)) for at, own in zip(PLACES[:4], texts[4:8], strict=True)
+    )
+    try:
+        day = read_stored_day(written, year)
+    except ValueError:
+        day = None
+    amount = read_amount(money)
+    key = EntryKey(number, day, summary, amount.number if amount else None)
+    former = Parties(
+        *("；".join(filter(None, map(party_name, "".join(own).split("；")))) for own in texts[8:])
+    )
+    return PartyLine(key, Parties(payee or payer, handler, approver), line, former)
+
+
+def party_content(lines: Iterable[PartyLine]) -> bytes:
+    """Serialise ``lines`` as a .parties.csv file."""
+    rows = [(*line.key, *line.parties, *line.former) for line in lines]
+    header = (*HEADER, *_FORMER) if any(any(row[len(HEADER) :]) for row in rows) else HEADER
+    return format_csv([header, *(row[: len(header)] for row in rows)]).encode()
+
+
+def former_lines(lines: Sequence[PartyLine]) -> list[PartyLine]:
+    """Return ``lines`` with the former names in place of the current ones; [] if no name was replaced."""
+    return [PartyLine(x.key, x.former, x.line) for x in lines] if any(any(x.former) for x in lines) else []
+
+
+def with_party_columns(ledger: bytes, table: Table, lines: Sequence[PartyLine]) -> bytes:
+    """Return the CSV file ``ledger`` with columns for the parties appended; ``table`` is its parsed form."""
+    named = fit_lines(lines, entry_keys(table))[0]
+    head, *rows = filter(None, csv.reader(io.StringIO(ledger.decode("utf-8-sig"), newline="")))
+    body = ((*row, *named.get(at, Parties())) for at, row in enumerate(rows))
+    return format_csv([(*head, *HEADER[4:]), *body]).encode()
+
+
+def entry_keys(table: Table) -> list[EntryKey]:
+    """Return the key of each row of a ledger; one without income or expense has no amount."""
+    schema = table.schema
+    empty = [None] * len(table)
+    names = (*(schema.primary_key[:1] or [""]), *map(schema.name_of, ("date", "lead", "income", "expense")))
+    return [
+        EntryKey(str(number or ""), day, summary or "", income or expense or None)
+        for number, day, summary, income, expense in zip(
+            *(table.values.get(name or "", empty) for name in names), strict=True
+        )
+    ]
+
+
+def fit_lines(lines: Sequence[PartyLine], keys: Sequence[EntryKey]) -> tuple[dict[int, Parties], list[int]]:
+    """Match the lines of a .parties.csv file to the ledger rows that have ``keys``.
+
+    Returns the parties by row index, and the numbers of the lines that match no row or are ambiguous.
+
+    A line that names nobody appears in neither result.
+    """
+    rows: dict[tuple[object, ...], dict[str, int]] = {}
+    for index, key in enumerate(keys):
+        if key.amount and key.day:
+            for summary in {normalise_label(key.summary), ""}:
+                rows.setdefault((key.day, key.amount, summary), {})[key.number.lstrip("0")] = index
+    groups: dict[tuple[object, ...], list[PartyLine]] = {}
+    for line in lines:
+        groups.setdefault((line.key.day, line.key.amount, normalise_label(line.key.summary)), []).append(line)
+    claims: dict[int, list[PartyLine]] = {}
+    for told, group in groups.items():
+        alike = rows.get(told, {})
+        if len(group) == len(alike) == 1 and (group[0].key.summary or not group[0].key.number):
+            claims.setdefault(next(iter(alike.values())), []).append(group[0])
+        elif all(line.key.number.lstrip("0") in alike for line in group):
+            for line in group:
+                claims.setdefault(alike[line.key.number.lstrip("0")], []).append(line)
+    fitted = {index: group[0] for index, group in claims.items() if len(group) == 1}
+    used = {line.line for line in fitted.values()}
+    unfit = [line.line for line in lines if any(line.parties) and line.line not in used]
+    return {index: line.parties for index, line in fitted.items() if any(line.parties)}, unfit

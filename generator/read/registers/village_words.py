@@ -1,0 +1,79 @@
+"""Reads and extends words.csv, which maps a village's own terms, such as categories, to standard ones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from generator.core.config.catalogue.chart import is_chart_category
+from generator.core.config.catalogue.schemas import Catalogue
+from generator.core.values.english_names import choice_in_english, english_name
+from generator.core.values.finding import Finding, Place
+from generator.core.values.resource import WordLine
+from generator.read.formats.csv_text import format_csv, named_cells
+
+HEADER = ("项目", "列", "写法", "算作")
+ENGLISH_HEADER = ("item", "column", "word", "standard")
+
+
+def read_words(content: bytes | None) -> tuple[WordLine, ...]:
+    """Return the rows of a words.csv, in order."""
+    rows = _rows(content) if content else None
+    return tuple(WordLine(*cells) for _line, cells in rows or ())
+
+
+def resolved_words(content: bytes | None, catalogue: Catalogue) -> tuple[WordLine, ...]:
+    """Return the rows of a words.csv, with English names of columns and standard terms resolved."""
+    return tuple(_resolved(line, catalogue) for line in read_words(content))
+
+
+def _rows(content: bytes) -> list[tuple[int, list[str]]] | None:
+    rows = named_cells(content, HEADER)
+    return named_cells(content, ENGLISH_HEADER) if rows is None else rows
+
+
+def _resolved(line: WordLine, catalogue: Catalogue) -> WordLine:
+    for item in reversed(catalogue.versions.get(line.item, ())):
+        for field in item.all_fields:
+            is_named = line.column == field.name or line.column.lower() == english_name(field.name)
+            if is_named and field.words:
+                standard = choice_in_english(line.standard, field.words) or line.standard
+                return line._replace(column=field.name, standard=standard)
+    return line
+
+
+def is_usable(line: WordLine, catalogue: Catalogue) -> bool:
+    """Return whether a row maps a non-standard term to one of the standard terms of its column."""
+    is_account = any(is_chart_category(line.standard, side) for side in ("income", "expense"))
+    return any(
+        line.word not in ("", field.default, *field.words)
+        and (line.standard in field.words or (field is item.schema.chart_field and is_account))
+        # No term may map to an opening balance. The table reader must be able to distinguish opening balances
+        # from entries without words.csv.
+        and line.standard not in item.schema.rows.openings
+        for item in catalogue.versions.get(line.item, ())
+        for field in item.all_fields
+        if field.name == line.column
+    )
+
+
+def word_findings(content: bytes, file: str, catalogue: Catalogue) -> Iterator[Finding]:
+    """Yield a warning for each line that cannot be used, or one for the whole file."""
+    rows = _rows(content)
+    wrong = [
+        line for line, cells in rows or () if not is_usable(_resolved(WordLine(*cells), catalogue), catalogue)
+    ]
+    for line in [1] if rows is None else wrong:
+        yield Finding.of("words-unread", Place(file, line), columns=",".join(HEADER))
+
+
+def with_words(content: bytes | None, lines: Iterable[WordLine]) -> bytes:
+    """Return words.csv with ``lines`` appended. Later rows override earlier ones."""
+    added = list(dict.fromkeys(reversed(list(lines))))[::-1]
+    kept = (line for line in read_words(content) if line not in added)
+    return format_csv([HEADER, *kept, *added]).encode()
+
+
+def added_words(before: bytes | None, after: bytes | None) -> tuple[WordLine, ...]:
+    """Return the rows that ``with_words`` appended between two versions of words.csv."""
+    earlier = iter(read_words(before))
+    return tuple(line for line in read_words(after) if line not in earlier)

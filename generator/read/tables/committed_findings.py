@@ -1,0 +1,168 @@
+"""Turns the table reader's questions into findings about a committed CSV file.
+
+During an import, the clerk can answer a question directly. For a committed file, the finding must explain how
+to edit the file instead.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator.core.language import _
+from generator.core.values.finding import Finding, Place
+from generator.read.formats.cells.damaged_text import CELL_LIMIT
+from generator.read.formats.cells.grid import parse_cell_name
+from generator.read.formats.cells.row_words import ANSWERS
+from generator.read.formats.cells.units import amounts_in_words
+from generator.read.formats.cells.year_end_names import listed_name
+from generator.read.grids.cell_findings import CellFinding
+from generator.read.grids.columns.column_contents import figure_in
+from generator.read.grids.heading.split_tables import row_texts
+from generator.read.grids.row_data.claim import wrong_counts
+from generator.read.grids.row_data.row_records import Record
+from generator.read.grids.schema_roles import is_ledger, is_needed, ledger_sides
+from generator.read.grids.table_reading import TableReading
+from generator.read.tables.row_doubts import OF_A_COLUMN, filled_sides, row_doubt
+
+_HEADING_CODES = ("header-duplicate", "header-unit", "key-unknown")
+_WRONG_TOTALS = ("sheet-total", "sheet-total-balance")
+_UNPLACED = ("sheet-row-unplaced", "sheet-table-above", "sheet-total-unread")
+
+
+def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
+    """Return the findings about headers that prevent the rows from being read, such as a missing column."""
+    found = []
+    for reading in readings[:1] if are_accounts(readings) else readings:
+        schema = reading.schema
+        place = Place(reading.reporter.file, reading.table.heading.row + 1)
+        own = [
+            one.finding for one in reading.plan.findings if one.finding.code.startswith(("header-", "key-"))
+        ]
+        missing = dict.fromkeys(f.name for f in reading.plan.added.values() if is_needed(f, schema))
+        if reading.plan.numbered and is_needed(reading.plan.numbered, schema):
+            missing = {reading.plan.numbered.name: None, **missing}
+        if any(finding.code in _HEADING_CODES for finding in own):
+            found += own
+        elif lacking := [finding for finding in own if finding.code == "header-missing"]:
+            found.append(lacking[0])
+        elif missing:
+            place = replace(place, column=next(iter(missing)))
+            found += [Finding.of("header-missing", place, column=_(", ").join(missing)), *own]
+    if len(readings) > 1 and not found and not (are_accounts(readings) or _are_two_sides(readings)):
+        found.append(
+            Finding.of("row-unread", Place(readings[1].reporter.file, readings[1].table.heading.row + 1))
+        )
+    return found
+
+
+def are_accounts(readings: Sequence[TableReading]) -> bool:
+    """Return whether the readings are the accounts of one table, which share its header."""
+    return len(readings) > 1 and len({reading.table.heading.row for reading in readings}) == 1
+
+
+def _are_two_sides(readings: Sequence[TableReading]) -> bool:
+    """Return whether a file has exactly two tables, one for a ledger's income and one for its expenses."""
+    sides = ledger_sides(readings[0].schema) or ()
+    filled = [side for one in readings for side in sides if any(r.cells[side] for r in one.records)]
+    return len(readings) == len(sides) and len(filled) == len(set(filled))
+
+
+def file_findings(readings: Sequence[TableReading], records: Sequence[Record]) -> list[Finding]:
+    """Return the findings about a file's tables, except those that cell validation will report later."""
+    found: dict[object, Finding] = {}
+    asked = [(reading, one) for reading in readings for one in _questions(reading, len(records))]
+    # Report a wrong total only if everything was read: an unread row or column could explain the mismatch.
+    is_whole = not any(
+        one.is_unread or one.finding.code in ("row-cells", *_UNPLACED) for _reading, one in asked
+    )
+    shifted = {one.finding.place.line for _reading, one in asked if one.finding.code == "row-cells"}
+    for reading, one in asked:
+        code, place = one.finding.code, one.finding.place
+        is_explained = code != "row-cells" and place.line in shifted
+        if is_explained or (code in _WRONG_TOTALS and not is_whole):
+            continue
+        if finding := _worded(reading, one, records):
+            key = place.column if code in OF_A_COLUMN else place.line
+            found.setdefault((finding.code, key), finding)
+    # A note that has a more specific finding does not need the general one too.
+    reported = {one.place.line for one in found.values() if one.code != "sheet-note"}
+    return [one for one in found.values() if one.code != "sheet-note" or one.place.line not in reported]
+
+
+def _questions(reading: TableReading, count: int) -> Iterator[CellFinding]:
+    yield from reading.rows.findings
+    if not is_ledger(reading.schema):
+        yield from wrong_counts(reading.rows.claims, count)
+    for skipped in reading.rows.skipped:
+        if skipped.row is not None and not skipped.is_understood and skipped.role is None:
+            texts = row_texts(reading.grid, skipped.row - 1)
+            if len(texts) > 1 or any(amounts_in_words(text[:CELL_LIMIT]) for text in texts):
+                yield reading.reporter.finding("line-unread", skipped.row - 1)
+
+
+def _worded(reading: TableReading, asked: CellFinding, records: Sequence[Record]) -> Finding | None:
+    finding = asked.finding
+    place = asked.finding.place
+    facts = asked.finding.facts
+    if finding.code in _WRONG_TOTALS:
+        if name := _name_without_money(reading, place):
+            return Finding.of("row-no-money", place, name=name)
+        stated = Decimal(str(facts["stated"]))
+        computed = Decimal(str(facts["counted"]))
+        gap = f"{abs(stated - computed):,f}"
+        form = f",.{len(gap.partition('.')[2])}f"
+        return Finding.of(
+            "total-wrong", place, gap=gap, stated=format(stated, form), computed=format(computed, form)
+        )
+    if finding.code == "sheet-row-doubt" and (cell := parse_cell_name(asked.cell)):
+        return row_doubt(
+            place,
+            str(facts["what"]),
+            ANSWERS[str(facts["answer"])],
+            sides=_sides_at(reading, cell, records),
+            is_mapped=bool(reading.answers.confirmed.headings),
+        )
+    if finding.code in _UNPLACED or (finding.code == "sheet-above-heading" and _has_amount(reading, place)):
+        return Finding.of("row-unread", place)
+    if finding.code in ("sheet-figure-unplaced", "line-unread"):
+        return Finding.of("line-unread", place)
+    if finding.code == "counter-account-unused":
+        # The column may hold the sub-accounts of another one, which was understood.
+        category = reading.schema.name_of("category") or ""
+        return None if any(record.account and record.cells[category] for record in records) else finding
+    if finding.code == "extra-unshown":
+        return finding
+    if finding.code == "sheet-note" and is_ledger(reading.schema) and not asked.is_routine:
+        return finding
+    if not finding.is_error or (asked.is_unread and finding.code not in OF_A_COLUMN):
+        return None
+    if place.line is None:
+        place = replace(place, line=reading.table.heading.row + 1)
+    return replace(finding, place=place, hint=finding.sheet_hint)
+
+
+def _name_without_money(reading: TableReading, place: Place) -> str:
+    """Return the name of a sum for the whole year at ``place``, unless the file begins with the year."""
+    if reading.period is None or reading.period.start.month == 1 or place.line is None:
+        return ""
+    texts = row_texts(reading.grid, place.line - 1)
+    names = (listed_name(text[:CELL_LIMIT], reading.schema.moves_no_money) for text in texts)
+    return next(filter(None, names), "")
+
+
+def _has_amount(reading: TableReading, place: Place) -> bool:
+    """Return whether a row above the header has a number in an amount column, and so may be an entry."""
+    cells = reading.grid.rows[(place.line or 1) - 1]
+    columns = (c for block in reading.plan.blocks for c in block.columns if c.index < len(cells))
+    return any(column.field.unit and figure_in(cells[column.index]) for column in columns)
+
+
+def _sides_at(reading: TableReading, cell: tuple[int, int], records: Sequence[Record]) -> int:
+    """Return the ``filled_sides`` of the row at ``cell``, or 0 if the table is not a ledger."""
+    block = next((n for n, b in enumerate(reading.plan.blocks) if cell[1] <= b.last), 0)
+    record = next((r for r in records if (r.row, r.block) == (cell[0], block)), None)
+    if record is None or not ledger_sides(reading.schema):
+        return 0
+    return filled_sides(record.cells, reading.schema)

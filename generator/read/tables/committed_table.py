@@ -1,0 +1,335 @@
+"""Reads a committed CSV file in whatever layout it was saved.
+
+This uses the same table reader as the importer. Nobody is there to answer the reader's questions, so they are
+reported as errors.
+"""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from heapq import merge
+from itertools import takewhile
+
+from generator.core.values.conflict_markers import MARKERS
+from generator.core.values.finding import Finding, Place
+from generator.core.values.item import Field, TableSchema
+from generator.core.values.size_limits import LIMITS, ReadLimits
+from generator.core.values.table import NO_TITLES, TableTitles
+from generator.core.values.village import Village
+from generator.read.formats.cells.amounts import written
+from generator.read.formats.cells.grid import Grid, parse_cell_name
+from generator.read.formats.cells.header_names import Vocabulary
+from generator.read.formats.cells.quoting import is_long_number
+from generator.read.formats.cells.row_words import Role
+from generator.read.formats.cells.text_file import TextProblem, swallowing_lines
+from generator.read.grids.accounts.split_accounts import finish_account
+from generator.read.grids.answers import Answers, TableTime
+from generator.read.grids.cell_findings import FindingFactory
+from generator.read.grids.columns.mapped_headings import mapping_for, top_lines
+from generator.read.grids.columns.named_columns import NamedColumns
+from generator.read.grids.columns.sheet_units import unit_in_headings
+from generator.read.grids.heading.header_rows import BY_CAPTION
+from generator.read.grids.heading.split_tables import SheetTable, has_own_heading
+from generator.read.grids.layouts.ledger_order import put_in_order
+from generator.read.grids.read_table import read_table
+from generator.read.grids.row_data.book_balances import by_account, fill_balances
+from generator.read.grids.row_data.claim import Claim
+from generator.read.grids.row_data.row_answers import RowAnswers
+from generator.read.grids.row_data.row_records import Record
+from generator.read.grids.schema_roles import is_ledger, ledger_sides, reports_accounts
+from generator.read.grids.sums.ledger_claims import LedgerClaims
+from generator.read.grids.table_reading import TableReading
+from generator.read.grids.titles.sheet_texts import signers_of
+from generator.read.grids.titles.title_conflicts import title_findings, title_texts
+from generator.read.tables.committed_findings import are_accounts, file_findings, heading_findings
+from generator.read.tables.committed_grid import (
+    account_sheets,
+    committed_tables,
+    lines_with_inner_markers,
+    unmerged_rows,
+)
+from generator.read.tables.row_doubts import MISTAKES
+from generator.read.tables.saved_table import SavedTable, canonical_table, period_of, respell_periods
+from generator.read.tables.table_reader import TableReader
+
+
+def read_committed(
+    text: str,
+    file: str,
+    reader: TableReader,
+    village: Village | None = None,
+    entries: Collection[int] = (),
+    limits: ReadLimits = LIMITS,
+) -> SavedTable:
+    """Return the table in ``text``, with the findings about its layout.
+
+    The period is taken from the name ``file``. ``entries`` are the line numbers of rows that must be read as
+    ordinary entries, even if they look like totals.
+    """
+    mapping = mapping_for(top_lines(text), reader.mappings, reader.vocabulary)
+    vocabulary = Vocabulary(reader.schema, mapping.columns) if mapping.columns else reader.vocabulary
+    try:
+        grid, tables = committed_tables(text, vocabulary, limits)
+        sheets = account_sheets(grid, tables, vocabulary)
+    except TextProblem as problem:
+        return SavedTable(findings=[Finding.of(problem.code, Place(file, problem.line), **problem.facts)])
+    schema = reader.schema
+    period = period_of(file)
+    time = TableTime(period, None, period.start.year if period else None)
+    given = {str(line): Role.ENTRY for line in entries}
+    reporter = FindingFactory(file, "", is_long_number, reader.hides_values)
+    has_markers = any(marker in text for marker in MARKERS)
+    unmerged = unmerged_rows(grid) if has_markers else []
+    book_titles = _book_titles(tables) if is_ledger(schema) and reader.reads_titled_books else ()
+    readings = [
+        read_table(
+            sheet.grid,
+            replace(sheet.table, rows=[row for row in sheet.table.rows if row not in unmerged]),
+            vocabulary,
+            time,
+            Answers(
+                village_name=village.name if village else "",
+                confirmed=mapping,
+                rows=RowAnswers(given, proved_entries=sheet.proved_entries),
+                book_titles=book_titles,
+                layout_account=sheet.layout_account,
+            ),
+            reporter,
+            NamedColumns(village),
+            [other for other in tables if other.heading.row != sheet.table.heading.row],
+        )
+        for sheet in sheets
+    ]
+    titles = _table_titles(grid, tables, readings) if reports_accounts(schema) else NO_TITLES
+    findings = [
+        *title_findings(title_texts(grid, tables), file, village, period, must_reach_end=is_ledger(schema)),
+        *(Finding.of("row-unmerged", Place(file, row + 1)) for row in unmerged),
+    ]
+    if wrong := heading_findings(readings):
+        return SavedTable(findings=[*findings, *wrong], titles=titles)
+    for reading, sheet in zip(readings, sheets, strict=True):
+        finish_account(reading, sheet)
+    records = _ledger_records(readings) if ledger_sides(schema) else readings[0].records
+    states_closing = _check_claims(readings, records) if ledger_sides(schema) else None
+    findings += file_findings(readings, records)
+    _renumber_groups(readings[0])
+    columns = _columns(readings, records)
+    lines = [record.row + 1 for record in records]
+    spelt = _as_written(text, grid, list(columns))
+    saved = canonical_table(columns, lines, schema, period, spelt)
+    unit = readings[0].unit.name or unit_in_headings(readings[0].plan)
+    swallowed = swallowing_lines(text, grid.separator)
+    findings += (Finding.of("row-swallowed", Place(file, line)) for line in swallowed)
+    marked_lines = lines_with_inner_markers(grid) if has_markers else []
+    markers = [Finding.of("row-unmerged", Place(file, line)) for line in marked_lines]
+    saved = replace(
+        saved,
+        mistakes=[one for one in findings if one.code in MISTAKES] + markers,
+        unconfirmed_unit="" if states_closing else unit,
+        signed_amount=readings[0].signed_amount,
+        titles=titles,
+        lookalikes=frozenset(row for row, record in enumerate(records) if record.is_lookalike),
+        inferred=frozenset(readings[0].plan.inferred),
+        undated_openings=_undated_openings(readings[0], records),
+        written_accounts={row: record.account for row, record in enumerate(records) if record.account},
+    )
+    findings = [one for one in findings if one.code not in MISTAKES]
+    states_opening = any(one.rows.opening is not None for one in readings)
+    has_figures = records or states_opening or any(c.amount for one in readings for c in one.rows.claims)
+    is_idle = _carries_balances(reader) and not has_figures
+    return replace(
+        saved,
+        findings=findings,
+        states_opening=states_opening,
+        states_closing=states_closing,
+        is_idle=is_idle,
+        readings=readings,
+        records=records,
+    )
+
+
+def _renumber_groups(reading: TableReading) -> None:
+    """Clear the row numbers of a list that numbers each group from 1, so that new ones are assigned."""
+    counter = reading.schema.rows.counter
+    if not counter or all(len(block.groups) < 2 for block in reading.plan.blocks):
+        return
+    numbers = [record.cells[counter] for record in reading.records]
+    if len(set(numbers)) < len(numbers):
+        for record in reading.records:
+            record.cells[counter] = ""
+
+
+def _undated_openings(reading: TableReading, records: Sequence[Record]) -> int:
+    """Return the number of opening rows at the top of a ledger that have no date in the file."""
+    column = reading.plan.blocks[0].column_of(reading.schema.name_of("date") or "")
+    if column is None or column.index >= reading.grid.width:
+        return 0
+    openings = takewhile(lambda record: record.is_opening, records)
+    return sum(reading.grid.rows[record.row][column.index].is_blank for record in openings)
+
+
+def _book_titles(tables: Sequence[SheetTable]) -> Sequence[str]:
+    """Return the titles that may name a file's book. A table of income and one of expenses share one book."""
+    if len(tables) == 1:
+        return tables[0].titles
+    return [" ".join(title for table in tables for title in table.titles)]
+
+
+def _table_titles(grid: Grid, tables: Sequence[SheetTable], readings: Sequence[TableReading]) -> TableTitles:
+    """Return what the titles and notes of a ledger or a statement say."""
+    entries = {record.row for reading in readings for record in reading.records}
+    book = readings[0].book
+    names = dict(book.by_titles)
+    if book.likely_owner:
+        names[readings[0].schema.name_of("entity") or ""] = book.likely_owner
+    return TableTitles(
+        texts=tuple(title for table in tables for title in table.titles),
+        signers=tuple(signer for table in tables for signer in signers_of(grid, table, entries)),
+        book=names,
+        likely_owner=book.likely_owner,
+    )
+
+
+def _carries_balances(reader: TableReader) -> bool:
+    """Return whether the table is a public ledger whose balances can be derived from the previous period."""
+    schema = reader.schema
+    return is_ledger(schema) and not reader.hides_values and any(field.is_derived for field in schema.fields)
+
+
+def _ledger_records(readings: Sequence[TableReading]) -> list[Record]:
+    """Return a ledger's records, oldest first."""
+    schema = readings[0].schema
+    for reading in readings:
+        is_in_order = has_own_heading(reading.grid, reading.table, schema)
+        put_in_order(reading.rows, reading.plan, schema, reading.reporter, moves_rows=not is_in_order)
+    records = [record for reading in readings for record in reading.records]
+    blocks = [block for reading in readings for block in reading.plan.blocks]
+    if len(blocks) > 1 or blocks[0].sides == BY_CAPTION:
+        # Each list covers the whole month. Merge the lists by date, and clear the row numbers so that new
+        # ones are assigned.
+        day = schema.name_of("date") or ""
+        if are_accounts(readings):
+            # The rows of one account must keep their order, on which its running balance depends.
+            lists = (reading.records for reading in readings)
+            records = list(merge(*lists, key=lambda one: (not one.is_opening, one.cells.get(day), one.row)))
+        else:
+            records.sort(key=lambda record: (not record.is_opening, record.cells.get(day)))
+        if schema.rows.counter:
+            for record in records:
+                record.cells[schema.rows.counter] = ""
+    return records
+
+
+def _check_claims(readings: Sequence[TableReading], records: Sequence[Record]) -> bool | None:
+    """Check the totals and balances that a ledger states, and add the findings to the first reading.
+
+    Return whether the ledger states its closing balance, or None if it has no such figures to check.
+    """
+    claims = [claim for reading in readings for claim in reading.rows.claims]
+    if not records or not claims:
+        return None
+    opening = next((one.rows.opening for one in readings if one.rows.opening is not None), None)
+    reading = readings[0]
+    schema = reading.schema
+    balance = schema.ledger_columns.balance
+    books = by_account(records).values()
+    if len(books) == 1 and all(record.balance is None for record in records):
+        _enter_balance(records, claims, opening, schema)
+    stated = [record.cells[balance] for record in records]
+    unknown = [rows for rows in books if not fill_balances(rows, schema, None)]
+    for rows in unknown:
+        fill_balances(rows, schema, Decimal(0))
+    ledger = LedgerClaims(records, claims, schema, opening, {})
+    for claim in claims:
+        for finding in ledger.check(claim):
+            if unknown and claim.role not in (None, Role.TOTAL):
+                reading.rows.findings.append(reading.reporter.finding("row-unread", claim.row, under=balance))
+            else:
+                reading.rows.findings.append(finding)
+    # The computed balances served only to check the claims. The records keep what the file states.
+    for record, text in zip(records, stated, strict=True):
+        record.cells[balance] = text
+    return not unknown and ledger.states_closing
+
+
+def _enter_balance(
+    records: Sequence[Record], claims: Sequence[Claim], opening: Decimal | None, schema: TableSchema
+) -> None:
+    """Fill in one entry's balance from the opening or closing balance that the file states.
+
+    The checks can then compare that balance with the previous period.
+    """
+    balance = schema.ledger_columns.balance
+    flows = [record.net_amount for record in records]
+    # 本月结余 (this month's balance) can also mean income minus expenses for the month. That figure does not
+    # reveal the opening balance.
+    closings = (
+        c
+        for c in claims
+        if c.role in (Role.CLOSING, Role.BALANCE) and (c.amount != sum(flows) or len(flows) == 1)
+    )
+    if opening is not None:
+        records[0].cells[balance] = _cell(opening + flows[0], schema.field_named(balance))
+    elif closing := next(closings, None):
+        record = next((record for record in records if record.row == closing.after), records[-1])
+        record.cells[balance] = _cell(closing.amount, schema.field_named(balance))
+
+
+def _cell(amount: Decimal, field: Field) -> str:
+    return written(amount, field) or f"{amount:f}"
+
+
+def _columns(readings: Sequence[TableReading], records: Sequence[Record]) -> dict[str, list[str]]:
+    """Return the cells by schema column. A cell that could not be parsed keeps its original text."""
+    schema, grid = readings[0].schema, readings[0].grid
+    mapped = {c.field.name: c.index for one in readings for block in one.plan.blocks for c in block.columns}
+    for reading in readings:
+        unread = [finding for finding in reading.rows.findings if finding.is_unread]
+        by_place = {(r.row, r.block): r for r in reading.records} if unread else {}
+        for finding in unread:
+            if cell := parse_cell_name(finding.cell):
+                block = next(n for n, b in enumerate(reading.plan.blocks) if cell[1] <= b.last)
+                if record := by_place.get((cell[0], block)):
+                    row, column = cell
+                    record.cells[finding.finding.place.column or ""] = reading.grid.rows[row][
+                        column
+                    ].text.strip()
+        _restore_merged_names(reading)
+    columns = {f.name: [record.cells[f.name] for record in records] for f in schema.columns_of(mapped)}
+    if "期间" in mapped:
+        respell_periods(columns, [grid.rows[r.row][mapped["期间"]].text for r in records], schema)
+    return columns
+
+
+def _restore_merged_names(reading: TableReading) -> None:
+    """Put back the names of two opened accounts that were read as one, such as those of two banks.
+
+    Validation then reports the names, and not a wrong balance that the clerk might overwrite.
+    """
+    names = () if reading.schema.book_fields else reading.schema.rows.accounts or ()
+    columns = [column for column in reading.plan.blocks[0].columns if column.field.name in names]
+    books: dict[tuple[str, ...], dict[str, str]] = {}
+    for record in (record for record in reading.records if record.is_opening):
+        cells = reading.filled.rows[record.row]
+        as_written = {column.field.name: cells[column.index].text.strip() for column in columns}
+        book = tuple(record.cells[name] for name in names)
+        if books.setdefault(book, as_written) != as_written:
+            record.cells.update(as_written)
+
+
+def _as_written(text: str, grid: Grid, names: list[str]) -> dict[str, Sequence[str]] | None:
+    """Return the file's unmodified cells by column, or None unless the file is a bare table.
+
+    A bare table uses commas, has the schema's header, and has no titles, notes or blank rows.
+    """
+    is_bare = grid.separator == "," and ', "' not in text and set(grid.widths) == {len(names)}
+    if not is_bare or [cell.text for cell in grid.rows[0]] != names:
+        return None
+    _heading, *rows = csv.reader(io.StringIO(text, newline=""))
+    if not all("".join(row).strip() for row in rows):
+        return None
+    return {name: [row[position] for row in rows] for position, name in enumerate(names)}

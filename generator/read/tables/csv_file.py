@@ -1,0 +1,356 @@
+"""Reads a table, by a fast path if it is in the canonical form, or else by the full table reader.
+
+A YAML table is converted to CSV first, so every function here takes the bytes of either format.
+"""
+
+from __future__ import annotations
+
+import csv
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from typing import TYPE_CHECKING, NamedTuple
+
+from generator.core.language.findings.import_findings import SHEETS
+from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.finding import Finding, Place
+from generator.core.values.item import TableSchema
+from generator.core.values.size_limits import LIMITS, PUBLISHED_LIMITS, ReadLimits
+from generator.core.values.table import Table, WrittenAccount
+from generator.core.values.village import Village
+from generator.read.folders.source_file import SIZE_LIMIT
+from generator.read.formats.cells.text_file import null_line
+from generator.read.formats.csv_text import format_csv
+from generator.read.formats.decode_text import UTF_8, decode
+from generator.read.formats.yaml_table import YamlTable, as_csv, yaml_table
+from generator.read.tables.canonical_form import plain_columns, read_canonical
+from generator.read.tables.row_doubts import (
+    BESIDE_THE_ROWS,
+    NOTE,
+    OF_A_COLUMN,
+    as_note,
+    as_reminder,
+    limit_notes,
+    with_mistakes,
+)
+from generator.read.tables.table_reader import TableReader
+
+if TYPE_CHECKING:
+    from generator.read.tables.saved_table import SavedTable
+
+_DOS_END = "\x1a"
+# The codes of errors that disappear if the row in question is read as an ordinary entry.
+_QUESTIONS = ("row-doubt", "row-unread", "total-wrong", "row-no-money")
+# Raise the csv module's limit, which would abort the whole file. Our own limit reports an overlong cell with
+# its position.
+csv.field_size_limit(SIZE_LIMIT)
+
+
+class TableText(NamedTuple):
+    """The CSV text of a table, whether its file is plain UTF-8, and its ``source`` if the file is YAML."""
+
+    text: str
+    is_utf8: bool
+    source: YamlTable | None
+
+
+def read_csv(
+    content: bytes, file: str, reader: TableReader, village: Village | None = None
+) -> tuple[Table, list[Finding]]:
+    """Return the table in ``content`` and what is wrong with it; unreadable content is an empty table."""
+    decoded = decode_table(content, file, reader, village)
+    if isinstance(decoded, Finding):
+        return Table.empty(reader.schema), [decoded]
+    found = _read_text(decoded, file, reader, village)
+    return _at_own_lines(found, decoded, file, reader)
+
+
+def _read_text(
+    decoded: TableText, file: str, reader: TableReader, village: Village | None
+) -> tuple[Table, list[Finding]]:
+    text, is_utf8, _source = decoded
+    plain = plain_columns(text, reader)
+    if is_utf8 and plain and (found := read_canonical(plain, file, reader)):
+        return found
+    if plain and (saved := _respelt(plain, file, reader)):
+        found = _validated(saved, file, reader, is_utf8=is_utf8)
+        if not _has_error(found[1]):
+            return found
+    saved = _read_saved(text, file, reader, village)
+    table, findings = _validated(saved, file, reader, is_utf8=is_utf8)
+    return table, with_mistakes(findings, saved.mistakes)
+
+
+def read_as_shown(
+    content: bytes, file: str, reader: TableReader, village: Village
+) -> tuple[Table, list[Finding]] | None:
+    """Read an already published table leniently, so that a new question does not take it offline.
+
+    Each doubtful row is read as an ordinary entry, and the reader's questions become warnings. A cell that
+    matches its pattern only in part gets a note. Returns None if there is nothing to excuse, or if the table
+    has other errors.
+    """
+    decoded = decode_table(content, file, reader, village)
+    if isinstance(decoded, Finding):
+        return None
+    reader = reader.with_partial_matches()
+    found = _read_leniently(decoded, file, reader, village)
+    if found is None:
+        found = _read_partial_matches(decoded, file, reader, village)
+    return _at_own_lines(found, decoded, file, reader) if found else None
+
+
+def _read_partial_matches(
+    decoded: TableText, file: str, reader: TableReader, village: Village
+) -> tuple[Table, list[Finding]] | None:
+    """Return a table whose only errors were cells that match their pattern in part; None for any other."""
+    table, findings = _read_text(decoded, file, reader, village)
+    if _has_error(findings) or all(finding.code != NOTE for finding in findings):
+        return None
+    return table, findings
+
+
+def _read_leniently(
+    decoded: TableText, file: str, reader: TableReader, village: Village
+) -> tuple[Table, list[Finding]] | None:
+    text, is_utf8, _source = decoded
+    asked = _read_saved(text, file, reader, village)
+    notes = limit_notes(asked.findings)
+    if notes:
+        asked = _read_saved(text, file, reader, village, limits=PUBLISHED_LIMITS)
+    notes += map(as_note, asked.mistakes)
+    if notes:
+        table, findings = _validated(asked, file, reader, is_utf8=is_utf8)
+        if not _has_error(findings):
+            return table, findings + notes
+    errors = [finding for finding in asked.findings if finding.is_error]
+    if not errors or not all(finding.code in _QUESTIONS or finding.code in SHEETS for finding in errors):
+        return None
+    reminders = [as_reminder(finding) if finding.is_error else finding for finding in asked.findings]
+    lines = [finding.place.line or 0 for finding in errors if finding.code in _QUESTIONS]
+    for saved in (_read_saved(text, file, reader, village, lines, PUBLISHED_LIMITS), asked):
+        found = _validated(replace(saved, findings=reminders + notes), file, reader, is_utf8=False)
+        if not _has_error(found[1]):
+            return found
+    return None
+
+
+def _at_own_lines(
+    found: tuple[Table, list[Finding]], decoded: TableText, file: str, reader: TableReader
+) -> tuple[Table, list[Finding]]:
+    """Return a table and its findings with the lines of the file, which differ from the rows in YAML."""
+    if decoded.source is None:
+        return found
+    # Imported late, because most tables are CSV.
+    from generator.read.tables.yaml_file import at_yaml_lines
+
+    return at_yaml_lines(*found, decoded.source, file, reader)
+
+
+def _validated(
+    saved: SavedTable, file: str, reader: TableReader, *, is_utf8: bool
+) -> tuple[Table, list[Finding]]:
+    table = Table.empty(reader.schema)
+    findings = list(saved.findings)
+    if saved.lines:
+        table, cell_findings = _read_columns(saved.columns, saved.lines, file, reader)
+        # Drop the cell findings that a finding about the whole row or column already explains.
+        lines = {finding.place.line for finding in findings if finding.code == "row-doubt"}
+        columns = {finding.place.column for finding in findings if finding.code in OF_A_COLUMN}
+        findings += (
+            one
+            for one in cell_findings
+            if not (one.code == "cell-required" and one.place.line in lines)
+            and one.place.column not in columns
+        )
+    elif not _has_error(findings) and not saved.is_idle:
+        findings.append(Finding.of("rows-missing", Place(file, 1)))
+    if is_utf8 and saved.is_canonical:
+        return table, findings
+    if is_utf8 and saved.written and _has_error(findings) and all(f.code != "row-doubt" for f in findings):
+        # Fall back to reading the cells literally. A file that is valid when read that way may already be
+        # published, so accept it and leave any mistakes to the checks.
+        written_lines = range(2, len(next(iter(saved.written.values()))) + 2)
+        literal = _read_columns(saved.written, written_lines, file, reader)
+        if not _has_error(literal[1]) and not literal[0].unstated and not literal[0].has_own_books:
+            return _with_public_accounts(literal[0]), literal[1]
+    table = replace(table, written_accounts=saved.written_accounts, signed_amount=saved.signed_amount)
+    table = replace(table, lookalikes=saved.lookalikes, inferred=saved.inferred, titles=saved.titles)
+    table = replace(table, unconfirmed_unit=saved.unconfirmed_unit, undated_openings=saved.undated_openings)
+    written = (saved.written or {}) if reader.hides_values else {}
+    table = replace(
+        table, written=written, states_opening=saved.states_opening, states_closing=saved.states_closing
+    )
+    return table, findings
+
+
+def _with_public_accounts(table: Table) -> Table:
+    """Return a table that was read literally, without the codes and private sub-accounts of its accounts."""
+    from generator.read.grids.account_words import public_column
+
+    field = table.schema.account_field
+    if field is None:
+        return table
+    stated = table.texts[field.name]
+    cells = public_column(field.name, stated, field)
+    accounts = {
+        row: WrittenAccount(text, is_beside=False) for row, text in enumerate(stated) if text != cells[row]
+    }
+    if not accounts:
+        return table
+    texts = {**table.texts, field.name: cells}
+    values = {**table.values, field.name: cells}
+    return replace(table, texts=texts, values=values, written={}, written_accounts=accounts)
+
+
+def saved_table(
+    content: bytes, schema: TableSchema, file: str = "", mappings: Sequence[ColumnMapping] = ()
+) -> SavedTable | None:
+    """Return a file's canonical cells without validating them; None if its rows cannot be read."""
+    reader = TableReader(schema, mappings=mappings)
+    decoded = decode_table(content, file, reader, None)
+    if isinstance(decoded, Finding):
+        return None
+    saved = _read_saved(decoded.text, file, reader, None)
+    if _has_error([one for one in saved.findings if one.code not in BESIDE_THE_ROWS]):
+        return None
+    if decoded.source is None:
+        return saved
+    return replace(saved, lines=[decoded.source.line_of(row) for row in saved.lines])
+
+
+def canonical_csv(
+    content: bytes, schema: TableSchema, file: str = "", mappings: Sequence[ColumnMapping] = ()
+) -> bytes:
+    """Convert a file to the canonical form. A file with encoding or layout errors is returned unchanged."""
+    reader = TableReader(schema, mappings=mappings)
+    decoded = decode_table(content, file, reader, None)
+    if isinstance(decoded, Finding):
+        return content
+    text, is_utf8, source = decoded
+    as_written = content if source is None else text.encode()
+    if is_utf8 and (plain := plain_columns(text, reader)) and read_canonical(plain, file, reader):
+        return as_written
+    saved = _read_saved(text, file, reader, None)
+    if _has_error(saved.findings):
+        return content
+    if is_utf8 and saved.is_canonical:
+        return as_written
+    return format_csv([saved.columns, *zip(*saved.columns.values(), strict=True)]).encode()
+
+
+def _has_error(findings: Sequence[Finding]) -> bool:
+    return any(finding.is_error for finding in findings)
+
+
+def _respelt(texts: Mapping[str, Sequence[str]], file: str, reader: TableReader) -> SavedTable | None:
+    # The parsers of spreadsheet cells are slow to load, and canonical files do not need them.
+    from generator.read.tables.saved_table import period_of, respelt_columns
+
+    return respelt_columns(texts, reader, period_of(file))
+
+
+def _read_saved(
+    text: str,
+    file: str,
+    reader: TableReader,
+    village: Village | None,
+    entries: Collection[int] = (),
+    limits: ReadLimits = LIMITS,
+) -> SavedTable:
+    # The full table reader is slow to load, and plain files do not need it.
+    from generator.read.tables.committed_table import read_committed
+    from generator.read.tables.committed_trial_balance import trial_balance_findings
+
+    saved = read_committed(text, file, reader, village, entries, limits)
+    if reader.schema.account_field and (refusal := trial_balance_findings(text, file)):
+        return replace(saved, mistakes=refusal)
+    return saved
+
+
+def _read_columns(
+    columns: Mapping[str, Sequence[str]], lines: Sequence[int], file: str, reader: TableReader
+) -> tuple[Table, list[Finding]]:
+    """Validate ``columns`` and return them as a table, in which empty cells have the schema's defaults.
+
+    An empty entity or account gets its default only if the whole column is empty.
+    """
+    filled = dict(columns)
+    unstated = set()
+    for field in reader.schema.fields:
+        cells = columns.get(field.name, ()) if field.default else ()
+        # Do not use the default account if other rows name theirs: an empty cell could mean any account.
+        if "" in cells and not (field.name in (reader.schema.rows.accounts or ()) and any(cells)):
+            filled[field.name] = [cell or field.default for cell in cells]
+            unstated.add(field.name)
+    table, findings = reader.read([filled.get(field.name) for field in reader.schema.fields], lines, file)
+    return replace(table, unstated=frozenset(unstated)) if unstated else table, findings
+
+
+def decode_csv(content: bytes, file: str) -> str | Finding:
+    """Return the text of a stored file, or the finding that it has none."""
+    decoded = _decode(content, file)
+    return decoded if isinstance(decoded, Finding) else decoded[0]
+
+
+def table_text(content: bytes | None) -> str:
+    """Return the CSV text of a table in either format; "" if it cannot be decoded."""
+    text = decode_csv(content or b"", "")
+    return as_csv(text) if isinstance(text, str) else ""
+
+
+def decode_table(
+    content: bytes, file: str, reader: TableReader, village: Village | None
+) -> TableText | Finding:
+    """Return the CSV text of a table in either format, or the finding that it cannot be decoded."""
+    decoded = _decode(content, file)
+    if isinstance(decoded, Finding):
+        return decoded
+    text, is_utf8 = decoded
+    source = yaml_table(text)
+    if source is None:
+        return TableText(text, is_utf8, None)
+    if source.has_title_row and _is_title_idle(source, file, reader, village):
+        source = source._replace(has_title_row=False)
+    header = [field.name for field in reader.schema.columns_of(())]
+    return TableText(source.csv_text(header), is_utf8, source)
+
+
+def _is_title_idle(source: YamlTable, file: str, reader: TableReader, village: Village | None) -> bool:
+    """Return whether a title, such as "entries", only keeps a table from being in the canonical form."""
+    if list(source.keys) != [field.name for field in reader.schema.columns_of(source.keys)]:
+        return False
+
+    def meaning(table: YamlTable) -> tuple[object, ...]:
+        saved = _read_saved(table.csv_text(), file, reader, village)
+        codes = [finding.code for finding in (*saved.findings, *saved.mistakes)]
+        # Only a table with a title has its amounts padded to their full decimal places.
+        values = _read_columns(saved.columns, saved.lines, file, reader)[0].values if saved.lines else {}
+        return values, codes, saved.unconfirmed_unit, saved.states_opening, _is_other_ledger(saved, reader)
+
+    return meaning(source) == meaning(source._replace(has_title_row=False))
+
+
+def _is_other_ledger(saved: SavedTable, reader: TableReader) -> bool:
+    from generator.read.grids.titles.other_books import other_ledger
+
+    return other_ledger(reader.schema, Place(""), saved.titles.texts, (), saved.titles.signers) is not None
+
+
+def _decode(content: bytes, file: str) -> tuple[str, bool] | Finding:
+    """Return the text of a file, and whether it is plain UTF-8."""
+    decoded = decode(content)
+    if line := null_line(content, decoded.text if decoded else None):
+        return Finding.of("file-nul", Place(file, line))
+    if decoded is None:
+        return encoding_finding(content, file)
+    encoding, text = decoded
+    return text.removesuffix(_DOS_END), encoding == UTF_8 and not text.endswith(_DOS_END)
+
+
+def encoding_finding(content: bytes, file: str) -> Finding:
+    """Return the error of a file that has no reading, or several."""
+    # Imported late, because nearly every file has one reading.
+    from generator.read.formats.encoding_doubt import encoding_doubt
+
+    line, why = encoding_doubt(content)
+    return Finding.of("file-encoding", Place(file, line), why=why)

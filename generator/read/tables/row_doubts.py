@@ -1,0 +1,129 @@
+"""Builds the finding for a row that could be either an ordinary entry or a total or balance."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from generator.core.language import _, translate_term
+from generator.core.values.finding import Finding, Place
+from generator.core.values.item import TableSchema
+from generator.core.values.resource import Resource
+from generator.read.formats.cells.row_words import Role
+
+# The codes of findings that are reported once for a whole column, rather than for each cell.
+OF_A_COLUMN = ("date-ambiguous", "number-ambiguous", "days-missing")
+# The codes of errors that do not prevent any row from being read.
+BESIDE_THE_ROWS = ("total-wrong", "header-personal")
+# The codes of errors about commas and quotation marks that change the cells of a valid CSV file.
+PUNCTUATION = ("row-swallowed", "amount-split")
+# The codes of errors about what kind of table a file is. Any other finding may only follow from them.
+_OF_THE_LAYOUT = ("sheet-vouchers", "trial-balance-unused")
+# The codes of errors with which a table can still be read. On a published table, they become notes.
+MISTAKES = (*PUNCTUATION, *_OF_THE_LAYOUT, "currency-other", "months-missing", "sheet-opening-late")
+NOTE = "shown-error"
+_DOUBTFUL_TOTALS = ("total-suspected", "total-unlabelled")
+# The codes of the warnings about the rows of a list of persons that put its public totals in doubt.
+DOUBTS_OF_A_LIST = ("repeated", *_DOUBTFUL_TOTALS)
+_ABOVE_A_LIMIT = ("columns-too-many", "rows-too-many", "file-too-large", "markup-too-much")
+_NAMES = {
+    Role.OPENING: ("上月结转",),
+    Role.CLOSING: ("本月结余",),
+    Role.BALANCE: ("本月结余",),
+    Role.TOTAL: ("合计", "本月结余"),
+}
+
+
+def has_doubtful_total(resource: Resource) -> bool:
+    """Return whether a row may be the sum of others, so that a sum would count it twice."""
+    if resource.commitment is not None and resource.commitment.warnings:
+        return any(code in _DOUBTFUL_TOTALS for code in resource.commitment.warnings)
+    return any(finding.code in _DOUBTFUL_TOTALS for finding in resource.findings)
+
+
+def list_warnings(resource: Resource) -> tuple[str, ...]:
+    """Return the codes of the public doubts about a list's totals, which do not depend on having its rows."""
+    if resource.commitment is not None:
+        return resource.commitment.warnings
+    # Without a commitment, the totals too are known only from the rows.
+    return doubts_among(resource.findings)
+
+
+def doubts_among(findings: Iterable[Finding]) -> tuple[str, ...]:
+    """Return the ``DOUBTS_OF_A_LIST`` that occur in ``findings``."""
+    return tuple(sorted({finding.code for finding in findings if finding.code in DOUBTS_OF_A_LIST}))
+
+
+def filled_sides(cells: Mapping[str, str], schema: TableSchema) -> int:
+    """Return how many of a ledger row's income and expense cells are filled."""
+    return sum(bool(cells[schema.name_of(role) or ""]) for role in ("income", "expense"))
+
+
+def row_doubt(place: Place, what: str, role: Role, *, sides: int, is_mapped: bool) -> Finding:
+    """Return the finding that asks whether a row is ``what`` (such as a total) or an ordinary entry.
+
+    ``sides`` are the row's ``filled_sides``, or 0 if the table is not a ledger. ``is_mapped`` means that the
+    table is read with a mapping that was saved for its headings.
+    """
+    answer = _how_to_confirm(role, sides)
+    if sides and is_mapped:
+        answer = _(
+            "{answer}. If you add a column, copy this table's mapping in mappings.yaml and add the new "
+            "heading to the copy"
+        ).format(answer=answer)
+    # Suggest labelling the row rather than deleting it. A labelled total or balance is checked, and so can
+    # reveal a forgotten entry.
+    words = _NAMES.get(role, ())[: None if sides else 1]
+    names = _(" or ").join(_("“{about}”").format(about=translate_term(word)) for word in words)
+    remedy = _("call it {names}").format(names=names) if names else _("delete the row")
+    return Finding.of("row-doubt", place, what=what, remedy=remedy, answer=answer)
+
+
+def _how_to_confirm(role: Role, sides: int) -> str:
+    """Return how the clerk can state that a row which looks like ``role`` is an entry."""
+    if not sides:
+        return _("add a last row “Total” that includes it")
+    if sides > 1:
+        return _(
+            "write income and expense in two rows, each with its “category”, adding the column if need be"
+        )
+    if role is Role.OPENING:
+        answer = _("write its “category”, adding the column if need be")
+    else:
+        answer = _("write its “category” or “balance”, adding the column if need be")
+    return _("write [separate entry] in its remarks, or {answer}").format(answer=answer)
+
+
+def as_reminder(finding: Finding) -> Finding:
+    """Return a warning that restates an error, for a table published before the error was detectable."""
+    return Finding.of("shown-doubt", finding.place, problem=finding.message, answer=finding.hint)
+
+
+def as_note(mistake: Finding) -> Finding:
+    """Turn an error into a note on the page of a record that was published with that mistake.
+
+    Unlike the warning of ``as_reminder``, the note is not in the publication log's digest of the page.
+    """
+    return Finding.of(NOTE, mistake.place, problem=mistake.message, answer=mistake.hint)
+
+
+def limit_notes(findings: Sequence[Finding]) -> list[Finding]:
+    """Return a note for each of today's limits that an already published file exceeds."""
+    return [
+        Finding.of(
+            NOTE,
+            Place(one.place.file),
+            problem=_("The file exceeds the current limit on size, rows or columns"),
+            answer=one.hint,
+        )
+        for one in findings
+        if one.code in _ABOVE_A_LIMIT
+    ]
+
+
+def with_mistakes(findings: Sequence[Finding], mistakes: Sequence[Finding]) -> list[Finding]:
+    """Add ``mistakes`` to ``findings``, and drop the question of what a mistaken row is."""
+    if causes := [mistake for mistake in mistakes if mistake.code in _OF_THE_LAYOUT]:
+        return causes
+    lines = {mistake.place.line for mistake in mistakes}
+    kept = [one for one in findings if one.code != "row-doubt" or one.place.line not in lines]
+    return [*kept, *mistakes]

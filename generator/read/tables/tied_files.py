@@ -1,0 +1,27 @@
+"""Refuses a new record whose bytes have several readings. A published record keeps its reading."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from generator.core.values.resource import Resource
+from generator.core.values.table import Table
+from generator.read.folders.shown_files import ShownFiles
+from generator.read.formats.decode_text import readings
+from generator.read.tables.csv_file import encoding_finding
+
+
+def without_new_tie(resource: Resource, content: bytes, shown: ShownFiles) -> Resource:
+    """Return ``resource``, which was read from ``content``; empty and with an error if that is a new tie."""
+    if len(readings(content)) < 2 or _was_published(resource, shown):
+        return resource
+    findings = (encoding_finding(content, resource.path),)
+    return replace(resource, table=Table.empty(resource.item.schema), parts={}, findings=findings)
+
+
+def _was_published(resource: Resource, shown: ShownFiles) -> bool:
+    if not resource.item.is_private:
+        return shown.has(resource.unique_path, resource.sha256)
+    # The log knows a list of persons only by its commitment (salted hash).
+    commitment = resource.commitment
+    return bool(commitment and resource.salt and commitment.binds(resource.table, resource.salt))

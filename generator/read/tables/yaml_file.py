@@ -1,0 +1,66 @@
+"""Reports what is wrong with a YAML table as YAML, and makes the reader's findings cite its lines."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from generator.core.config.strict_yaml.yaml_result import YamlProblem
+from generator.core.values.finding import Finding, Place
+from generator.core.values.table import Table
+from generator.read.formats.yaml_table import YamlTable, read_yaml_table
+from generator.read.tables.table_reader import TableReader
+
+# A file with one mistake in every entry needs no more examples than this.
+_MOST_PROBLEMS = 20
+
+
+def yaml_errors(text: str, file: str) -> list[Finding]:
+    """Return the errors that prevent the text of a .yaml file from being read as a table."""
+    table = read_yaml_table(text)
+    if isinstance(table, YamlTable):
+        return []
+    return [_finding(problem, file) for problem in table[:_MOST_PROBLEMS]]
+
+
+def at_yaml_lines(
+    table: Table, findings: Sequence[Finding], source: YamlTable, file: str, reader: TableReader
+) -> tuple[Table, list[Finding]]:
+    """Return what was read from the CSV text of ``source``, with the lines of the YAML file."""
+    table = replace(table, lines=[source.line_of(row) for row in table.lines])
+    if signed := table.signed_amount:
+        line = source.line_of(signed.line, signed.heading)
+        table = replace(table, signed_amount=replace(signed, line=line))
+    keys = {key: key for key in source.keys}
+    keys |= column_keys(source.keys, reader)
+    doubts = [_finding(doubt, file) for doubt in source.document.doubts]
+    return table, [*(_moved(finding, source, keys) for finding in findings), *doubts]
+
+
+def column_keys(headings: Sequence[str], reader: TableReader) -> dict[str, str]:
+    """Return which of a table's keys or ``headings`` stands for each column of the schema."""
+    vocabulary = reader.vocabulary
+    keys: dict[str, str] = {}
+    for key in headings:
+        field = vocabulary.field_called(key) or vocabulary.field_called(vocabulary.in_chinese(key))
+        if field is not None:
+            keys.setdefault(field.name, key)
+    return keys
+
+
+def _moved(finding: Finding, source: YamlTable, keys: dict[str, str]) -> Finding:
+    place = finding.place
+    if place.line is None:
+        return finding
+    # A page finds the row of a warning by the line on which its entry begins.
+    cites_key = finding.is_error or place.line == source.header_row
+    key = keys.get(place.column or "", "") if cites_key else ""
+    place = replace(place, line=source.line_of(place.line, key))
+    other_row = finding.facts.get("line")
+    if isinstance(other_row, int):
+        return Finding.of(finding.code, place, **{**finding.facts, "line": source.line_of(other_row)})
+    return replace(finding, place=place)
+
+
+def _finding(problem: YamlProblem, file: str) -> Finding:
+    return Finding.of(problem.code, Place(file, problem.line), **problem.facts)

@@ -1,0 +1,152 @@
+"""A statement: a fact with its scope, date and doubts, worded as the answer to a villager's question.
+
+It is a tuple, since a village makes and copies hundreds.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import date
+from decimal import Decimal
+from functools import reduce
+from typing import NamedTuple
+
+from generator.core.values.answer_rule import Sentence
+from generator.render.parts.number_text import join_sentences
+
+
+class Omission(str):
+    """A remark that names what a total leaves out. It is printed wherever the total is."""
+
+    __slots__ = ()
+
+
+class Doubt(str):
+    """A remark that the fact may be false. It is printed wherever the fact is.
+
+    ``post`` is the office of an election that it concerns; "" if it concerns the whole record.
+    """
+
+    post = ""
+
+    def about(self, post: str) -> Doubt:
+        """Return this doubt, limited to one office."""
+        doubt = Doubt(self)
+        doubt.post = post
+        return doubt
+
+
+def is_note(remark: str) -> bool:
+    """Return whether a remark may give way to a more important one."""
+    return not isinstance(remark, (Doubt, Omission))
+
+
+def kept_remarks(remarks: Iterable[str], *, has_note: bool = False) -> tuple[str, ...]:
+    """Return every doubt and omission among ``remarks``, and the first note unless one is printed already."""
+    kept = []
+    for remark in dict.fromkeys(filter(None, remarks)):
+        if not is_note(remark):
+            kept.append(remark)
+        elif not has_note:
+            kept.append(remark)
+            has_note = True
+    return tuple(kept)
+
+
+class AnswerLine(NamedTuple):
+    """One part of an answer, such as a creditor or a payment.
+
+    ``figure`` is ``value`` as printed, with its unit. ``url`` is below the output folder, or "".
+    """
+
+    label: str
+    figure: str = ""
+    value: Decimal | None = None
+    note: str = ""
+    url: str = ""
+
+
+class Answer(NamedTuple):
+    """What the records say to one question, in the language of the page.
+
+    ``name`` is unique within the item. ``asked`` are the ways people ask, the first fit to be printed.
+    ``sentence`` stands alone: it has its unit and its span of time. ``span`` names that time, which runs from
+    ``start`` to ``end``. ``source`` names the table and its day; ``url`` is its page below the output folder.
+    An answer with one main figure has ``heading``, ``value`` and ``unit``. ``lines`` are its parts, under
+    ``lines_title``, and ``details`` its further figures. ``remarks`` holds every ``Doubt`` and ``Omission``,
+    and at most one note, such as that the figure is replaced. The newest balance also has its
+    ``BalanceNotices`` there. Whoever prints any form of the fact must print the ``remarks`` too. If an answer
+    ``may_name_persons``, its lines stay out of pictures and shared texts; a sentence never takes a name from
+    a list of persons.
+    """
+
+    item: str
+    name: str
+    asked: tuple[str, ...]
+    sentence: str
+    span: str
+    start: date
+    end: date
+    source: str
+    url: str
+    heading: str = ""
+    value: Decimal | None = None
+    unit: str = ""
+    lines_title: str = ""
+    lines: tuple[AnswerLine, ...] = ()
+    remarks: tuple[str, ...] = ()
+    may_name_persons: bool = False
+    # Its lines are spending or debt, and are drawn in that colour.
+    is_outgoing: bool = False
+    details: tuple[str, ...] = ()
+    # Why a year is not compared with the one before; search tells it to whoever asks for that.
+    uncompared: str = ""
+    # What a card prints of the sentence; None for all of it, and for nothing beside a main figure.
+    brief: str | None = None
+    # The page's rows say what its lines do, so these are only shared and spoken.
+    is_listed: bool = False
+    # Each of the ``details`` that a schema declares, with its declaration.
+    declared: tuple[tuple[str, Sentence], ...] = ()
+    # The sentences that only recite the record below them. Its page shares and speaks them without printing.
+    recited: tuple[str, ...] = ()
+    # The one of the ``details`` that compares a year with the year before.
+    compared: str = ""
+    # The sentence has only the title and date of its record, which the head of that record's page shows.
+    repeats_head: bool = False
+    # The sentence without the ``span`` that opens it; "" if it does not open with the span.
+    undated: str = ""
+    # The short form for a home page: the fact in a few words, and a second line that dates it.
+    headline: str = ""
+    dateline: str = ""
+    # The fact without the names that its sentence has; "" if the sentence names nobody.
+    nameless: str = ""
+    # The owners whose money a balance is, if it is not the village's. The ``span`` names them too.
+    only_owners: tuple[str, ...] = ()
+
+    def noting(self, remarks: Iterable[str]) -> Answer:
+        """Return the answer with the doubts and omissions among ``remarks``, and a note unless it has one."""
+        offered = tuple(filter(None, remarks))
+        if not offered:
+            return self
+        added = kept_remarks(offered, has_note=any(map(is_note, self.remarks)))
+        return self._replace(remarks=tuple(dict.fromkeys((*self.remarks, *added))))
+
+    @property
+    def is_in_doubt(self) -> bool:
+        """Return whether the records give a reason to think that the fact is false."""
+        return any(isinstance(remark, Doubt) for remark in self.remarks)
+
+    @property
+    def with_details(self) -> str:
+        """Return the sentence with its further figures."""
+        return reduce(join_sentences, self.details, self.sentence)
+
+    @property
+    def without_names(self) -> str:
+        """Return ``in_short`` for feeds, which outlast a record. It has the same remarks, and no names."""
+        return reduce(join_sentences, self.remarks, self.nameless or self.with_details)
+
+    @property
+    def in_short(self) -> str:
+        """Return the sentence with its further figures and its note, where there is no room for lines."""
+        return reduce(join_sentences, self.remarks, self.with_details)

@@ -1,0 +1,49 @@
+"""Makes a month's rate into a year's only where the tables show it paid all year."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+
+from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.answer_rule import RowChoice, pieces_of
+from generator.render.answers.declared.rule_figures import RuleFigures
+from generator.render.answers.figures import Rows
+from generator.render.answers.time_spans import files_of, series_of
+
+_A_YEAR = timedelta(days=365)
+_MOST_OF_A_YEAR = 9  # months
+_YEARLY_CLAUSE = lazy_regex(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,；;。.]*")
+
+
+def as_far_as_paid(figures: RuleFigures, wording: str, rows: Rows, choice: RowChoice) -> str:
+    """Return ``wording``, without its clause on a year's pay unless that is proved; "" if it is all."""
+    column = next((name for _words, name, form in pieces_of(wording) if form == "yearly"), None)
+    if column is None or (not figures.is_outdated and _is_steady(figures, column, rows, choice)):
+        return wording
+    rest = _YEARLY_CLAUSE.sub("", wording)
+    return "" if ":yearly}" in rest else rest
+
+
+def _is_steady(figures: RuleFigures, column: str, rows: Rows, choice: RowChoice) -> bool:
+    village = figures.village
+    resource = figures.resource
+    now = figures.resource.period
+    earlier = {
+        one.period: figures.chosen(one, replace(choice, number=""))
+        for one in series_of(village, resource)
+        if timedelta(0) < now.end - one.period.end < _A_YEAR
+        and all(map(figures.rows.is_comparable, files_of(village, one)))
+    }
+    quantity = rows.schema.name_of("quantity")
+    rates = set(rows.cells(column))
+    paid = 0
+    for period, own in {now: rows, **earlier}.items():
+        length = period.end.month - period.start.month + 1
+        months = list(filter(None, own.cells(quantity))) if quantity else [length]
+        # A rate may rise with the new year.
+        is_recent = period.end.year == now.end.year or period.following == now
+        if not own.rows or sum(months) < length or (is_recent and rates.isdisjoint(own.cells(column))):
+            return False
+        paid += max(months)
+    return paid >= _MOST_OF_A_YEAR

@@ -1,0 +1,153 @@
+"""What the fields of notices and meetings say: their days, their votes, and the records they change."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
+
+from generator.check.books.meetings import lacks_majority, meetings_of, shortfalls
+from generator.check.books.village_books import Books
+from generator.check.elections.quorum import SHORT_VOTES
+from generator.core.language import _
+from generator.core.values.resource import Resource
+from generator.render.answers.named_persons import names_somebody
+from generator.render.data.village_data import VillageData
+from generator.render.parts.number_text import day, qualified
+from generator.subjects.finance.citations import split_cell
+from generator.subjects.finance.rows import Row
+
+NOTICE = "notice"
+MEETING = "meeting"
+
+
+def head_cell(document: Resource, role: str) -> Any:
+    """Return the cell of a document's head that plays ``role``; None if there is none."""
+    return next(iter(document.table.values.get(document.table.schema.name_of(role) or "", ())), None)
+
+
+def day_of(document: Resource) -> date:
+    """Return a document's own day; one that is filed under a year may be of any day in it."""
+    own = None if document.is_held_back else head_cell(document, "date")
+    return own if isinstance(own, date) else document.period.start
+
+
+def announced_days(document: Resource) -> list[date]:
+    """Return the days of which a public document's head reminds."""
+    columns = (one.column for one in document.item.reminders if not one.part)
+    return [cell for name in columns for cell in document.table.values.get(name, ()) if cell]
+
+
+def lapse_of(village_data: VillageData, resource: Resource) -> list[str]:
+    """Return that a notice's days have passed or, if it has none, that it is of an earlier year."""
+    if resource.item.name != NOTICE or resource.path not in village_data.tables:
+        return []
+    if days := announced_days(resource):
+        if not village_data.is_past(max(days)):
+            return []
+        return [_("the date has passed") if head_cell(resource, "event_day") else _("deadline passed")]
+    return (
+        [_("a notice from an earlier year")] if resource.period.end < village_data.now("year").start else []
+    )
+
+
+def rejection_of(meeting: Resource) -> str:
+    """Return why a meeting's last vote did not pass; "" if it did, and for any other record."""
+    if meeting.item.name == MEETING:
+        for votes in meeting.parts.values():
+            if votes.schema.name_of("yes") and len(votes):
+                if lacks_majority(vote := Row(meeting, votes, len(votes) - 1)):
+                    return _("not approved by a majority")
+                return _("a vote lacked a quorum or enough votes in favour") if shortfalls(vote) else ""
+    return ""
+
+
+def public_documents(village_data: VillageData) -> list[Resource]:
+    """Return the notices and meetings that are shown, oldest first."""
+    documents = (one for name in (MEETING, NOTICE) for one in village_data.items.get(name, ()))
+    return sorted((one for one in documents if one.path in village_data.tables), key=day_of)
+
+
+def changed_by(village_data: VillageData, document: Resource) -> list[Resource]:
+    """Return the records that a public document says it changes."""
+    is_public = document.item.is_document and document.path in village_data.tables
+    cell = head_cell(document, "changes") if is_public else None
+    return [
+        one
+        for item, _slash, stem in (name.partition("/") for name in split_cell(cell or ""))
+        for one in village_data.items.get(item, ())
+        if one.stem == stem.partition(".")[0] and one.path != document.path
+    ]
+
+
+def changes_of(village_data: VillageData, resource: Resource) -> list[Resource]:
+    """Return the notices and passed meetings that change a record or one of its changes, the newest first."""
+    changes = village_data.once(_changes)
+    if resource.path not in changes:
+        return []
+    found = []
+    paths = [resource.path]
+    for path in paths:
+        further = [one for one in changes.get(path, ()) if one.path not in paths]
+        found += further
+        paths += (one.path for one in further)
+    return sorted(found, key=day_of)[::-1]
+
+
+def _changes(village_data: VillageData) -> dict[str, list[Resource]]:
+    changes: dict[str, list[Resource]] = {}
+    for document in village_data.once(public_documents):
+        for changed in changed_by(village_data, document):
+            if not rejection_of(document):
+                changes.setdefault(changed.path, []).append(document)
+    return changes
+
+
+def change_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:
+    """Yield which document last changed a record."""
+    for later in changes_of(village_data, resource)[:1]:
+        yield _("This has since been changed; see {record}.").format(record=dated_title(later))
+
+
+def dated_title(document: Resource) -> str:
+    """Return a public document's day, with its title unless that seems to name somebody."""
+    title = head_cell(document, "lead")
+    wording = _("“{title}” of {day}") if title and not names_somebody(title) else _("the record of {day}")
+    return wording.format(day=day(day_of(document)), title=title)
+
+
+def later_documents(village_data: VillageData, resource: Resource) -> list[Resource]:
+    """Return the notices and meetings since a notice, a meeting or a plan, in order."""
+    item = resource.item
+    documents = village_data.once(public_documents)
+    is_followed = item.name in (NOTICE, MEETING) or (item.is_document and item.entitlement is not None)
+    return documents[bisect_right(documents, day_of(resource), key=day_of) :] if is_followed else []
+
+
+def title_notes(village_data: VillageData, resource: Resource) -> list[str]:
+    """Return the words below a record's title in a list: that its vote failed, or that it was changed."""
+    if resource.path not in village_data.tables:
+        return []
+    is_short = any(one.code in SHORT_VOTES for one in resource.findings)
+    vote = rejection_of(resource) or (
+        _("a vote lacked a quorum or enough votes in favour") if is_short else ""
+    )
+    return list(filter(None, (vote, _("since changed") if changes_of(village_data, resource) else "")))
+
+
+def public_books(village_data: VillageData) -> Books:
+    """Return the village's records as its pages have them."""
+    checked = village_data.checked_village
+    return Books(checked.package, village_data.config, checked.as_of)
+
+
+def meetings_named(village_data: VillageData, cell: str, near: date) -> list[Resource]:
+    """Return the public minutes that a cell of the column 决议 names, by their files or their days."""
+    named = (one.row.resource for one in meetings_of(village_data.once(public_books)).named(cell, near))
+    return [one for one in named if one.item.is_document and one.path in village_data.tables]
+
+
+def meeting_title(village_data: VillageData, meeting: Resource) -> str:
+    """Return how a row cites a meeting; one that failed or was changed must not pass for its approval."""
+    return qualified(dated_title(meeting), title_notes(village_data, meeting))

@@ -1,0 +1,378 @@
+"""What the votes say in one sentence: on the home page, as a page's lead, and in search."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator.core.language import _, ngettext, pgettext, translate_message, translate_term
+from generator.core.values.item import STATUTORY_POSTS
+from generator.render.answers.answer import Answer, Doubt
+from generator.render.answers.elections.public_elections import is_of_committee, public_elections
+from generator.render.answers.later_votes import later_votes
+from generator.render.answers.remarks.caveats import remarks_on
+from generator.render.answers.time_spans import source_of
+from generator.render.data.village_data import VillageData
+from generator.render.parts.number_text import day, join_phrases, join_words, qualified
+from generator.subjects.elections.committee import Team, team_after, winners_of
+from generator.subjects.elections.election import Election, Round
+
+ELECTED = "elected"
+# Everyday wordings by answer. Older schemas declare answers of these names, which know of one record only.
+ASKED = {
+    ELECTED: ("谁当选了", "选举结果", "谁选上了", "换届结果", "新班子都有谁", "选出来的是哪几个"),
+    "votes": ("得了多少票", "各人得了几票", "谁的票最多"),
+    # The brackets rank these behind the roster's answer.
+    "head": ("主任是谁（据选举结果）", "主任叫什么名字（据选举结果）", "谁当选主任"),
+    "term": (
+        "下次选举是哪天",
+        "什么时候换届",
+        "这一届干到什么时候",
+        "任期几年",
+        "什么时候再选村主任",
+        "下回什么时候选",
+    ),
+    "day": ("上次选举是哪天", "什么时候选的", "选举哪天投的票"),
+    "lost": ("谁落选了",),
+    "rate": ("投票率多高",),
+    "invalid": ("废票有几张", "选举有多少废票"),
+    "by_election": ("补选结果", "补选选上了谁", "补选的是谁"),
+    "recall": ("罢免结果", "罢免成了没有", "罢免成功了吗", "有人被罢免吗"),
+}
+_LONGEST_LEAD = 60
+# The largest committee that the statute allows.
+_MOST_NAMED = 7
+
+
+def election_statement(village_data: VillageData) -> Answer | None:
+    """Return who holds office after all votes, with its short form; None if no election is public."""
+    team = current_team(village_data, "election")
+    if team is None:
+        return None
+    headline, dateline = _short_form(village_data, team)
+    answer = team_answer(village_data, team)._replace(headline=headline, dateline=dateline)
+    if team.chair is None or not is_of_committee(team.votes[-1]):
+        return answer
+    # This statement names only the chair, so it is not doubted for what happened to the other offices.
+    remarks = _remarks(village_data, team, is_certain=team.is_certain or team.chair.is_current)
+    own_posts = ("", team.chair.winner.post.name)
+    chair = answer._replace(sentence=_stop(headline), details=(), remarks=())
+    return chair.noting(one for one in remarks if not isinstance(one, Doubt) or one.post in own_posts)
+
+
+def _short_form(village_data: VillageData, team: Team) -> tuple[str, str]:
+    """Return the chair or else the last vote's outcome, and the term or the date of that vote."""
+    vote = team.votes[-1]
+    names = _all_winners(vote)
+    fact = _("{names} elected").format(names=names) if names else outcome_of(vote)
+    if not is_of_committee(vote):
+        # On the home page, a post without the name of its body would be taken for the village committee's.
+        return fact, dated_kind(vote)
+    if team.chair or (len(team.holders) == 1 and len(team.votes) == 1):
+        first = team.holders[0]
+        vote = first.vote
+        fact = _("{name} elected {post}").format(
+            name=first.winner.name, post=post_name(first.winner.post.name)
+        )
+    term = _term(village_data, team) if team.chair and team.chair.is_current else ""
+    return fact, term or _dated_turnout(vote) or dated_kind(vote)
+
+
+def _dated_turnout(vote: Election) -> str:
+    """Return how many voted and when; "" unless the vote had one round and no kind that must be named."""
+    if vote.kind or vote.recalls or not vote.is_dated or len(vote.rounds_by_date) != 1:
+        return ""
+    (poll,) = vote.rounds_by_date
+    if not (poll.voted and poll.registered):
+        return ""
+    wording = _("{voted} of {registered} voted on {day}")
+    return wording.format(voted=poll.voted, registered=poll.registered, day=day(vote.day))
+
+
+def _all_winners(vote: Election) -> str:
+    """Return the names of a vote's winners; "" if they are too many, or are not the whole result."""
+    names = [one.name for one in vote.winners]
+    is_whole = vote.is_decided and vote.has_all_outcomes and not vote.recalls
+    return join_words(names) if is_whole and len(set(names)) == len(names) <= _MOST_NAMED else ""
+
+
+def current_team(village_data: VillageData, item_name: str) -> Team | None:
+    """Return who is in office; if no vote seated anybody, the result of the last one."""
+    votes = village_data.once(public_elections, item_name)
+    if not votes:
+        return None
+    team = village_data.once(_team_after_all, item_name)
+    return team if team.holders or team.votes[0].may_be_general else winners_of(votes[-1])
+
+
+def post_name(post: str) -> str:
+    """Return a post in the page's language; no schema lists those of the statute."""
+    return translate_message(post) if post in STATUTORY_POSTS else post
+
+
+def _before_name(post: str) -> str:
+    """Return a post to stand before a name; Chinese sentences leave no gap, which an English word needs."""
+    return f"{post} " if post and post.isascii() else post_name(post)
+
+
+def outcome_of(vote: Election) -> str:
+    """Return how a vote ended, without names: search and group chats would keep that of a recall."""
+    said = [
+        (
+            _("the motion to recall the {post} passed")
+            if one.has_passed
+            else _("the motion to recall the {post} failed")
+        ).format(post=post_name(one.post.name))
+        for one in vote.recalls
+    ]
+    if not vote.is_decided:
+        said.append(_("votes published"))
+    elif vote.candidates:
+        said.append(_counted_winners(vote))
+    # A record without a list of candidates may still give the votes or the winners in its notes.
+    return pgettext("clauses", ", ").join(said) or _("see the record for details")
+
+
+def _counted_winners(vote: Election) -> str:
+    names = [one.name for one in vote.winners]
+    if not names:
+        return _("nobody elected")
+    if len(set(names)) < len(names):
+        # One name under two posts may be one person or two.
+        return _("winners announced")
+    wording = _("{count} elected") if vote.has_all_outcomes else _("{count} marked as elected")
+    return wording.format(count=len(names))
+
+
+def occasion_of(team: Team) -> str:
+    """Return the words that date a team."""
+    last = team.votes[-1]
+    if len(team.votes) > 1 and team.holders:
+        if team.is_certain and last.is_dated:
+            return _("In office as of {day}").format(day=day(last.day))
+        return _("Elected in successive votes")
+    return _("{vote} ({outcome})").format(vote=dated_kind(last), outcome=outcome_of(last))
+
+
+def _office_text(post: str, holders: list[str]) -> str:
+    """Return the names of those who hold a post, with the post if it is known."""
+    names = join_words(holders)
+    if not post:
+        return names
+    return _("{names} ({post_name})").format(post=_before_name(post), post_name=post_name(post), names=names)
+
+
+def _team_after_all(village_data: VillageData, item_name: str) -> Team:
+    return team_after(village_data.once(public_elections, item_name))
+
+
+def team_answer(village_data: VillageData, team: Team) -> Answer:
+    """Return the lead, which names everybody by office; what is too long for it goes into its details."""
+    first, last = team.votes[0].resource, team.votes[-1].resource
+    # Names without a post come first, so that they do not seem to share the post before them.
+    posts = sorted(team.offices.items(), key=lambda office: bool(office[0]))
+    offices = [_office_text(post, [one.winner.name for one in holders]) for post, holders in posts]
+    others = {one.winner.name for _post, holders in posts[1:] for one in holders}
+    wording = _("{occasion}: {offices}.")
+    occasion = occasion_of(team)
+    rest = []
+    sentence = wording.format(occasion=occasion, offices=join_phrases(offices))
+    if not offices:
+        sentence = _stop(occasion)
+    elif len(sentence) > _LONGEST_LEAD and len(others) > 1:
+        sentence = _("{occasion}: {offices} and others.").format(occasion=occasion, offices=offices[0])
+        rest = [_("Also elected: {office}.").format(office=offices[1]), *map(_stop, offices[2:])]
+    return Answer(
+        item=last.item.name,
+        name=ELECTED,
+        asked=(_("Who was elected?"), *ASKED[ELECTED]),
+        sentence=sentence,
+        details=(*rest, *_earlier_winners(team), *map(_stop, standing_of(village_data, team))),
+        span=last.period.title,
+        start=first.period.start,
+        end=last.period.end,
+        source=_("; ").join(source_of(village_data, vote.resource) for vote in team.votes),
+        url=village_data.resource_url(last) if first is last else village_data.item_url(last.item.name),
+        nameless=_stop(occasion),
+    ).noting(_remarks(village_data, team, is_certain=team.is_certain))
+
+
+def _earlier_winners(team: Team) -> Iterator[str]:
+    """Yield when those were elected who may have been replaced since."""
+    for vote in team.votes:
+        if names := [one.winner.name for one in team.holders if one.vote is vote and not one.is_current]:
+            yield _("{vote}: elected {names}.").format(vote=dated_kind(vote), names=join_words(names))
+
+
+def standing_of(village_data: VillageData, team: Team) -> list[str]:
+    """Return which seats are empty, and when the term ends."""
+    first = team.votes[0]
+    offices = team.offices
+    term = [_term(village_data, team)] if team.holders and team.term_end else []
+    if not team.is_certain or not all(vote.is_decided for vote in team.votes):
+        return term
+    lacking = {post: count - len(offices.get(post, ())) for post, count in first.seats_by_post.items()}
+    if sum(lacking.values()) != team.size - len(team.holders):
+        lacking = {"": team.size - len(team.holders)}
+    # A candidate without a result may have filled a seat, or may be waiting for another vote.
+    undecided = {one.post.name for one in first.candidates if not one.outcome}
+    known = {one.post.name for one in first.candidates} - undecided - {""}
+    if not undecided:
+        known.add("")
+    said = [
+        ngettext("{post}: {count} vacant seat", "{post}: {count} vacant seats", count)
+        .format(post=post_name(post), count=count)
+        .strip()
+        for post, count in lacking.items()
+        if count > 0 and post in known and first.candidates
+    ]
+    return said + term
+
+
+def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answer]:
+    """Yield what holds after all votes of an item, the lead first; nothing for an item without votes."""
+    team = current_team(village_data, item_name)
+    if team is None:
+        return
+    team_lead = team_answer(village_data, team)
+    yield team_lead
+    votes = village_data.once(public_elections, item_name)
+    item = village_data.latest_item(item_name)
+
+    def answer(name: str, question: str, about: Team, *said: str) -> Answer:
+        own = (way for rule in item.answers if rule.name == name for way in rule.asked)
+        asked = tuple(dict.fromkeys((question, *ASKED[name], *own)))
+        lead = team_lead if about is team else team_answer(village_data, about)
+        lead = lead._replace(name=name, asked=asked)
+        return lead._replace(sentence=_stop(said[0]), details=tuple(map(_stop, said[1:]))) if said else lead
+
+    counted = team._replace(holders=[one for one in team.holders if one.vote.has_votes])
+    if counted.holders:
+        yield answer("votes", _("How many votes did the winners get?"), team, *_tallies(counted))
+    for post, holders in counted.offices.items():
+        question = _("{post}: how many votes?").format(post=post_name(post))
+        own = answer("votes", question, team, *_tallies(team._replace(holders=holders)))
+        yield own._replace(name=f"votes/{post}", asked=(question,))
+    whole = village_data.once(_team_after_all, item_name)
+    term = [_term(village_data, whole)] if whole.term_end else []
+    if term:
+        yield answer("term", _("When does this term end?"), whole, *term, *_rounds(whole.votes[0]))
+    if (chair := whole.chair) and is_of_committee(chair.vote):
+        won = _("{name} elected {post}").format(
+            name=chair.winner.name, post=post_name(chair.winner.post.name)
+        )
+        won = pgettext("clauses", ", ").join((dated_kind(chair.vote), won))
+        yield answer("head", _("Who was elected chair?"), whole, won, *(term if chair.is_current else ()))
+    last = winners_of(votes[-1])
+    days = _rounds(votes[-1])
+    yield answer(
+        "day",
+        _("When was the last vote?"),
+        last,
+        pgettext("clauses", ", ").join(days) if days[1:] else occasion_of(last),
+    )
+    for vote in [one for one in votes if one.candidates][-1:]:
+        for name, question, said in _counts(vote):
+            if said:
+                yield answer(name, question, winners_of(vote), _("; ").join(said))
+    for vote in [one for one in votes if one.is_by_election][-1:]:
+        yield answer("by_election", _("Who won the by-election?"), winners_of(vote))
+    for vote in [one for one in votes if one.recalls][-1:]:
+        yield answer("recall", _("Did the recall pass?"), winners_of(vote))
+
+
+def _counts(vote: Election) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield name, question and clauses of the answers on who won no round, turnout and spoilt ballots."""
+    won = {one.name for one in vote.winners}
+    is_complete = all(one.outcome or one.name in won for one in vote.candidates)
+    names = dict.fromkeys(one.name for one in vote.candidates_by_post)
+    lost = _(", ").join(name for name in names if name not in won)
+    sentence = _("{vote}: the voters did not elect {names}").format(vote=dated_kind(vote), names=lost)
+    yield "lost", _("Who was not elected?"), [sentence] if lost and is_complete else []
+    rates = []
+    spoilt = []
+    for poll in vote.rounds_by_date:
+        if poll.voted and poll.registered:
+            rates.append(
+                _("{vote}: turnout {rate}%").format(vote=_round(vote, poll), rate=poll.turnout_percent)
+            )
+        if (count := poll.counts.get("invalid")) is not None:
+            wording = ngettext("{vote}: {count} spoilt ballot", "{vote}: {count} spoilt ballots", count)
+            spoilt.append(wording.format(vote=_round(vote, poll), count=count))
+    yield "rate", _("What was the turnout?"), rates
+    yield "invalid", _("How many ballots were spoilt?"), spoilt
+
+
+def _rounds(vote: Election) -> list[str]:
+    return [_round(vote, poll) for poll in vote.rounds_by_date]
+
+
+def _round(vote: Election, poll: Round) -> str:
+    return _on(day(poll.stated_day), poll.name) if vote.names_rounds else dated_kind(vote)
+
+
+def round_title(vote: Election, poll: Round) -> str:
+    """Return the name of a round, or neutral words if the record may not have stated one."""
+    return translate_term(poll.name) if vote.names_rounds else _("This vote")
+
+
+def _tallies(team: Team) -> Iterator[str]:
+    for holder in team.holders:
+        winner = holder.winner
+        vote = holder.vote
+        wording = ngettext(
+            "{post} {candidate} received {votes} vote",
+            "{post} {candidate} received {votes} votes",
+            winner.counted,
+        )
+        text = wording.format(post=_before_name(winner.post.name), candidate=winner.name, votes=winner.votes)
+        later = (
+            [translate_term(winner.round_name)] if winner.round_name != vote.rounds_by_date[0].name else []
+        )
+        is_original = holder.is_current and vote is team.votes[0] and vote.may_be_general
+        yield qualified(text, later if is_original and is_of_committee(vote) else [dated_kind(vote)])
+
+
+def _remarks(village_data: VillageData, team: Team, *, is_certain: bool) -> Iterator[str]:
+    first, last = team.votes[0].resource, team.votes[-1].resource
+    for one in village_data.items[last.item.name]:
+        if one.is_held_back and one.period >= first.period:
+            yield _("The record of the vote on {day} is awaiting correction.").format(day=one.period.title)
+    if team.holders:
+        yield from later_votes(village_data, last)
+    if not is_certain:
+        yield _("The tallies do not show which of the earlier winners are still in office.")
+    yield from remarks_on(village_data, [vote.resource for vote in team.votes])
+
+
+def _term(village_data: VillageData, team: Team) -> str:
+    if (end := team.term_end) is None:
+        return ""
+    return (
+        _("The term ended on {day}") if village_data.is_past(end) else _("The term ends on {day}")
+    ).format(day=day(end))
+
+
+def dated_kind(vote: Election) -> str:
+    """Return when a vote was, and of which kind; rounds on several days have no day in common."""
+    is_one_day = vote.is_dated and len({one.day for one in vote.rounds_by_date}) < 2
+    when = (
+        day(vote.day)
+        if is_one_day
+        else pgettext("date", "{year}").format(year=vote.resource.period.start.year)
+    )
+    kind = None if vote.recalls else vote.kind
+    if vote.is_runoff:
+        kind = vote.rounds_by_date[0].name
+    if not is_of_committee(vote):
+        kind = vote.title
+    if not (is_one_day or kind) and (vote.rounds_by_date[0].stated_day or vote.resource.period.kind == "day"):
+        return _("Voting from {day}").format(day=day(vote.rounds_by_date[0].day))
+    return _on(when, kind) if kind else _("Vote of {day}").format(day=when)
+
+
+def _on(when: str, event: str) -> str:
+    return _("{event}, {when}").format(when=when, event=translate_term(event))
+
+
+def _stop(text: str) -> str:
+    return _("{text}.").format(text=text)

@@ -1,0 +1,262 @@
+"""Computes the answers about one period of a ledger: its income and expense, largest payments and balance."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+
+from generator.check.arithmetic.balances import no_balance_text
+from generator.core.language import _, stored_word, translate_message
+from generator.core.values.book_kinds import OwnerKind, account_kind, owner_kind
+from generator.core.values.book_names import book_name
+from generator.core.values.resource import Resource
+from generator.core.values.table import known_sum
+from generator.render.answers.answer import Answer
+from generator.render.answers.figures import change, number
+from generator.render.answers.ledger_wording import (
+    Ledgers,
+    LedgerWording,
+    money_line,
+    with_shares,
+)
+from generator.render.answers.passing_money import moved_remarks
+from generator.render.answers.remarks.carried_books import (
+    carried_remark,
+    with_absent_books,
+    with_remark,
+)
+from generator.render.answers.remarks.caveats import can_compare, partial_owners, remarks_on
+from generator.render.answers.time_spans import (
+    files_of,
+    other_files,
+    part_span,
+    previous,
+    source_of,
+    unfinished_gaps,
+    whole_period_url,
+)
+from generator.render.data.ledger_summary import balance_scope, covered_until
+from generator.render.data.village_data import VillageData
+from generator.render.parts.number_text import (
+    YUAN,
+    day,
+    money_text,
+    month_day,
+    rounded_amount,
+)
+from generator.render.parts.owner_scope import owner_names, with_scope
+from generator.subjects.finance.village_balance import AccountBalance, by_entity
+
+_MOST_GROUPS = 3
+_CASH = stored_word("现金", "Cash")
+
+
+def _last_day(village_data: VillageData, resources: Sequence[Resource]) -> date | None:
+    # One book that was finished does not finish the others.
+    short = [one for one in resources if not village_data.is_whole(one)]
+    if 0 < len(short) < len(resources):
+        return max(filter(None, (covered_until(one, date.min) for one in resources)), default=None)
+    return max(filter(None, map(village_data.covered_until, resources)), default=None)
+
+
+def period_wording(village_data: VillageData, resources: Sequence[Resource]) -> LedgerWording:
+    """Return the wording for one ledger, or for several files of one period together."""
+    return village_data.once(_period_wording, *resources)
+
+
+def _period_wording(village_data: VillageData, *resources: Resource) -> LedgerWording:
+    resource = resources[-1]
+    period = resource.period
+    span = period.title
+    last = _last_day(village_data, resources)
+    if last != period.end:
+        wording = _("{period} (as of {day})") if last else _("{period} (so far)")
+        span = wording.format(period=span, day=month_day(last))
+    others = other_files(village_data, resource) if len(resources) == 1 else ()
+    remarks = tuple(remarks_on(village_data, resources, first=others))
+    source = village_data.once(source_of, resource)
+    url = whole_period_url(village_data, resource) or village_data.item_url(resource.item.name)
+    if len(resources) == 1:
+        span = part_span(span, resource)
+        url = village_data.resource_url(resource)
+    base = Answer(
+        resource.item.name, "", (), "", span, period.start, last or period.end, source, url, remarks=remarks
+    )
+    when = period.title
+    if period.kind == "month":
+        now = village_data.now("month")
+        when = _("this month") if period == now else _("last month") if period.following == now else when
+    return LedgerWording(Ledgers(village_data, resources), base, when)
+
+
+def month_answer(village_data: VillageData, resources: Sequence[Resource]) -> Answer:
+    """Return the answer that leads the ledgers of one period: their income and expense."""
+    wording = period_wording(village_data, resources)
+    period = resources[-1].period
+    month = wording.flows("month", period.title)
+    month = month.noting([no_balance_text(*resources)])
+    if not month.remarks:
+        # A month's details are folded away, so show the known part of its money in as the note instead.
+        month = month._replace(remarks=month.details, details=())
+    before = [one for one in previous(village_data, resources[-1]) if one.path in village_data.summaries]
+    is_alike = all(one.period.kind == period.kind for one in before)
+    if month.end == period.end and is_alike and can_compare(village_data, resources, before):
+        sums = village_data.sums_of(resources, beside=before)
+        spent = [one.total("expense") for one in (sums, village_data.sums_of(before, beside=resources))]
+        # A total below zero is refunds; a difference from it is not what was spent more or less.
+        if min(spent) >= 0 and (compared := change(*(number(one, YUAN) for one in spent))):
+            sentence = sums.choose(_("Spending: {change}."), _("Money out: {change}.")).format(
+                change=compared.text
+            )
+            return month._replace(details=(*month.details, sentence))
+    return month
+
+
+def flows_statement(village_data: VillageData, resources: Sequence[Resource]) -> Answer:
+    """Return one period's income and expense with a short form, which names the owners if some are absent."""
+    wording = period_wording(village_data, resources)
+    sums = wording.sums
+    headline = sums.choose(
+        _("Income: {income}; spending: {expense}"), _("In {income}, out {expense}")
+    ).format(income=rounded_amount(sums.total("income")), expense=rounded_amount(sums.total("expense")))
+    headline = with_scope(headline, partial_owners(village_data, resources))
+    answer = wording.flows("month", resources[-1].period.title)
+    return answer._replace(headline=headline, dateline=answer.span)
+
+
+def largest_answers(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[Answer]:
+    """Yield the largest payments of the ledgers of one period, if there was any."""
+    return period_wording(village_data, resources).largest("largest", resources[-1].period.title)
+
+
+def _left(wording: str, balance: Decimal | None, resources: Sequence[Resource], **names: str) -> str:
+    """Return the sentence on a balance, or why there is none."""
+    return (
+        no_balance_text(*resources)
+        if balance is None
+        else wording.format(amount=money_text(balance), **names)
+    )
+
+
+def balance_answer(village_data: VillageData, resources: Sequence[Resource]) -> Answer:
+    """Return what is left at the end of the ledgers of one period."""
+    books = period_wording(village_data, resources).books
+    answer = _total_balance(books, balance_scope(books.sums.summaries))
+    return with_absent_books(answer, village_data, resources)
+
+
+def _total_balance(books: Ledgers, owners: tuple[str, ...] = (), *, names_carried: bool = True) -> Answer:
+    """Return the answer on the balance, without the date of a fixed deposit that it includes.
+
+    ``owners`` are named in its heading and its span, if the balance is only theirs.
+    """
+    village_data, resources = books.village, books.resources
+    base = period_wording(village_data, resources).base
+    last = _last_day(village_data, resources)
+    span = _("As of {day}").format(day=day(last)) if last else base.span
+    span = with_scope(span, owners)
+    closing = books.closings()
+    remarks = _balance_remarks(village_data, resources, names_carried=names_carried)
+    total = known_sum(closing.values())
+    answer = LedgerWording(books, base._replace(span=span, remarks=remarks), "").answer(
+        "balance",
+        _("How much money is left?"),
+        _left(_("the balance was {amount}."), total, resources),
+        _("Balance of {entity}").format(entity=owner_names(owners)) if owners else _("In the accounts"),
+        total,
+    )
+    lines = tuple(
+        money_line(name, value)
+        for name, value in _owner_balances(closing)
+        if len(closing) > 1 and value is not None
+    )
+    lines_title = _("Balance of each set of books") if lines else ""
+    return answer._replace(lines=lines, lines_title=lines_title, only_owners=owners)
+
+
+def _owner_balances(closing: Mapping[str, Decimal | None]) -> Iterator[tuple[str, Decimal | None]]:
+    """Yield each owner's name and balance. Many groups share one line, to keep the answer short."""
+    groups = {entity for entity in closing if owner_kind(entity) is OwnerKind.GROUP}
+    together = groups if len(groups) > _MOST_GROUPS else set()
+    for entity, value in closing.items():
+        if entity not in together:
+            yield book_name(entity), value
+    if together:
+        yield _("The groups' money"), known_sum(closing[entity] for entity in together)
+
+
+def entity_balances(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[Answer]:
+    """Yield what each of several entities has left at the end of the ledgers of one period."""
+    books = Ledgers(village_data, resources)
+    closing = books.closings()
+    wording = LedgerWording(books, _total_balance(books, names_carried=False), "")
+    if len(closing) <= 1:
+        return
+    for entity, value in closing.items():
+        name = book_name(entity)
+        question = _("How much does {entity} have left?")
+        heading = _("Balance of {entity}")
+        text = _left(_("{entity} has a balance of {amount}."), value, resources, entity=name)
+        answer = wording.answer(
+            f"entity_balance/{entity}",
+            question.format(entity=name),
+            text,
+            heading.format(entity=name),
+            value,
+        )
+        own = [account for account in books.balance.carried if account.name("entity") == entity]
+        yield with_remark(answer, carried_remark(books.balance, own))
+
+
+def account_balances(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[Answer]:
+    """Yield what is left in cash, and what in the bank, at the end of the ledgers of one period."""
+    if any(one.table.has_default(one.table.schema.name_of("account")) for one in resources):
+        return
+    books = Ledgers(village_data, resources)
+    accounts: dict[str, list[AccountBalance]] = {}
+    for one in books.balance.counted:
+        # An account with a name of its own also counts under its kind, so that "the bank" means all of them.
+        for word in dict.fromkeys((account_kind(one.name("account")).value, one.name("account"))):
+            accounts.setdefault(word, []).append(one)
+    closing = {word: by_entity(own) for word, own in accounts.items() if word}
+    owners = balance_scope(books.sums.summaries)
+    wording = LedgerWording(books, _total_balance(books, owners, names_carried=False), "")
+    for account, shares in closing.items():
+        name = book_name(account)
+        value = known_sum(shares.values())
+        question = _("{account}: how much is left?").format(account=name)
+        text = _left(_("{account}: the balance is {amount}."), value, resources, account=name)
+        known = {entity: share for entity, share in shares.items() if share and value is not None}
+        answer = wording.answer(f"account_balance/{account}", question, text, name, value)
+        yield with_remark(with_shares(answer, known), carried_remark(books.balance, accounts[account]))
+    if closing and not any(_CASH in account for account in closing):
+        question = _("{account}: how much is left?").format(account=translate_message(_CASH))
+        total = known_sum(wording.books.closings().values())
+        text = _left(
+            _("The published books have no separate cash account. The balance is {amount}."), total, resources
+        )
+        answer = wording.answer(f"account_balance/{_CASH}", question, text, "", None)
+        yield with_remark(answer, carried_remark(books.balance))
+
+
+def _balance_remarks(
+    village_data: VillageData, resources: Sequence[Resource], *, names_carried: bool
+) -> tuple[str, ...]:
+    """Return what the balance of the ledgers of one period leaves out."""
+    count = sum(not one.is_held_back for one in files_of(village_data, resources[-1]))
+    others = [] if len(resources) >= count else [_("Other tables for this period are not included.")]
+    if village_data.unfinished:
+        others += unfinished_gaps(village_data, _computed_from(village_data, resources[-1]))
+    remarks = remarks_on(village_data, resources, first=others, names_carried=names_carried)
+    return (*remarks, *moved_remarks(village_data, resources[-1]))
+
+
+def _computed_from(village_data: VillageData, resource: Resource) -> list[Resource]:
+    """Return the ledgers up to ``resource`` since the last one that states its balance, oldest first."""
+    chain = [resource]
+    while chain[0].table.schema.name_of("balance") in chain[0].table.unstated and (
+        before := previous(village_data, chain[0])
+    ):
+        chain = [*before, *chain]
+    return chain

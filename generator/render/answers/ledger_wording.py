@@ -1,0 +1,246 @@
+"""Adds up published ledgers, and words the answers about one span of time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from decimal import Decimal
+from functools import cached_property
+
+from generator.core.language import _, pgettext, translate_term
+from generator.core.values.book_kinds import owner_rank
+from generator.core.values.book_names import book_name
+from generator.core.values.resource import Resource
+from generator.core.values.table import ZERO
+from generator.read.formats.cells.units import money_factor
+from generator.render.answers.answer import Answer, AnswerLine
+from generator.render.answers.declared.declared_answers import shares_of
+from generator.render.answers.ledger_payments import Payment, decision_on, payments_of, standing
+from generator.render.answers.passing_money import moved_remarks, passing_remarks, passing_sums
+from generator.render.answers.remarks.carried_books import balance_in
+from generator.render.answers.time_spans import dated, months_of, months_text
+from generator.render.data.item_coverage import item_coverage
+from generator.render.data.money_sums import MoneySums
+from generator.render.data.village_data import VillageData
+from generator.render.parts.number_text import YUAN, money_text
+from generator.subjects.finance.totals import SIDES
+from generator.subjects.finance.village_balance import VillageBalance, by_entity
+
+_LARGEST = 5
+# The answers that add up whole sides, with those that their sentences tell of.
+_SUMS: dict[str, Sequence[str]] = {
+    **dict.fromkeys(("month", "year", "part_of_year", "income", "entity_income"), SIDES),
+    **dict.fromkeys(("spending", "entity_spending", "large", "largest", "year_largest"), SIDES[1:]),
+}
+
+
+def money_line(label: str, value: Decimal, note: str = "", url: str = "") -> AnswerLine:
+    return AnswerLine(label, money_text(value), value, note, url)
+
+
+def flows_sentence(sums: MoneySums) -> str:
+    """Return the sentence on what came in and what went out."""
+    wording = sums.choose(
+        _("income was {income} and spending {expense}."), _("{income} came in and {expense} went out.")
+    )
+    return wording.format(income=money_text(sums.total("income")), expense=money_text(sums.total("expense")))
+
+
+class Ledgers:
+    """Published ledgers of one item, oldest first, added up in 元."""
+
+    def __init__(self, village_data: VillageData, resources: Sequence[Resource]) -> None:
+        self.village, self.resources = village_data, resources
+        self.sums = village_data.sums_of(resources)
+        self._summaries = [(summary, money_factor(summary.unit) or 1) for summary in self.sums.summaries]
+
+    def by_entity(self, figure: str) -> dict[str, Decimal]:
+        """Return each entity's sum of income or expense."""
+        sums: dict[str, Decimal] = {}
+        for summary, factor in self._summaries:
+            for account in summary.accounts:
+                sums[account.entity] = sums.get(account.entity, ZERO) + factor * getattr(account, figure)
+        return sums
+
+    @cached_property
+    def balance(self) -> VillageBalance:
+        """Return the balance at the end of the last period."""
+        return balance_in(self.village, self.resources)
+
+    def closings(self) -> dict[str, Decimal | None]:
+        """Return what each entity has left in ledgers of one period; None where that is unknown."""
+        accounts = sorted(self.balance.listed, key=lambda one: one.source.position)
+        closings = by_entity([*accounts, *self.balance.carried])
+        return {entity: closings[entity] for entity in sorted(closings, key=owner_rank)}
+
+    def total(self, figure: str) -> Decimal:
+        """Return the sum of one figure over all entities."""
+        return sum(self.by_entity(figure).values(), ZERO)
+
+    def by_category(self, side: str) -> list[tuple[str, Decimal, dict[str, Decimal]]]:
+        """Return the categories of income or expense, largest first, each with its sum and entities."""
+        sums: dict[str, dict[str, Decimal]] = {}
+        for summary, factor in self._summaries:
+            for (entity, category), value in getattr(summary, f"{side}_by").items():
+                shares = sums.setdefault(category, {})
+                shares[entity] = shares.get(entity, ZERO) + factor * value
+        rows = [(category, sum(shares.values(), ZERO), shares) for category, shares in sums.items()]
+        return sorted(rows, key=lambda row: (-row[1], row[0]))
+
+    def category_lines(self, side: str) -> tuple[AnswerLine, ...]:
+        """Return a line for each category of income or expense that has a sum."""
+        sums = ((translate_term(name), value) for name, value, _shares in self.by_category(side) if value)
+        return tuple(money_line(name or _("Not given"), value) for name, value in sums)
+
+    @cached_property
+    def payments(self) -> list[Payment]:
+        """Return the payments, largest first."""
+        return standing(payments_of(self.village, self.resources))
+
+    def label(self, payment: Payment) -> str:
+        """Return what a payment was for, without the number of its project or contract."""
+        label = payment.label or payment.category
+        return self.village.things.label_and_thing(label)[0] or label
+
+    def payment_lines(
+        self, payments: Iterable[Payment], *, has_remarks: bool = False
+    ) -> Iterator[AnswerLine]:
+        """Yield a line for each payment, which leads to its row."""
+        for payment in payments:
+            table = payment.resource.table
+            is_named = table.schema.name_of("entity") not in table.unstated
+            notes = [payment.day_text, book_name(payment.entity) if is_named else ""]
+            if has_remarks:
+                notes += (payment.note, decision_on(self.village, payment))
+            url = f"{self.village.url}{payment.url}"
+            yield money_line(
+                payment.marked(self.label(payment)),
+                payment.amount,
+                pgettext("clauses", ", ").join(filter(None, notes)),
+                url,
+            )
+
+    def entity_lines(self) -> tuple[AnswerLine, ...]:
+        """Return each entity's expense and income, where there are several."""
+        income = self.by_entity("income")
+        expense = self.by_entity("expense")
+        note = self.sums.choose(_("income {amount}"), _("Money in {amount}"))
+        return tuple(
+            money_line(book_name(entity), spent, note.format(amount=money_text(income[entity])))
+            for entity, spent in expense.items()
+            if len(expense) > 1
+        )
+
+
+class LedgerWording:
+    """Makes the answers about one span of time; ``when`` is what people call it today."""
+
+    def __init__(self, books: Ledgers, base: Answer, when: str) -> None:
+        self.books = books
+        self.sums = books.sums
+        self.base = base
+        self._when = when
+        self._asked = {rule.name: rule.asked for rule in books.resources[-1].item.answers}
+
+    def answer(self, name: str, question: str, text: str, heading: str, value: Decimal | None) -> Answer:
+        """Return an answer that begins with the span; ``name`` may end in "/" and a category or entity."""
+        rule, _slash, category = name.partition("/")
+        asked = (
+            words.format(when=self._when, category=category, entity=category, account=category)
+            for words in self._asked.get(rule, ())
+        )
+        base = self.base
+        entity = category if rule.startswith("entity") else ""
+        passing = [one for one in passing_sums(self.sums.summaries, entity) if one[0] in _SUMS.get(rule, ())]
+        return Answer(
+            base.item,
+            name,
+            (question, *asked),
+            dated(text, base.span),
+            *(base.span, base.start, base.end, base.source, base.url),
+            heading if value is not None else "",
+            value,
+            YUAN if value is not None else "",
+            is_outgoing="balance" not in rule and "income" not in rule,
+            undated=text,
+        ).noting((*base.remarks, *passing_remarks(passing)))
+
+    def of_entity(self, entity: str) -> LedgerWording:
+        """Return the wording for one entity, with a remark if its books cover only some of the months."""
+        resources, summaries = self.books.resources, self.books.village.summaries
+        months = months_of(
+            one.period
+            for one in resources
+            if any(own.entity == entity for own in summaries[one.path].accounts)
+        )
+        if months == months_of(one.period for one in resources):
+            return self
+        coverage = item_coverage(self.books.village, resources[-1].item.name)
+        for month in sorted(coverage.empty_months(resources[-1].period.end.year)):
+            if month - 1 in months:
+                months.add(month)
+        remark = _("{entity} has books only for {months}.").format(
+            entity=book_name(entity), months=months_text(months)
+        )
+        return LedgerWording(self.books, self.base._replace(remarks=(remark,)), self._when)
+
+    def flows(self, name: str, title: str) -> Answer:
+        """Return what came in and what went out."""
+        question = self.sums.choose(
+            _("What came in and went out in {period}?"),
+            pgettext("unclassified", "What came in and went out in {period}?"),
+        )
+        heading = self.sums.choose(_("Total spending"), _("Total money out"))
+        answer = self.answer(
+            name,
+            question.format(period=title),
+            flows_sentence(self.sums),
+            heading,
+            self.books.total("expense"),
+        )
+        lines = self.books.entity_lines()
+        # Its page, picture and loudspeaker text have the balance too.
+        answer = answer.noting(moved_remarks(self.books.village, self.books.resources[-1]))
+        lines_title = (
+            self.sums.choose(_("Spending in each set of books"), _("Money out in each set of books"))
+            if lines
+            else ""
+        )
+        return answer._replace(lines=lines, lines_title=lines_title, details=self.sums.known_part())
+
+    def _largest_sentence(self, first: Payment) -> str:
+        wording = (
+            self.sums.choose(
+                _("The largest payment was “{label}” on {day}: {amount}."),
+                pgettext("unclassified", "The largest payment was “{label}” on {day}: {amount}."),
+            )
+            if first.day
+            else self.sums.choose(
+                _("The largest payment was “{label}”: {amount}."),
+                pgettext("unclassified", "The largest payment was “{label}”: {amount}."),
+            )
+        )
+        amount = first.marked(money_text(first.amount))
+        return wording.format(day=first.day_text, label=self.books.label(first), amount=amount)
+
+    def largest(self, name: str, title: str) -> Iterator[Answer]:
+        """Yield the largest payments, if there was any."""
+        if payments := self.books.payments:
+            question = self.sums.choose(
+                _("What were the largest payments in {period}?"),
+                pgettext("unclassified", "What were the largest payments in {period}?"),
+            )
+            heading = self.sums.choose(_("Largest payment"), pgettext("unclassified", "Largest payment"))
+            answer = self.answer(
+                name,
+                question.format(period=title),
+                self._largest_sentence(payments[0]),
+                heading,
+                payments[0].amount,
+            )
+            lines = tuple(self.books.payment_lines(payments[:_LARGEST]))
+            yield answer._replace(lines=lines, lines_title=_("Largest payments"))
+
+
+def with_shares(answer: Answer, shares: Mapping[str, Decimal]) -> Answer:
+    parts = {entity: money_text(value) for entity, value in shares.items() if value}
+    return answer._replace(details=(*answer.details, *shares_of(answer.heading, parts)))

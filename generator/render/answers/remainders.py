@@ -1,0 +1,86 @@
+"""What is still to be paid or left: fills in a blank cell from its row, and says when the money is due."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from generator.check.arithmetic.row_arithmetic import Sums
+from generator.check.books.meetings import Decided, meetings_of
+from generator.check.books.things import things_of
+from generator.core.language import _
+from generator.core.values.item import TableSchema
+from generator.core.values.resource import Resource
+from generator.core.values.table import Table
+from generator.render.answers.documents import public_books
+from generator.render.answers.figures import Rows
+from generator.render.data.village_data import VillageData
+from generator.render.parts.number_text import day
+from generator.subjects.finance.citations import ITEM_OF
+from generator.subjects.finance.rows import Row
+
+_DUE = ("约定付款日", "约定日")
+
+
+class DueColumns(NamedTuple):
+    """The column of the money that is still to be paid, and that of its agreed day."""
+
+    amount: str
+    day: str
+
+
+def due_columns(schema: TableSchema) -> DueColumns | None:
+    """Return the two columns, if a table has both."""
+    due = next((one.name for one in schema.fields if one.name in _DUE and one.type == "date"), None)
+    amount = due and (schema.name_of("balance") or schema.name_of("closing"))
+    return DueColumns(amount, due) if amount and due else None
+
+
+def due_phrases(village_data: VillageData, files: Sequence[Resource], rows: Rows) -> list[str]:
+    """Return when the unpaid of ``rows`` are due, by their table or by a meeting, if all on one day."""
+    if (columns := due_columns(rows.schema)) is None:
+        return []
+    owners = {id(village_data.once(with_remainders, one)): one for one in files}
+    terms = {
+        _term(village_data, Row(owners[id(table)], table, index), columns) if id(table) in owners else ""
+        for (table, index), amount in zip(rows.rows, rows.cells(columns.amount), strict=True)
+        if amount and amount > 0
+    }
+    return list(filter(None, terms)) if len(terms) == 1 else []
+
+
+def _term(village_data: VillageData, row: Row, columns: DueColumns) -> str:
+    books = village_data.once(public_books)
+    decided = Decided()
+    due = row.day(columns.day)
+    if row.resource.item.name in ITEM_OF.values() and any(one.decisions for one in meetings_of(books).all):
+        decided = meetings_of(books).decided(things_of(books).of_row(row))
+    # A deferral of last year's rent says nothing of this year's.
+    if decided.deferred_to and decided.deferred_to > (due or row.resource.period.start):
+        sums = [one.number(one.table.schema.name_of("amount")) for one in decided.rows if one.role("until")]
+        is_part = 0 < (sums[-1] or 0) < (row.number(columns.amount) or 0)
+        wording = (
+            _("partly deferred to {day} by a meeting") if is_part else _("deferred to {day} by a meeting")
+        )
+        return wording.format(day=day(decided.deferred_to))
+    return _("due on {day}").format(day=day(due)) if due else ""
+
+
+def with_remainders(village_data: VillageData, resource: Resource) -> Table:
+    """Return a record's public table with those cells computed; a blank term is never taken for zero."""
+    table = village_data.page_table(resource)
+    assert table is not None
+    schema = table.schema
+    remainders = (schema.name_of("balance"), *(schema.row.named("remaining") if schema.row else ()))
+    public = {field.name for field in schema.fields if not field.privacy}
+    for rule in resource.item.rules(Sums):
+        if rule.part or rule.where or rule.is_ not in remainders or {rule.is_, *rule.of, *rule.less} - public:
+            continue
+        cells = list(table.column(rule.is_))
+        for row in (row for row, cell in enumerate(cells) if cell is None):
+            added, less = ([table.column(name)[row] for name in names] for names in (rule.of, rule.less))
+            if None not in (*added, *less):
+                cells[row] = sum(added) - sum(less)
+        table = replace(table, values={**table.values, rule.is_: cells})
+    return table

@@ -1,0 +1,36 @@
+"""The doubts that accompany any figure which is taken from the batches of subsidy schemes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from generator.core.language import _
+from generator.core.values.resource import Resource
+from generator.render.answers.answer import Doubt
+from generator.render.answers.remarks.caveats import list_doubts, remarks_on
+from generator.render.answers.remarks.differing_totals import difference_doubts
+from generator.render.data.village_data import VillageData
+from generator.subjects.subsidies.batch import Batch
+
+
+def batch_doubts(village_data: VillageData, batches: Iterable[Batch]) -> list[Doubt]:
+    """Return the doubts about the records of ``batches``, each with the record that it concerns."""
+    doubts: list[Doubt] = []
+    for batch in batches:
+        resource = batch.resource
+        # Fast path: most records have no warning.
+        if resource.findings or (resource.commitment and resource.commitment.warnings):
+            doubts += village_data.once(_titled_doubts, resource)
+        doubts += difference_doubts(village_data, resource, batch.name)
+    return list(dict.fromkeys(doubts))
+
+
+def list_total_doubts(village_data: VillageData, resource: Resource) -> list[Doubt]:
+    """Return the doubts about one list's total: its own, and any difference from a table of totals."""
+    return [*list_doubts(resource), *difference_doubts(village_data, resource)]
+
+
+def _titled_doubts(village_data: VillageData, resource: Resource) -> list[Doubt]:
+    remarks = list_doubts(resource) if resource.item.is_private else remarks_on(village_data, [resource])
+    doubts = (remark for remark in remarks if isinstance(remark, Doubt))
+    return [Doubt(_("{row}: {request}").format(row=resource.title, request=doubt)) for doubt in doubts]

@@ -1,0 +1,28 @@
+"""Finds the warnings that a ledger's own figures settle. The clerk sees them, but villagers do not."""
+
+from __future__ import annotations
+
+from generator.core.values.finding import Finding
+from generator.core.values.resource import Resource
+from generator.render.data.item_ledger import ledger_of
+from generator.render.data.village_data import VillageData
+
+
+def settled_warnings(village_data: VillageData, resource: Resource) -> list[Finding]:
+    """Return the findings of a table that pages leave out."""
+    return [finding for finding in resource.findings if is_settled(village_data, resource, finding)]
+
+
+def is_settled(village_data: VillageData, resource: Resource, warning: Finding) -> bool:
+    """Return whether a warning doubts equal entries or a new opening that the balances account for."""
+    if warning.code not in ("repeated", "balance-unknown", "opening-undeclared"):
+        return False
+    summary = village_data.summaries.get(resource.path)
+    lines = resource.table.lines
+    if summary is None or not resource.item.is_ledger or warning.place.line not in lines:
+        return False
+    row = lines.index(warning.place.line)
+    if warning.code == "repeated":
+        return village_data.once(ledger_of, resource.item.name).proves_row(resource.path, row)
+    heirs = summary.period_balance.heirs if summary.period_balance else ()
+    return (resource.book_set, summary.file.series_of(row)) in (account.key for account in heirs)

@@ -1,0 +1,79 @@
+"""Knows which answers tell a figure that every later payment may change, and as of which day they do."""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from datetime import date
+
+from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.answer_rule import AnswerRule, pieces_of
+from generator.core.values.item import DisclosureItem
+from generator.core.values.resource import Publication, RegisterKind, Resource, postings_of
+from generator.read.formats.cells.units import money_factor
+from generator.render.data.village_data import VillageData
+
+# The headings of what is paid, used or left so far.
+_SO_FAR = re.compile("^(?:累计|本年)?(?:已|未[付收])|^结[存余]$")
+_AS_OF = re.compile(r"截[至止]到?(?:(\d{4})年)?(\d\d?)月(\d\d?)[日号]")
+_AS_OF_IN_ENGLISH = lazy_regex(r"(?i)as(?:of|at)(\d{4})-(\d\d)-(\d\d)")
+
+
+def rule_named(item: DisclosureItem, answer_name: str) -> AnswerRule | None:
+    """Return the rule from which an answer was computed."""
+    name = answer_name.partition("@")[0].partition("/")[0]
+    return next((rule for rule in item.answers if rule.name == name), None)
+
+
+def is_running(item: DisclosureItem, rule: AnswerRule | None) -> bool:
+    """Return whether a rule says how much money is paid, left or owed so far."""
+    if rule is None or item.is_ledger:
+        return False
+    told = {column for one in rule.sentences for _words, column, _form in pieces_of(one.say)}
+    return any(
+        (field.role in ("closing", "balance") or _SO_FAR.search(field.name))
+        and (money_factor(field.unit) if field.unit else field.is_numeric and item.schema.name_of("measure"))
+        for field in item.schema.fields
+        if field.name in told
+    )
+
+
+def table_day(village_data: VillageData, resource: Resource) -> date:
+    """Return the day that a table's posting names, else that of its last change; at most the period's end."""
+    named, changed = _days_of(village_data, resource)
+    end = resource.period.end
+    return min(named or changed or end, end)
+
+
+def stated_day(village_data: VillageData, resource: Resource) -> date | None:
+    """Return the day of its period that a table's posting names; None if the clerk has named none."""
+    named, _changed = village_data.once(_days_of, resource)
+    return named if named and named <= resource.period.end else None
+
+
+def _days_of(village_data: VillageData, resource: Resource) -> tuple[date | None, date | None]:
+    """Return the day that a table's posting names, unless an update followed, and that of its last change."""
+    obligation = village_data.obligations.get(resource.path)
+    postings = postings_of(obligation.lines, village_data.checked_village.as_of) if obligation else []
+    named = posted = None
+    for posting in postings:
+        # A correction keeps the day that was named before.
+        named = _named_day(posting, resource) or (named if posting.kind == RegisterKind.CORRECTED else None)
+        posted = posting.posted_from
+    if posted is None:
+        return None, None
+    entries = (one for one in village_data.corrections.entries if not one.shown and one.day > posted)
+    changes = [one.day for one in entries if one.path == resource.path and (one.is_update or not named)]
+    return (None, max(changes)) if changes else (named, posted)
+
+
+def _named_day(posting: Publication, resource: Resource) -> date | None:
+    note = "".join(posting.note.split())
+    found = note and (_AS_OF.search(note) or _AS_OF_IN_ENGLISH.search(note))
+    if found and (posted := posting.posted_from):
+        month = int(found[2])
+        day = int(found[3])
+        with suppress(ValueError):
+            named = date(int(found[1] or posted.year - (month > posted.month)), month, day)
+            return named if resource.period.start <= named <= posted else None
+    return None

@@ -1,0 +1,49 @@
+"""The languages of the audit site: Chinese at its top, and English below en/ if the county uses English."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.config.translations import load_language, source_language, with_usual_title
+from generator.core.language.languages import ENGLISH, Language
+from generator.core.values.site import Edition, Site
+from generator.render.localised_sites import editions_of, with_url_prefix
+
+
+@dataclass(frozen=True, slots=True)
+class AuditEdition:
+    """The audit site in one ``language``. The defaults describe a site that is in Chinese alone."""
+
+    language: Language | None = None
+    edition: Edition | None = None
+    editions: tuple[Edition, ...] = ()
+
+    @property
+    def prefix(self) -> str:
+        """Return the edition's folder: "" or "en/"."""
+        return self.edition.prefix if self.edition else ""
+
+    def localised(self, site: Site) -> Site:
+        """Return ``site`` below the edition's folder, with a switch to the other language."""
+        return with_url_prefix(site, self.edition, self.editions) if self.edition else site
+
+
+def audit_english(config: CountyConfig) -> Language | None:
+    """Return English if the county's staff or its public pages use it."""
+    settings = config.settings
+    for language in config.languages:
+        if language.code == ENGLISH:
+            return language
+    if settings.language != ENGLISH:
+        return None
+    return with_usual_title(load_language(config.root, ENGLISH), settings.county_name)
+
+
+def audit_editions(config: CountyConfig) -> tuple[AuditEdition, ...]:
+    """Return the editions of the county's audit site, the Chinese one first."""
+    english = audit_english(config)
+    if english is None:
+        return (AuditEdition(),)
+    editions = editions_of((source_language(), english))
+    return AuditEdition(None, editions[0], editions), AuditEdition(english, editions[1], editions)

@@ -1,0 +1,33 @@
+"""Says the schemas' terms as people do: a community is no village, and nobody says 组级集体."""
+
+from __future__ import annotations
+
+from contextlib import AbstractContextManager
+
+from generator.core.language.translate import use_terms
+from generator.render.data.village_data import VillageData
+
+_WORDS = {
+    "村规民约": "居民公约",
+    "村组干部": "社区干部",
+    "村干部": "社区干部",
+    "村委会": "居委会",
+    "村里": "社区",
+}
+
+
+def entity_terms(kind: str) -> dict[str, str]:
+    """Return what a place of this ``kind`` calls the owners of its books."""
+    return {"组级集体": "居民小组" if kind == "community" else "村民小组"}
+
+
+def own_terms(village_data: VillageData) -> AbstractContextManager[None]:
+    """Return the context in which a place's pages are made. No word within a record is replaced."""
+    terms = entity_terms(village_data.village.kind)
+    if village_data.village.kind == "community":
+        items = (item for versions in village_data.config.catalogue.versions.values() for item in versions)
+        for text in {text for item in items for text in (item.title, item.question, item.description)}:
+            for word, own in _WORDS.items():
+                if word in text and own not in text:
+                    terms[text] = terms.get(text, text).replace(word, own)
+    return use_terms(terms)

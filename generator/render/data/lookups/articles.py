@@ -1,0 +1,106 @@
+"""The articles of village rules as pages and templates show them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from generator.core.values.per_village import per_village_and_language
+from generator.core.values.table import Table
+from generator.read.formats.office.text_blocks import row_text
+from generator.render.parts.formatted_text import Block, cell_texts, flat_blocks, is_row, text_blocks
+from generator.subjects.rules.article import Article, Line, articles_in_table, citations
+
+# Up to this many articles need no table of contents.
+FEW_ARTICLES = 8
+
+
+class Passage(NamedTuple):
+    """A part of an article: either the ``text`` of a paragraph, or the ``rows`` of a table."""
+
+    text: str = ""
+    rows: tuple[tuple[str, ...], ...] = ()
+
+
+class ShownArticle(NamedTuple):
+    """One article. ``label`` is its number as printed; ``cited`` adds the chapter if others share that.
+
+    ``opens`` are the headings that stand before it, ``former`` its numbers in the edition before.
+    """
+
+    number: int
+    anchor: str
+    label: str
+    cited: str
+    title: str
+    texts: tuple[str, ...]
+    opens: tuple[str, ...]
+    chapter: str
+    former: str
+    # What the page shows here. ``texts`` is the article as plain text, for search, quotations and posters.
+    lines: tuple[Line, ...]
+
+    @property
+    def runs_on(self) -> bool:
+        """Return whether no number, title or heading sets this passage apart from the one above."""
+        return not (self.label or self.title or self.opens)
+
+    @property
+    def blocks(self) -> list[Block]:
+        """Return the formatted paragraphs, lists and tables."""
+        return text_blocks(self.lines)
+
+    @property
+    def passages(self) -> list[Passage]:
+        """Return the paragraphs and tables as plain text, for counties' templates."""
+        return [Passage(one.text, tuple(row.texts for row in one.rows)) for one in flat_blocks(self.lines)]
+
+
+def is_rule_book(table: Table) -> bool:
+    """Return whether the rows of ``table`` are numbered articles."""
+    return table.schema.is_rule_book
+
+
+@per_village_and_language
+def read_articles(table: Table) -> tuple[ShownArticle, ...]:
+    """Return the articles of a rule book, labelled in the current language."""
+    return shown_articles(articles_in_table(table, {}))
+
+
+@per_village_and_language
+def shown_articles(articles: Iterable[Article]) -> tuple[ShownArticle, ...]:
+    """Return ``articles``, labelled in the current language."""
+    listed = list(articles)
+    return tuple(_with_whole_tables(list(map(_shown, listed, citations(listed)))))
+
+
+def _with_whole_tables(articles: list[ShownArticle]) -> list[ShownArticle]:
+    """Join the rows of a table that are passages of their own. The emptied passages keep their anchors."""
+    if not any(one.runs_on for one in articles):
+        return articles
+    lines: list[list[Line]] = []
+    above: list[Line] = []
+    for one in articles:
+        if one.runs_on and above and is_row(above[-1]) and all(map(is_row, one.lines)):
+            above += one.lines
+            lines.append([])
+        else:
+            above = list(one.lines)
+            lines.append(above)
+    return [one._replace(lines=tuple(own)) for one, own in zip(articles, lines, strict=True)]
+
+
+def _shown(article: Article, cited: str) -> ShownArticle:
+    label = article.label
+    return ShownArticle(
+        number=article.number,
+        anchor=f"a{article.position}",
+        label=label,
+        cited=cited,
+        title="" if article.title == label else article.title,
+        texts=tuple(row_text(cell_texts(line)) if is_row(line) else line.text for line in article.lines),
+        opens=article.opens,
+        chapter="\n".join(article.chapter),
+        former=article.former,
+        lines=article.lines,
+    )

@@ -1,0 +1,78 @@
+"""Matches published answers to the page and row that each question was about."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
+
+from generator.core.language import pgettext
+from generator.core.values.resource import Resource
+from generator.core.values.spoken_references import reference_of, row_keys
+from generator.core.values.table import Table
+from generator.render.parts.number_text import day
+
+ASKED = "asked"  # the role of the column with the reference that was asked about
+ANSWERED = "answered"  # the role of the column with the date of the answer
+
+
+@dataclass(frozen=True, slots=True)
+class Reply:
+    """One answer that is published: to which row ("" for the page), what was asked and answered, and when.
+
+    ``anchor`` is the row that holds it, below the address of ``resource``.
+    """
+
+    row: str
+    title: str
+    note: str
+    resource: Resource
+    anchor: str
+
+
+def replies_in(resources: Iterable[Resource], tables: Mapping[str, Table]) -> dict[str, tuple[Reply, ...]]:
+    """Return the answers in a village's public ``tables`` by the path of the resource that they are about."""
+    resources = list(resources)
+    question_resources = [r for r in resources if r.path in tables and tables[r.path].schema.name_of(ASKED)]
+    answers = [pair for r in question_resources for pair in _replies(r, tables[r.path])]
+    if not answers:
+        return {}
+    by_reference = {reference_of(r).lower(): r.path for r in resources}
+    replies: dict[str, tuple[Reply, ...]] = {}
+    for reference, reply in answers:
+        path, row = _resolve_reference(reference.lower(), by_reference)
+        if path is not None:
+            replies[path] = (*replies.get(path, ()), replace(reply, row=row))
+    return replies
+
+
+def _resolve_reference(reference: str, path_by_reference: Mapping[str, str]) -> tuple[str | None, str]:
+    """Return the path and row that ``reference`` points to, by its longest known prefix."""
+    words = reference.split("-")
+    for count in range(len(words), 0, -1):
+        path = path_by_reference.get("-".join(words[:count]))
+        if path is not None:
+            return path, "-".join(words[count:])
+    return None, ""
+
+
+def _replies(resource: Resource, table: Table) -> Iterator[tuple[str, Reply]]:
+    schema = table.schema
+    reference_column, title_column, answer, stage = (
+        schema.name_of(role) for role in (ASKED, "lead", "answer", "stage")
+    )
+    date_column = schema.name_of(ANSWERED)
+    if reference_column is None or reference_column not in table.values or date_column is None:
+        return
+    keys = row_keys(table, schema)
+    for key, record in zip(keys, table.records(), strict=True):
+        if record[reference_column] and record[date_column]:
+            cells = (str(record[name] or "") if name else "" for name in (answer, stage))
+            words = [next(filter(None, cells), ""), day(record[date_column])]
+            title = str(record[title_column] or "") if title_column else ""
+            note = pgettext("clauses", ", ").join(filter(None, words))
+            yield str(record[reference_column]), Reply("", title, note, resource, row_anchor(key))
+
+
+def row_anchor(key: str) -> str:
+    """Return the id of the row called ``key`` on its page."""
+    return f"n{key}"

@@ -1,0 +1,54 @@
+"""Packs a village's Data Package into a ZIP that has the same bytes on every machine."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterable, Mapping
+from zipfile import ZipFile, ZipInfo
+
+from generator.core.values.resource import without_lists
+from generator.core.values.site import File
+from generator.render.data.village_data import VillageData
+from generator.render.downloads.data_package import ResourceFiles, entries_of, package_file
+
+NAME = "datapackage.zip"
+# Every member has the same date, system and mode, so that the bytes do not depend on the build.
+_DATE = (1980, 1, 1, 0, 0, 0)
+_UNIX = 3
+_FILE_MODE = 0o100644 << 16
+
+
+def zipped_package(village_data: VillageData, published: Mapping[str, ResourceFiles]) -> File:
+    """Return one ZIP of a village's published data, without the lists of persons.
+
+    Each schema is a separate file: inline, the uncompressed ZIP would repeat it for every table.
+    """
+    public = {
+        resource.path: published[resource.path]
+        for resource in without_lists(village_data.checked_village.package.resources)
+    }
+    folder = f"{village_data.url}data/"
+    schemas = {entry.schema_name: entry.schema for entry in entries_of(public.values())}
+    files = [file for downloads in public.values() for file in downloads.files]
+    files += [File(f"{folder}{name}.json", schema.encode()) for name, schema in schemas.items()]
+    files.append(package_file(village_data, public, has_schema_files=True))
+    files.sort(key=lambda file: file.path)
+    return File(
+        f"{folder}{NAME}", uncompressed_zip((file.path.removeprefix(folder), file.content) for file in files)
+    )
+
+
+def uncompressed_zip(files: Iterable[tuple[str, bytes]]) -> bytes:
+    """Return a ZIP of ``files`` in their order.
+
+    Nothing is compressed, because compressed bytes depend on the library's version and builds must be
+    reproducible.
+    """
+    packed = io.BytesIO()
+    with ZipFile(packed, "w") as archive:
+        for path, content in files:
+            member = ZipInfo(path, _DATE)
+            member.create_system = _UNIX
+            member.external_attr = _FILE_MODE
+            archive.writestr(member, content)
+    return packed.getvalue()

@@ -1,0 +1,130 @@
+"""Produces one village's rows for each table of an export; lists of persons are never included."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from generator.core.language import _
+from generator.core.values.publication_log import LogEntry
+from generator.core.values.resource import Resource
+from generator.core.values.table import Table
+from generator.core.values.village import Village
+from generator.read.folders.stored_files import canonical_path
+from generator.render.data.village_data import VillageData
+from generator.render.exports.correction_rows import correction_rows
+from generator.render.exports.export_tables import (
+    LOG,
+    LOG_CHANGES,
+    NUMBER,
+    PERIODS,
+    PUBLICATIONS,
+    STRING,
+    VILLAGES,
+    Cell,
+    ExportTable,
+    ItemTables,
+    Row,
+    columns_by_field,
+    period_and_slug,
+)
+from generator.render.exports.summable_rows import summable_rows
+from generator.render.portal.dictionary_pages import KIND_TITLES
+
+
+def village_rows(village: Village) -> Iterator[tuple[str, Row]]:
+    """Yield the line of the village itself, with the name of its table."""
+    yield (
+        VILLAGES,
+        (
+            *(village.slug, village.code, village.name, KIND_TITLES[village.kind], village.township),
+            *(" ".join(village.former_codes), village.valid_from, village.valid_to),
+            " ".join(village.successors),
+        ),
+    )
+
+
+def village_data_rows(village_data: VillageData, tables: ItemTables) -> Iterator[tuple[str, Row]]:
+    """Yield every row of a checked village, each with the name of its table.
+
+    A held-back table appears among the periods but has no rows; lists of persons appear in neither.
+    A ledger in a currency of its own has no rows either, since the county's columns are added up as yuan.
+    """
+    village_cells = _village_cells(village_data.village)
+    for resource in village_data.checked_village.package.resources:
+        yield from summable_rows(resource)
+        if (resource.item.name, "") not in tables:
+            continue
+        yield PERIODS, (*village_cells, *_period(village_data, resource))
+        if resource.is_held_back or resource.item.schema.currency:
+            continue
+        parts = {"": resource.table, **resource.parts}
+        for part, rows in parts.items():
+            table = tables[resource.item.name, part]
+            before = (*village_cells, resource.period.text, resource.slug)
+            for row in _record_rows(rows, table, numbered=resource.item.is_document):
+                yield table.name, (*before, *row)
+    for line in village_data.checked_village.package.publications:
+        yield (
+            PUBLICATIONS,
+            (
+                *(*village_cells, line.item, *period_and_slug(line.stem), line.line, line.attempt, line.kind),
+                *(line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to),
+                *(line.location, line.note),
+            ),
+        )
+    yield from correction_rows(village_data, tables)
+
+
+def log_rows(entries: Iterable[LogEntry]) -> Iterator[tuple[str, Row]]:
+    """Yield the lines of the publication log and what each registered."""
+    for entry in entries:
+        moment = entry.moment.strftime("%Y-%m-%dT%H:%M:%SZ")
+        details = (entry.engine, entry.site, entry.before, entry.digest, entry.record)
+        yield LOG, (entry.number, entry.kind, moment, entry.as_of, *details)
+        for path, digest in sorted(entry.changes.items()):
+            # A cell must be UTF-8 but a file name need not be: escape other bytes as the log does.
+            yield LOG_CHANGES, (entry.number, path.encode("utf-8", "backslashreplace").decode(), digest)
+
+
+def _village_cells(village: Village) -> tuple[str, str, str]:
+    return village.slug, village.code, village.name
+
+
+def _period(village_data: VillageData, resource: Resource) -> Row:
+    period, is_held = resource.period, resource.is_held_back
+    return (
+        *(resource.item.name, period.text, resource.slug, resource.title, period.start, period.end),
+        _("Awaiting correction") if is_held else _("Published"),
+        None if is_held else len(resource.table),
+        *(canonical_path(resource.unique_path), resource.sha256, village_data.resource_url(resource)),
+    )
+
+
+def _record_rows(rows: Table, table: ExportTable, *, numbered: bool) -> Iterator[Row]:
+    """Yield the line, cells and position of each row. If ``numbered``, the position serves as the line."""
+    columns = columns_by_field(table)
+    names = [(name, column.kind) for name, column in columns.items()]
+    cells = [rows.written_words(name) if name in rows.values else [None] * len(rows) for name, _kind in names]
+    for index in range(len(rows)):
+        line = index + 1 if numbered else rows.lines[index]
+        yield (
+            line,
+            *(_cell(column[index], kind) for column, (_name, kind) in zip(cells, names, strict=True)),
+            index + 1,
+        )
+
+
+def _cell(value: Any, kind: str) -> Cell:
+    if value is None:
+        return None
+    if kind == NUMBER:
+        return Decimal(value)
+    if kind != STRING:
+        cell: Cell = value
+        return cell
+    if isinstance(value, Decimal):
+        return format(value, "f")
+    return value.isoformat() if isinstance(value, date) else str(value)

@@ -1,0 +1,142 @@
+"""A site's navigation without the village's address, so that villages with the same items share it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from generator.core.values.site import Edition, NavEntry, Page, Site
+
+NOT_FOUND_PAGE = "404.html"
+FEED = "feed.xml"
+# The robots directive of a page that shows persons for a limited time.
+PASSING_ROBOTS = "noindex, noarchive, nosnippet"
+# Unicode noncharacters occur in no text, so a name is never mistaken for a placeholder.
+_OPEN = "\ufdd0"
+_CLOSE = "\ufdd1"
+PLACEHOLDER = re.compile(f"{_OPEN}([a-z]+){_CLOSE}")
+
+
+def placeholder(gap: str) -> str:
+    """Return the placeholder that stands for ``gap`` in a rendered template."""
+    return f"{_OPEN}{gap}{_CLOSE}"
+
+
+@dataclass(frozen=True, slots=True)
+class Menu:
+    """Navigation entries whose addresses begin with a placeholder instead of the site's address."""
+
+    entries: tuple[NavEntry, ...]
+    is_portal: bool
+    is_public: bool = True
+    edition: Edition | None = None
+    editions: tuple[Edition, ...] = ()
+
+    @classmethod
+    def of(cls, site: Site) -> Menu:
+        """Return the menu of ``site``."""
+        entries = tuple(
+            _entry_with_placeholder(entry, site.url) if site.url != site.top else entry for entry in site.nav
+        )
+        is_portal = site.url == site.top
+        return cls(entries, is_portal, site.is_public, site.edition, site.editions)
+
+    @property
+    def home(self) -> str:
+        """Return the address of the site's home page as it appears in a page frame."""
+        return self.top if self.is_portal else placeholder("home")
+
+    @property
+    def top(self) -> str:
+        """Return the portal's address in the language of this menu."""
+        return self.edition.prefix if self.edition is not None else ""
+
+    def addresses(self) -> frozenset[str]:
+        """Return every address that the menu leads to."""
+        return frozenset(_addresses(self.entries))
+
+    def by_section(self) -> dict[str | None, Menu]:
+        """Return for each address, and for None, as much of the menu as the built-in theme shows there.
+
+        A public page lists the children of its own entry only. Villages with different items can therefore
+        share the frames of each category in which they agree.
+        """
+        closed = [NavEntry(entry.title, entry.url) for entry in self.entries]
+        holders: dict[str | None, tuple[int, ...]] = {None: ()}
+        for place, entry in enumerate(self.entries):
+            for address in _addresses((entry,)):
+                holders[address] = holders.get(address, ()) + ((place,) if entry.children else ())
+        menus = {}
+        for places in set(holders.values()):
+            entries = (self.entries[place] if place in places else one for place, one in enumerate(closed))
+            menus[places] = replace(self, entries=tuple(entries))
+        return {section: menus[places] for section, places in holders.items()}
+
+
+@dataclass(frozen=True, slots=True)
+class FrameKey:
+    """Everything that makes one page's frame differ from other frames with the same menu.
+
+    ``is_lost`` marks the 404 page, ``is_passing`` a page that names persons for a limited time,
+    ``has_bill`` one that lists a ledger's entries, and ``has_filter`` one with a box that narrows a list.
+    """
+
+    section: str | None
+    is_section: bool
+    is_home: bool
+    is_lost: bool
+    repeats_heading: bool
+    is_passing: bool = False
+    feeds: tuple[str, ...] = ()
+    has_bill: bool = False
+    has_filter: bool = False
+
+
+def frame_key(
+    page: Page, site: Site, *, addresses: frozenset[str], heading: str, feeds: frozenset[str] = frozenset()
+) -> FrameKey:
+    """Return the key of the frame of ``page``; a section that is not in the menu counts as none.
+
+    ``feeds`` are the addresses of all feeds of the site; a page links to the site's and its section's.
+    """
+    home = site.url if site.url != site.top else ""
+    section: str | None = with_home_placeholder(page.section, home)
+    if section not in addresses or (home and not page.section):
+        section = None
+    return FrameKey(
+        section=section,
+        is_section=section is not None and page.section == page.url,
+        is_home=page.url == site.url,
+        is_lost=page.url == NOT_FOUND_PAGE,
+        repeats_heading=page.title == heading,
+        is_passing=page.is_passing,
+        feeds=tuple(with_home_placeholder(feed, home) for feed in feeds_of(page, site, feeds)),
+        has_bill='id="bill"' in page.content,
+        has_filter=" data-filter=" in page.content,
+    )
+
+
+def feeds_of(page: Page, site: Site, feeds: frozenset[str]) -> tuple[str, ...]:
+    """Return those of ``feeds`` that ``page`` links to: the site's, and that of the page's section."""
+    wanted = dict.fromkeys((f"{site.url}{FEED}", f"{page.section}{FEED}"))
+    return tuple(feed for feed in wanted if feed in feeds)
+
+
+def with_home_placeholder(url: str, home: str) -> str:
+    """Return ``url`` with a placeholder instead of ``home`` at its beginning."""
+    return placeholder("home") + url[len(home) :] if home and url.startswith(home) else url
+
+
+def _entry_with_placeholder(entry: NavEntry, home: str) -> NavEntry:
+    return NavEntry(
+        entry.title,
+        with_home_placeholder(entry.url, home),
+        tuple(_entry_with_placeholder(child, home) for child in entry.children),
+    )
+
+
+def _addresses(entries: tuple[NavEntry, ...]) -> Iterator[str]:
+    for entry in entries:
+        yield entry.url
+        yield from _addresses(entry.children)

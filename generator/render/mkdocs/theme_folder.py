@@ -1,0 +1,151 @@
+"""Finds theme files (the county's, then ours, then Material's) and translates the scripts' messages."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from generator.core.config.own_site.mkdocs_file import FILE, STYLE
+from generator.core.config.own_site.own_files import file_in
+from generator.core.config.own_site.primary_colour import colour_rules
+from generator.core.language import _, translate_message
+from generator.core.language.embedded_messages import file_with_chinese_messages
+from generator.core.language.translate import lazy_messages
+from generator.core.values.finding import SetupError
+from generator.core.values.site import File
+from generator.privacy.redact.clean_own_file import shown_content
+from generator.render.templating.own_assets import PACKAGE_THEME, compact, with_digest
+from generator.render.templating.page_styles import SUMS_STYLE
+
+if TYPE_CHECKING:
+    from mkdocs.theme import Theme
+
+# Loaded by search pages only: the script, its table of traditional characters, and what finds the hits.
+SEARCH_SCRIPTS = (
+    "assets/search.js",
+    "assets/traditional.js",
+    "assets/question.js",
+    "assets/ranking.js",
+    "assets/cards.js",
+    "assets/totals.js",
+    "assets/county.js",
+    "assets/meaning.js",
+    "assets/english.js",
+    "assets/english_stems.js",
+    "assets/english_passages.js",
+    "assets/figure_kinds.js",
+)
+# Loaded by the first script on a tap, or on the pages that need them. It names them, so no page has to.
+_FIRST_SCRIPT = "assets/cunwu.js"
+# Published at the start of the first script, also of a county's copy, so that every other script can use it.
+_FORMAT_SCRIPT = "assets/format.js"
+BILL_SCRIPT = "assets/bill.js"
+VILLAGES_SCRIPT = "assets/villages.js"
+_OWNERS_SCRIPT = "assets/owners.js"
+PICTURE_SCRIPTS = ("assets/qr.js", "assets/picture.js", "assets/share.js")
+TAP_SCRIPTS = (
+    "assets/panel.js",
+    "assets/points.js",
+    "assets/listen.js",
+    BILL_SCRIPT,
+    _OWNERS_SCRIPT,
+    "assets/periods.js",
+    "assets/groups.js",
+    VILLAGES_SCRIPT,
+    *PICTURE_SCRIPTS,
+)
+# The scripts that a script may load, whose names it needs with their digests.
+_LOADED_BY = {_FIRST_SCRIPT: TAP_SCRIPTS, BILL_SCRIPT: (_OWNERS_SCRIPT,)}
+# These two names carry no digest: browsers poll the worker for updates, other programs fetch the picture.
+WORKER = "sw.js"
+SHARE_PICTURE = "assets/share.png"
+# The scripts that contain messages; the search script gets its messages from the search page.
+SPEAKING_SCRIPTS = (_FIRST_SCRIPT, _FORMAT_SCRIPT, "assets/reader.js", *TAP_SCRIPTS)
+_MESSAGE = re.compile(r'\b_\("((?:[^"\\]|\\.)*)"')
+_IMPORT = re.compile(rb'@import "\.\./((?:styles|assets)/\w+\.css)";')
+# Lists the source files of the built-in styles.
+BASE_STYLE = "assets/base.css"
+# Custom templates need not link to the sheets of single pages, and may add lines to the footer.
+_CUSTOM_STYLES = (
+    SUMS_STYLE,
+    "assets/kinds.css",
+    "assets/subsidies.css",
+    "assets/township.css",
+    "styles/custom_footer.css",
+)
+_DIGEST = re.compile(r"\.[0-9a-f]{8}(?=\.\w+$)")
+
+
+def place_theme(theme: Theme) -> None:
+    """Insert the package's templates in the search path, after the county's and before Material's."""
+    if str(PACKAGE_THEME) not in theme.dirs:
+        theme.dirs.insert(0 if theme.custom_dir is None else 1, str(PACKAGE_THEME))
+
+
+def published_name(theme: Theme, name: str) -> str:
+    """Return ``name`` with a digest of the content, so that browsers may keep the file for ever."""
+    return with_digest(name, content_of(theme, name))
+
+
+def content_of(theme: Theme, name: str) -> bytes:
+    """Return the content of ``name``, be it the theme's own name or a published one."""
+    source = source_of(theme, name)
+    if source is None:
+        # The current language is the page's, but the error is printed in the user's.
+        with lazy_messages():
+            raise SetupError(
+                _("{file} was not found; put it in the docs folder").format(file=name), file=FILE
+            )
+    is_ours = source.is_relative_to(PACKAGE_THEME)
+    content = source.read_bytes() if is_ours else shown_content(source)
+    if _DIGEST.sub("", name) in SPEAKING_SCRIPTS:
+        content = file_with_chinese_messages(content, source.suffix)
+    if _DIGEST.sub("", name) == _FIRST_SCRIPT:
+        content = content_of(theme, _FORMAT_SCRIPT) + b"\n" + content
+    for script in _LOADED_BY.get(_DIGEST.sub("", name), ()):
+        content = content.replace(f'"{script}"'.encode(), f'"{published_name(theme, script)}"'.encode())
+    if is_ours and source.suffix == ".css":
+        content = _IMPORT.sub(lambda found: content_of(theme, found[1].decode()), content)
+    elif _DIGEST.sub("", name) == STYLE:
+        # A copy of our file imports the built-in styles, which are already loaded before it.
+        content = content.replace(f'@import "../{BASE_STYLE}";'.encode(), b"")
+    if _DIGEST.sub("", name) == BASE_STYLE and theme.get("has_templates"):
+        content += b"".join(content_of(theme, sheet) for sheet in _CUSTOM_STYLES)
+    if _DIGEST.sub("", name) == STYLE:
+        content += content_of(theme, "assets/own_site.css") if theme.get("has_own_site") else b""
+        content += colour_rules(theme["colour"]).encode() if theme.get("colour") else b""
+    return compact(content, source.suffix) if is_ours else content
+
+
+def base_styles(theme: Theme) -> list[str]:
+    """Return the sheets to load before a county's replacement for cunwu.css, which may lack newer rules."""
+    return [] if source_of(theme, STYLE) == PACKAGE_THEME / STYLE else [BASE_STYLE]
+
+
+def source_of(theme: Theme, name: str) -> Path | None:
+    """Return the file behind a name or a published name: the county's own, or else the theme's."""
+    own: dict[str, Path] = theme.get("own_files", {})
+    names = (name.removeprefix("./"), _DIGEST.sub("", name))
+    found = (own.get(one) or file_in(map(Path, theme.dirs), one) for one in names)
+    return next(filter(None, found), None)
+
+
+def script_messages(theme: Theme) -> tuple[str, ...]:
+    """Return every message of the scripts."""
+    texts = (content_of(theme, name).decode() for name in SPEAKING_SCRIPTS)
+    return tuple(
+        dict.fromkeys(json.loads(f'"{literal}"') for text in texts for literal in _MESSAGE.findall(text))
+    )
+
+
+def words_file(theme: Theme, code: str) -> File:
+    """Return the script with the translated messages of the current language, whose tag is ``code``."""
+    translations = {
+        message: translation
+        for message in script_messages(theme)
+        if (translation := translate_message(message)) != message
+    }
+    content = f"self.cunwuWords = {json.dumps(translations, ensure_ascii=False, indent=0)};\n".encode()
+    return File(with_digest(f"assets/words.{code}.js", content), content)

@@ -1,0 +1,49 @@
+"""The link types that view models share."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from generator.core.values.village import Village
+from generator.render.parts.status_badges import Badge
+
+
+@dataclass(frozen=True, slots=True)
+class ListLink:
+    """One link in a list, with a note below it and a status badge (``chip``) beside it.
+
+    A link about a ``day`` shows it as a tile, and a script takes the link away after its ``last`` day.
+    """
+
+    title: str
+    note: str
+    chip: Badge | None
+    url: str
+    day: date | None = None
+    last: date | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class MenuEntry:
+    """A large link on a home page; ``icon`` is the name of its icon."""
+
+    title: str
+    note: str
+    url: str
+    icon: str = "paper"
+
+
+# The part of a township's page that says which villages were late, and which made corrections.
+PUNCTUALITY = "late"
+
+
+def punctuality_url(village: Village) -> str:
+    """Return where a village's township lists late and corrected records; "" for an office."""
+    is_listed = village.township and village.kind in ("village", "community")
+    return f"{township_figures_url(village.township)}#{PUNCTUALITY}" if is_listed else ""
+
+
+def township_figures_url(folder: str) -> str:
+    """Return the address of the portal's page on the villages of the township in ``folder``."""
+    return f"households/{folder}/"

@@ -1,0 +1,174 @@
+"""The county's front page: its spending, the villages with their balances, the rates, and what is new."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from itertools import groupby
+from typing import Any
+
+from generator.core.config.settings import Settings
+from generator.core.language import _, translate_term
+from generator.core.values.site import Page
+from generator.core.values.village import Township
+from generator.read.formats.pinyin import letter_of, order_of, typed
+from generator.render.cached_parts import LazyPage, Remember, by_township, made_of
+from generator.render.parts.links import ListLink, MenuEntry
+from generator.render.parts.page_language import is_in_page_language
+from generator.render.parts.pagination import is_paged, township_titles, villages_of
+from generator.render.parts.place_names import county_title, place_name
+from generator.render.portal.county_spending import county_spending, township_spending
+from generator.render.portal.dictionary_pages import DICTIONARY, READING
+from generator.render.portal.spending_chart import spending_chart
+from generator.render.portal.village_news import latest_news, newest_lines, progress_note
+from generator.render.portal.village_table import AccountCells, account_cells, village_table
+from generator.render.renderer import Renderer
+from generator.render.search.county_search import TitlesOf
+from generator.render.search.village_search import search_url
+from generator.render.village.entitlement.headline_rates import leading_rates
+from generator.render.village_summaries import VillageSummary
+
+# Every page's header or footer links to these, so the front page does not repeat them.
+_IN_FRAME = (search_url(""), DICTIONARY, READING)
+
+
+def front_news(
+    summaries: Sequence[VillageSummary], titles: TitlesOf, remember: Remember, *, has_table: bool = True
+) -> dict[str, Any]:
+    """Return the template's variables that follow the records; an unchanged township is not unpacked.
+
+    A large county's page has no table of villages, so a new balance alone does not rebuild it.
+    """
+    name = "news and accounts" if has_table else "news"
+    found = [
+        remember(f"{name} {folder}", villages, partial(_township_news, titles, has_table=has_table))
+        for folder, villages in by_township(villages_of(summaries)).items()
+    ]
+    # The tour leads to the village in the page's language that has the most to show.
+    tours = [tour for own in found for tour in own["tours"]]
+    _rank, starts = max(tours, key=lambda tour: tour[0], default=((), {}))
+    rates = [rate for one in summaries if one.kind == "county" for rate in one.details.rates]
+    return {
+        "rates": leading_rates(rates),
+        "posted": newest_lines(line for own in found for line in own["posted"]),
+        "corrected": newest_lines(line for own in found for line in own["corrected"]),
+        "progress": {url: note for own in found for url, note in own["progress"].items()},
+        "starts": starts,
+        "spending": county_spending([own["spending"] for own in found]),
+        "accounts": {slug: AccountCells(*cells) for own in found for slug, cells in own["accounts"].items()},
+    }
+
+
+def _township_news(
+    titles: TitlesOf, villages: Sequence[VillageSummary], *, has_table: bool
+) -> dict[str, object]:
+    posted, corrected = latest_news(titles, villages)
+    progress = {f"{one.slug}/": progress_note(one.details) for one in villages}
+    tours = [
+        (
+            (is_in_page_language(one.name), sum(one.details.counts.values())),
+            {**starts, "name": place_name(one)},
+        )
+        for one in villages
+        if (starts := one.details.starts) and not one.is_closed
+    ]
+    accounts = {one.slug: account_cells(one) for one in villages} if has_table else {}
+    return {
+        "posted": posted,
+        "corrected": corrected,
+        "progress": progress,
+        "tours": tours,
+        "accounts": accounts,
+        "spending": township_spending(villages),
+    }
+
+
+def front_page(
+    settings: Settings,
+    townships: Sequence[Township],
+    summaries: Sequence[VillageSummary],
+    renderer: Renderer,
+    doors: Callable[[], Sequence[MenuEntry]],
+    news: Mapping[str, Any],
+) -> Iterator[LazyPage]:
+    """Yield the page with its ``front_news``; of a large county it names the townships alone."""
+    title = county_title(settings.title, settings.county_name)
+    lines = village_lines(summaries)
+    links = doors()
+    spending = news["spending"]
+    common = {
+        "title": title,
+        "count": len(villages_of(summaries)),
+        "doors": links,
+        "county_links": [entry for entry in links if entry.url not in _IN_FRAME],
+        "chart": spending_chart(spending, villages_of(summaries)) if spending else None,
+        "contacts": [(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
+        **news,
+    }
+    if is_paged(summaries):
+        letters = township_links(townships, summaries, lines)
+        content = renderer.content("portal_townships.html.j2", "", letters=letters, **common)
+    else:
+        content = renderer.content(
+            "portal.html.j2",
+            "",
+            table=village_table(townships, villages_of(summaries), news["accounts"]),
+            **common,
+        )
+    return made_of([Page("", title, title, content, section="")])
+
+
+def village_lines(summaries: Sequence[VillageSummary]) -> dict[str, list[ListLink]]:
+    """Return the villages of each township, by its folder, as lines of a list."""
+    lines: dict[str, list[ListLink]] = {}
+    for summary in villages_of(summaries):
+        line = ListLink(
+            place_name(summary), _("Dissolved") if summary.is_closed else "", None, f"{summary.slug}/"
+        )
+        lines.setdefault(summary.township, []).append(line)
+    return lines
+
+
+@dataclass(frozen=True, slots=True)
+class TownshipLink:
+    """A link to a township, with its number of villages and its pinyin search keys (``typed``).
+
+    ``villages`` are listed here only where the township has no page that lists them.
+    """
+
+    title: str
+    url: str
+    count: int
+    typed: str
+    villages: Sequence[ListLink] = ()
+
+
+def township_links(
+    townships: Sequence[Township],
+    summaries: Sequence[VillageSummary],
+    lines_of: Mapping[str, Sequence[ListLink]],
+) -> tuple[tuple[str, tuple[TownshipLink, ...]], ...]:
+    """Return the townships below the letters that their names begin with.
+
+    ``lines_of`` are the villages of each township, by folder, as lines of a list.
+    """
+    slugs = {summary.slug for summary in summaries}
+    counts = Counter(summary.township for summary in villages_of(summaries))
+    titles = township_titles(townships)
+    links = []
+    for township in sorted(townships, key=lambda entry: order_of(place_name(entry))):
+        has_page = township.folder in slugs
+        links.append(
+            TownshipLink(
+                titles[township.folder],
+                f"{township.folder}/",
+                counts[township.folder],
+                typed(township.name),
+                () if has_page else lines_of.get(township.folder, ()),
+            )
+        )
+    return tuple(
+        (letter, tuple(group)) for letter, group in groupby(links, key=lambda link: letter_of(link.title))
+    )

@@ -1,0 +1,136 @@
+"""The county's table of villages, in the order of their folders and never ranked."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from generator.core.language import _, ngettext
+from generator.core.values.village import Township
+from generator.read.formats.cells.currencies import is_foreign_currency
+from generator.read.formats.pinyin import typed
+from generator.render.parts.number_text import aligned_headline, day_beside
+from generator.render.parts.owner_scope import scope_text
+from generator.render.parts.place_names import place_name
+from generator.render.village_summaries import VillageSummary
+
+_MOST_UNFOLDED = 15
+
+
+class AccountCells(NamedTuple):
+    """What a row says of a village's accounts; ``until`` is an ISO date, which is printed as ``day``."""
+
+    until: str = ""
+    day: str = ""
+    balance: str = ""
+    notices: Sequence[str] = ()
+    is_overdue: bool = False
+    has_gaps: bool = False
+    # Whose money the balance is, if it is not the village's.
+    scope: str = ""
+
+
+class VillageRow(NamedTuple):
+    """One village. ``local_name`` is given beside a Latin name, and the search box looks in ``keys``."""
+
+    name: str
+    local_name: str
+    url: str
+    keys: str
+    accounts: AccountCells
+    # The balance is older than that of most villages.
+    is_older: bool
+
+
+class TownshipRows(NamedTuple):
+    """A township and its villages."""
+
+    name: str
+    url: str
+    rows: Sequence[VillageRow]
+
+
+class VillageTable(NamedTuple):
+    """The rows by township, and a sentence on how far the villages have published."""
+
+    townships: Sequence[TownshipRows]
+    progress: str
+    is_folded: bool
+    # A phone has no column for the township, and names it only beside these villages.
+    shared_names: frozenset[str]
+
+
+def stale_notice() -> str:
+    """Return the notice on a village that failed or was withheld in this build."""
+    return _("This village's pages were not updated this time, so its current status is unknown")
+
+
+def account_cells(village: VillageSummary) -> AccountCells:
+    """Return the balance on a village's home page, with its date and its notices."""
+    if village.is_closed:
+        # Its money has gone to its successors.
+        return AccountCells(notices=[_("Dissolved")])
+    balance = village.details.balance
+    if balance is None:
+        return AccountCells(notices=[_("No published accounts")])
+    if is_foreign_currency(balance.unit):
+        return AccountCells(notices=[_("Accounts are kept in {currency}").format(currency=balance.unit)])
+    return AccountCells(
+        until=balance.until,
+        day=balance.until and day_beside(date.fromisoformat(balance.until), village.details.year),
+        balance=balance.amount and aligned_headline(Decimal(balance.amount), balance.unit),
+        notices=balance.translated_notices,
+        is_overdue=balance.is_overdue,
+        has_gaps=balance.has_gaps,
+        scope=scope_text(balance.only_owners),
+    )
+
+
+def village_table(
+    townships: Sequence[Township], villages: Sequence[VillageSummary], accounts: Mapping[str, AccountCells]
+) -> VillageTable:
+    """Return the table of ``villages``. ``accounts`` are by slug, and lack those that were not built."""
+    usual = _usual_date(accounts.values())
+    unknown = AccountCells(notices=[stale_notice()])
+    rows: dict[str, list[VillageRow]] = {}
+    for village in villages:
+        row = _row(village, accounts.get(village.slug, unknown), usual)
+        rows.setdefault(village.township, []).append(row)
+    groups = [TownshipRows(place_name(one), f"{one.folder}/", rows.get(one.folder, ())) for one in townships]
+    active = [accounts.get(one.slug, unknown) for one in villages if not one.is_closed]
+    is_counted = usual and len(active) > 1 and unknown not in active
+    names = Counter(map(place_name, villages))
+    return VillageTable(
+        townships=groups,
+        progress=_progress(active, usual) if is_counted else "",
+        is_folded=len(villages) > _MOST_UNFOLDED and len(rows) > 1,
+        shared_names=frozenset(name for name, count in names.items() if count > 1),
+    )
+
+
+def _usual_date(accounts: Iterable[AccountCells]) -> str:
+    """Return the commonest date. The newest would mark every village as soon as one published early."""
+    counts = Counter(one.until for one in accounts if one.until)
+    return max(counts, key=lambda until: (counts[until], until), default="")
+
+
+def _row(village: VillageSummary, accounts: AccountCells, usual: str) -> VillageRow:
+    name = place_name(village)
+    local_name = "" if name == village.name else village.name
+    keys = " ".join(filter(None, (name, local_name, typed(village.name))))
+    return VillageRow(name, local_name, f"{village.slug}/", keys, accounts, "" < accounts.until < usual)
+
+
+def _progress(accounts: Sequence[AccountCells], usual: str) -> str:
+    count = sum(one.until >= usual for one in accounts)
+    day = next(one.day for one in accounts if one.until == usual)
+    wording = ngettext(
+        "{count} of {total} has accounts up to {day}", "{count} of {total} have accounts up to {day}", count
+    )
+    progress = wording.format(count=count, total=len(accounts), day=day)
+    if incomplete := sum(one.has_gaps for one in accounts if one.until >= usual):
+        return _("{progress} ({count} with gaps)").format(progress=progress, count=incomplete)
+    return progress

@@ -1,0 +1,107 @@
+"""Which of a township's villages were late or corrected a record, as answers for each village's search."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+
+from generator.core.language import _
+from generator.core.values.site import ANSWERS, File
+from generator.core.values.village import Township
+from generator.render.parts.links import PUNCTUALITY, ListLink, township_figures_url
+from generator.render.parts.number_text import join_sentences
+from generator.render.parts.place_names import place_name
+from generator.render.search.village_search import compact, search_url
+
+_MOST_LINES = 6
+_WHICH = ("哪个村", "哪些村", "哪几个村")
+_LATE = ("没按时", "没按时公开", "公开晚了", "公开迟了", "逾期了", "逾期没公开", "还没公开")
+_CORRECTED = ("改过数", "改过账", "改过数字", "改过哪些数", "改过哪些数字", "更正过")
+
+
+def township_answers_file(
+    township: Township,
+    late: Sequence[ListLink],
+    unpublished: Sequence[ListLink],
+    corrected: Sequence[ListLink],
+    doubts: Mapping[str, tuple[str, str]],
+    unbuilt: Collection[str],
+) -> File:
+    """Return the two answers, from the lines of the township's page; addresses are below a village's home.
+
+    The ``unpublished`` lack periods that have no deadline: they are not late, and not in the clear.
+    ``doubts`` are by slug a village's name and why it may be late; the ``unbuilt`` may have corrections too.
+    """
+    remarks = {slug: _(": ").join(doubt) for slug, doubt in doubts.items()}
+    none_late = (
+        _("For some villages, it is not known whether they published on time.")
+        if doubts
+        else _("Nothing is overdue or late.")
+    )
+    behind = (
+        _naming(
+            _("In {township}, these villages have had overdue or late records: {names}."), township, late
+        ),
+        _naming(
+            _("In {township}, these villages have records still to be published: {names}."),
+            township,
+            unpublished,
+        ),
+    )
+    url = township_figures_url(township.folder)
+    entries = (
+        _entry(
+            township,
+            (*late, *unpublished),
+            (
+                _("Which villages in {township} did not publish on time?"),
+                *(who + what for who in _WHICH for what in _LATE),
+            ),
+            join_sentences(*behind) or none_late,
+            *remarks.values(),
+            _(
+                "A record counts as late only if it has a binding deadline and the posting date "
+                "that the village registered is after that deadline. Records without a deadline are removed "
+                "from this list once they are published. Villages are not ranked."
+            ),
+        ),
+        _entry(
+            township,
+            corrected,
+            (
+                _("Which figures did the villages of {township} correct?"),
+                *(who + what for who in _WHICH for what in _CORRECTED),
+            ),
+            _naming(
+                _("In {township}, these villages show corrections on their pages: {names}."),
+                township,
+                corrected,
+            )
+            or _("No corrections so far"),
+            *(remarks[slug] for slug in unbuilt),
+        ),
+    )
+    return File(f"{search_url(url)}{ANSWERS}", compact(entries))
+
+
+def _naming(wording: str, township: Township, villages: Sequence[ListLink]) -> str:
+    """Return a sentence that names ``villages``; "" if there are none."""
+    names = _(", ").join(line.title for line in villages)
+    return wording.format(township=place_name(township), names=names) if villages else ""
+
+
+def _entry(
+    township: Township, villages: Sequence[ListLink], asked: Sequence[str], sentence: str, *remarks: str
+) -> dict[str, object]:
+    """Return an entry of the answers' file; of many villages none is singled out by a line."""
+    is_short = len(villages) <= _MOST_LINES
+    return {
+        "url": f"../{township_figures_url(township.folder)}#{PUNCTUALITY}",
+        "asked": (asked[0].format(township=place_name(township)), *asked[1:]),
+        "sentence": sentence,
+        "lines": [(line.title, "", line.note, f"../{line.url}") for line in villages if is_short],
+        "remarks": (
+            *remarks,
+            _("If figures differ, rely on the village's own pages."),
+        ),
+        "source": _("Village accounts in {township}").format(township=place_name(township)),
+    }

@@ -1,0 +1,386 @@
+"""A village's search page, and its index in files small enough for a phone."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import groupby
+from typing import Any
+
+from generator.core.language import _, pgettext, translate_term
+from generator.core.language.languages import ENGLISH
+from generator.core.values.resource import Resource
+from generator.core.values.site import TITLES, File, NavEntry, Page
+from generator.core.values.spoken_references import row_keys
+from generator.read.formats.pinyin import letter_of, order_of
+from generator.render.answers.documents import lapse_of, title_notes
+from generator.render.answers.editions import edition_note, edition_of
+from generator.render.answers.later_votes import vote_kind
+from generator.render.answers.named_persons import lists_persons
+from generator.render.data.village_data import VillageData, searchable
+from generator.render.guides.whom_to_ask import whom_to_ask_url
+from generator.render.parts.links import PUNCTUALITY, ListLink, punctuality_url
+from generator.render.parts.page_language import is_english_page
+from generator.render.parts.place_names import place_name
+from generator.render.renderer import Renderer
+from generator.render.search.search_text import (
+    AS_WRITTEN,
+    PLAIN,
+    TRANSLATED,
+    Group,
+    Wording,
+    document_texts,
+    published_rows,
+    sentences_of,
+)
+from generator.render.village.disclosure_lines import resource_title
+from generator.render.village.entitlement.latest_lists import latest_lists
+from generator.render.village.year.comparison_url import comparison_url
+from generator.subjects.rules.edition import RULES
+
+# Bytes of one file before it is compressed: with the answers and the shared words, below 100 kB on the wire.
+LIMIT = 104_000
+_ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
+_BATCH_LINES = 400  # lines that are kept together
+_Entry = tuple[str, str, str, list[Group]]
+
+
+def search_url(home: str) -> str:
+    """Return the address of the search page of the site at ``home``."""
+    return f"{home}search/"
+
+
+def search_entry(home: str) -> NavEntry:
+    """Return the menu entry for the search page of the site at ``home``."""
+    return NavEntry(_("Search"), search_url(home))
+
+
+def search_page(village_data: VillageData, renderer: Renderer) -> Page:
+    """Return the village's search page; without scripts it is a list of all items from A to Z."""
+    url = search_url(village_data.url)
+    items = sorted(village_data.shown_items(), key=lambda item: order_of(item.shown_title))
+    lines = (ListLink(item.shown_title, "", None, village_data.item_url(item.name)) for item in items)
+    place = place_name(village_data.village)
+    description = _("Search what {village} has published").format(village=place)
+    contact = next(iter(village_data.village.contacts or village_data.config.settings.contacts), None)
+    content = renderer.content(
+        "search.html.j2",
+        url,
+        label=description,
+        how=_("Ask in your own words; pinyin works too. Your question stays on your phone."),
+        words=search_words() | _answer_words() | {"place": place} | ({"call": _("Call")} if contact else {}),
+        contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
+        if contact
+        else None,
+        lists=village_data.once(latest_lists),
+        whom_url=whom_to_ask_url(village_data),
+        heading=_("All disclosure items, from A to Z"),
+        letters=by_letter(lines),
+        doors=(
+            ListLink(_("Search the whole county"), _("Find a village or a record"), None, search_url("")),
+        ),
+    )
+    return Page(url, _("Ask"), description, content, section=url)
+
+
+def _answer_words() -> dict[str, str]:
+    """Return the messages that the script needs to answer a question."""
+    return {
+        "listen": pgettext("to an answer", "Listen"),
+        "table": _("See the table"),
+        "text": _("Read the text"),
+        "kind": _("See this category by month and year"),
+        "leastAge": _("It is paid from the age of {age}."),
+        "offers": _("Did you mean"),
+        "open": _("No answer was found to “{question}”."),
+        "also": _("Also found"),
+        "recorded": _("Found in the records"),
+        "related": _("Related information"),
+        "unanswered": _("No answer was found."),
+        "inexact": _("No exact answer was found."),
+        "near": _("This is only the closest match."),
+        "noList": _("No list for this subsidy was found here. Ask the village whether it has been paid."),
+        "noNames": _("Names on lists are not searched here. To find a name, open its list."),
+        "comma": pgettext("clauses", ", "),
+        "whom": _("Who you can ask"),
+        "elsewhere": _("These records are for {own}, not {other}."),
+        "askThere": _("Ask this in {other}"),
+    }
+
+
+def search_words() -> dict[str, str]:
+    """Return the search script's messages; the script fills in the braces."""
+    return {
+        "count": _("{count} found"),
+        "reading": _("Loading…"),
+        "going": _(", still searching…"),
+        "failed": _("Some records could not be loaded because there is no connection. Try again later."),
+        "more": _("Show {count} more"),
+        "day": _("{day} {month_name}"),
+        "date": _("{day} {month_name} {year}"),
+    }
+
+
+def by_letter(lines: Iterable[ListLink]) -> tuple[tuple[str, tuple[ListLink, ...]], ...]:
+    """Return sorted ``lines`` below the letters that their titles begin with."""
+    return tuple(
+        (letter, tuple(group)) for letter, group in groupby(lines, key=lambda line: letter_of(line.title))
+    )
+
+
+def index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
+    """Yield the files of the index: all text outside tables first, then rows, the newest first."""
+    return _index_files(village_data, pages, "", AS_WRITTEN)
+
+
+def english_index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
+    """Yield the same lines with English headings and values, if the current language is English."""
+    if is_english_page():
+        yield from _index_files(village_data, pages, f"{ENGLISH}-", TRANSLATED)
+
+
+def _index_files(
+    village_data: VillageData, pages: Sequence[Page], prefix: str, wording: Wording
+) -> Iterator[File]:
+    folder = search_url(village_data.url)
+    chunks = list(_chunks(_page_entries(village_data, pages, wording), _rows(village_data, pages, wording)))
+    name = place_name(village_data.village) if wording is TRANSLATED else village_data.village.name
+    numbers = dict(_row_numbers(village_data))
+    for number, entries in enumerate(chunks):
+        index: dict[str, Any] = {"pages": entries, "more": len(chunks) - 1 - number}
+        if not number:
+            index |= {"name": name, "offices": _offices(village_data)}
+            index["township"] = township_path(village_data)
+            index["rules"] = list(_rules_in_force(village_data))
+        if own := {entry[0]: numbers[entry[0]] for entry in entries if entry[0] in numbers}:
+            index["numbers"] = own
+        yield File(f"{folder}{prefix}{number}.json", compact(index))
+
+
+def _rules_in_force(village_data: VillageData) -> Iterator[str]:
+    """Yield the addresses of the editions whose articles may be quoted as an answer."""
+    for resource in searchable(village_data):
+        edition = edition_of(village_data, resource)
+        if edition and not edition.rivals and not edition_note(village_data, resource):
+            yield _relative_url(village_data, village_data.resource_url(resource))
+
+
+def _offices(village_data: VillageData) -> list[str]:
+    """Return the addresses of the township's and the county's own sites, which a village searches too."""
+    township = village_data.village.township
+    above = (f"{township}/" if township else "", village_data.superiors.county_url)
+    return [url for url in above if url and url != village_data.url]
+
+
+def township_path(village_data: VillageData) -> str:
+    """Return the way from a village's home to its township's page on all villages; "" if there is none."""
+    url = punctuality_url(village_data.village).partition("#")[0]
+    return url and f"../{url}"
+
+
+def _comparisons(village_data: VillageData) -> Iterator[tuple[str, str, str]]:
+    """Yield address, title and note of the pages outside the village that compare it with others."""
+    if path := township_path(village_data):
+        yield (
+            f"{path}#{PUNCTUALITY}",
+            _("Which villages were late, and which made corrections?"),
+            _("The villages of this township, not ranked"),
+        )
+    if village_data.village.households:
+        url = f"../{comparison_url(village_data.village)}"
+        yield (
+            url,
+            _("Compare with villages of similar size"),
+            _("Income and spending per household in villages of similar size"),
+        )
+
+
+def _row_numbers(village_data: VillageData) -> Iterator[tuple[str, list[int]]]:
+    """Yield the numbers by which a table's rows are called, where they do not simply count from 1."""
+    for resource in searchable(village_data):
+        table = village_data.tables.get(resource.path)
+        if table is not None and not resource.item.is_document and not lists_persons(table.schema):
+            keys = row_keys(table, table.schema)
+            if "".join(keys).isdecimal() and (numbers := list(map(int, keys))) != list(
+                range(1, len(keys) + 1)
+            ):
+                yield _relative_url(village_data, village_data.resource_url(resource)), numbers
+
+
+def titles_file(village_data: VillageData, digests: Mapping[str, str]) -> File:
+    """Return the village's list of titles, read by the county's search and feed and by readers' phones.
+
+    Each entry has the page's address below the village, its title, the day it was posted or "", and the
+    beginning of the SHA-256 of its download or "" (``digests`` by path).
+    """
+    return _titles(village_data, _title_entries(village_data, digests))
+
+
+def translated_file(village_data: VillageData, digests: Mapping[str, str], pages: Sequence[Page]) -> File:
+    """Return the list of titles in the current language, with the note that search shows below each.
+
+    Every language searches the index of the main language, whose lines are the records as written.
+    """
+    notes = {
+        village_data.resource_url(resource): _note(village_data, resource)
+        for resource in searchable(village_data)
+    }
+    captions = {
+        page.url: (page.title, notes.get(page.url, page.description))
+        for page in _searchable_pages(village_data, pages)
+    }
+    titled = [
+        [*entry, captions.pop(f"{village_data.url}{entry[0]}", ("", ""))[1]]
+        for entry in _title_entries(village_data, digests)
+    ]
+    return _titles(
+        village_data,
+        titled
+        + [[_relative_url(village_data, url), title, "", "", note] for url, (title, note) in captions.items()]
+        + [[path, title, "", "", note] for path, title, note in _comparisons(village_data)],
+    )
+
+
+def _titles(village_data: VillageData, pages: list[list[str]]) -> File:
+    return File(
+        f"{search_url(village_data.url)}{TITLES}",
+        compact({"name": village_data.village.name, "pages": pages}),
+    )
+
+
+def _title_entries(village_data: VillageData, digests: Mapping[str, str]) -> list[list[str]]:
+    pages = [[f"{item.name}/", item.shown_title, "", ""] for item in village_data.shown_items()]
+    for resource in searchable(village_data):
+        posted = posted_on(village_data, resource)
+        url = _relative_url(village_data, village_data.resource_url(resource))
+        pages.append([url, resource_title(resource), posted, digests[resource.path][:8]])
+    return pages
+
+
+def _searchable_pages(village_data: VillageData, pages: Sequence[Page]) -> list[Page]:
+    """Return the pages of a village that may be found, in their order."""
+    private = {
+        village_data.resource_url(r)
+        for r in village_data.checked_village.package.resources
+        if r.item.is_private
+    }
+    excluded = {*private, search_url(village_data.url)}
+    return [page for page in pages if not (page.is_passing or page.is_copy or page.url in excluded)]
+
+
+def posted_on(village_data: VillageData, resource: Resource) -> str:
+    """Return the day on which a resource was last posted, "" if that is unknown or it is held back."""
+    if resource.is_held_back:
+        return ""
+    obligation = village_data.obligations.get(resource.path)
+    lines = [*obligation.corrections, obligation.publication] if obligation is not None else []
+    days = [line.first_day for line in lines if line is not None and line.first_day is not None]
+    posted = max((day for day in days if day <= village_data.checked_village.as_of), default=None)
+    posted = posted or village_data.committed_on(resource)
+    return posted.isoformat() if posted is not None else ""
+
+
+def compact(value: object) -> bytes:
+    """Return ``value`` as JSON without blanks."""
+    return json.dumps(value, ensure_ascii=False, check_circular=False, separators=(",", ":")).encode("utf-8")
+
+
+def _page_entries(village_data: VillageData, pages: Sequence[Page], wording: Wording) -> Iterator[_Entry]:
+    page_by_url = {page.url: page for page in _searchable_pages(village_data, pages)}
+    items = {village_data.item_url(name): name for name in village_data.items}
+    resources = {village_data.resource_url(resource): resource for resource in searchable(village_data)}
+    for url, page in page_by_url.items():
+        if url not in resources:
+            lines = (
+                sentences_of(page)
+                if url == village_data.url
+                else list(_item_lines(village_data, items.get(url, "")))
+            )
+            yield _relative_url(village_data, url), page.title, page.description, _plain_groups(lines)
+    yield from ((*caption, []) for caption in _comparisons(village_data))
+    for url, resource in resources.items():
+        if url in page_by_url:
+            groups = (
+                _plain_groups(sentences_of(page_by_url[url])) if resource.item.layout != "election" else []
+            )
+            if resource.path in village_data.tables:
+                groups += document_texts(resource, wording)
+            yield (
+                _relative_url(village_data, url),
+                page_by_url[url].title,
+                _note(village_data, resource),
+                groups,
+            )
+
+
+def _item_lines(village_data: VillageData, name: str) -> Iterator[str]:
+    """Yield the question that an item answers, and the subjects of its lists of persons, without days."""
+    if name:
+        item = village_data.latest_item(name)
+        # These two pages show the edition in force and the office holders instead of the question.
+        if name != RULES and item.layout != "election":
+            yield translate_term(item.question)
+        yield from dict.fromkeys(
+            resource.subject for resource in village_data.items[name] if resource.item.is_private
+        )
+
+
+def _rows(village_data: VillageData, pages: Sequence[Page], wording: Wording) -> Iterator[tuple[str, Group]]:
+    urls = {page.url for page in pages if not page.is_passing}
+    for resource in searchable(village_data):
+        url = village_data.resource_url(resource)
+        table = village_data.tables.get(resource.path)
+        if table is not None and url in urls:
+            for group in published_rows(resource, table, village_data.summaries.get(resource.path), wording):
+                yield _relative_url(village_data, url), group
+
+
+def _chunks(page_entries: Iterable[_Entry], rows: Iterable[tuple[str, Group]]) -> Iterator[list[_Entry]]:
+    """Yield entries in chunks below the size limit; a long page continues in the next chunk."""
+    chunk = list(page_entries)
+    entry_by_url = {url: entry for entry in chunk for url in entry[:1]}
+    size = sum(_ENTRY_OVERHEAD + _size(group) for entry in chunk for group in entry[3])
+    for url, (kind, first, lines) in rows:
+        for start, batch in _batches(lines):
+            batch_size = _ENTRY_OVERHEAD + sum(map(len, batch)) * 3
+            if size + batch_size > LIMIT and size:
+                yield chunk
+                chunk = []
+                entry_by_url = {}
+                size = 0
+            if url not in entry_by_url:
+                entry_by_url[url] = (url, "", "", [])
+                chunk.append(entry_by_url[url])
+            entry_by_url[url][3].append((kind, first + start, batch))
+            size += batch_size
+    yield chunk
+
+
+def _batches(lines: list[str]) -> Iterator[tuple[int, list[str]]]:
+    """Yield ``lines`` in batches well below the size limit, each with the index of its first line."""
+    for start in range(0, len(lines), _BATCH_LINES):
+        yield start, lines[start : start + _BATCH_LINES]
+
+
+def _size(group: Group) -> int:
+    return 3 * sum(map(len, group[2]))
+
+
+def _plain_groups(sentences: list[str]) -> list[Group]:
+    return [(PLAIN, 0, sentences)] if sentences else []
+
+
+def _relative_url(village_data: VillageData, url: str) -> str:
+    return url.removeprefix(village_data.url)
+
+
+def _note(village_data: VillageData, resource: Resource) -> str:
+    """Return the note below a search result's title: its period, or its category."""
+    if resource.is_held_back:
+        return _("Awaiting correction")
+    if note := edition_note(village_data, resource):
+        return note
+    if resource_title(resource) != resource.title:
+        doubts = (*lapse_of(village_data, resource), *title_notes(village_data, resource))
+        return " · ".join((resource.period.title, *doubts, vote_kind(resource) or resource.item.shown_title))
+    return village_data.category_title(resource.item.category)

@@ -1,0 +1,65 @@
+"""The one file of words and sounds with which every village of a county reads a question."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator.core.values.site import File
+from generator.read.formats.pinyin import common_characters
+from generator.render.parts.synonyms import synonym_lines
+from generator.render.search.village_search import compact, search_url
+
+WORDS = "words.json"
+_SOURCE = Path(__file__).with_name("vocabulary.txt")
+_KINDS = ("-", "+", "?", "!", "~")
+_SUBJECTS = "@"
+_COMMENT = "#"
+_RELATED = ">"
+_ENGLISH = "="
+_FIGURES = "%"
+
+
+@dataclass(frozen=True, slots=True)
+class _Concept:
+    """Words of about one meaning; ``kind`` is their line's mark."""
+
+    kind: str
+    words: list[str]
+    related: list[str]
+
+
+def words_file(everyday_words: Mapping[str, Sequence[str]]) -> File:
+    """Return the package's concepts, widened by a county's ``everyday_words``, and the characters' sounds.
+
+    A county's words only help to rank: they make no two words mean the same, so they cannot lead to a
+    computed answer that the question did not ask for.
+    """
+    concepts: list[_Concept] = []
+    subjects: dict[str, str] = {}
+    english: dict[str, str] = {}
+    figures: dict[str, str] = {}
+    for line in _SOURCE.read_text(encoding="utf-8").splitlines():
+        first, _blank, rest = line.partition(" ")
+        if first.startswith(_SUBJECTS):
+            subjects[first.removeprefix(_SUBJECTS)] = rest
+        elif first.startswith(_ENGLISH):
+            english[first.removeprefix(_ENGLISH)] = rest
+        elif first.startswith(_FIGURES):
+            figures[first.removeprefix(_FIGURES)] = rest
+        elif line and first != _COMMENT:
+            kind = first if first in _KINDS else ""
+            words, _mark, related = line.removeprefix(kind).partition(_RELATED)
+            concepts.append(_Concept(kind, words.split(), related.split()))
+    by_word = {word: concept for concept in reversed(concepts) for word in concept.words}
+    for word, meant in everyday_words.items():
+        if word not in by_word or by_word[word].kind not in ("", "~"):
+            by_word[word] = _Concept("", [word], [])
+            concepts.insert(0, by_word[word])
+        concept = by_word[word]
+        concept.related.extend(one for one in meant if one not in (*concept.words, *concept.related))
+    rows = [(one.kind, " ".join(one.words), " ".join(one.related)) for one in concepts]
+    sounds = common_characters("".join(by_word))
+    tables = {"concepts": rows, "synonyms": synonym_lines(), "subjects": subjects, "sounds": sounds}
+    return File(f"{search_url('')}{WORDS}", compact(tables | {"english": english, "figures": figures}))

@@ -1,0 +1,223 @@
+"""Compiles templates with their translations inlined, and caches the compiled code."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from types import CodeType
+from typing import Any
+
+from jinja2 import BytecodeCache, Environment, nodes
+from jinja2.bccache import Bucket
+from jinja2.compiler import CodeGenerator, Frame
+
+from generator.core.language import translate_message
+from generator.core.language.embedded_messages import with_chinese_messages
+from generator.core.language.translate import current_language
+from generator.core.system.cache_file import read_cache, write_cache
+from generator.render.templating.escaping import escape_html
+
+_PACKAGE = str(Path(__file__).parents[2])
+# Increase when the code generated here changes, to invalidate cached templates.
+_CODE_VERSION = "9"
+_CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
+_PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
+# Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
+_VIEW_TEMPLATES = re.compile(
+    r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|kind|latest_lists|payments|scheme|search"
+    r"|worklist|worklist_village|year)\.html\.j2"
+)
+# The code that this process compiled or loaded, by environment class, template key and checksum.
+_compiled: dict[tuple[type[Environment], str, str], CodeType] = {}
+
+
+class TranslatingCodeGenerator(CodeGenerator):
+    """Replaces ``{{ _("…") }}`` by its translation.
+
+    Output is escaped by the faster ``escape_html``. The package's village templates use plain Python
+    attribute access. A county's templates keep Jinja's lookup, which reports undefined names.
+    """
+
+    @property
+    def is_trusted(self) -> bool:
+        """Return whether this is a template of the package that no county's template can use."""
+        is_ours = self.filename is not None and self.filename.startswith(_PACKAGE)
+        return is_ours and not self.environment.sandboxed
+
+    def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:
+        """Write the code of a template."""
+        self.writeline(f"from {escape_html.__module__} import {escape_html.__name__}")
+        super().visit_Template(node, frame)
+
+    def visit_Output(self, node: nodes.Output, frame: Frame) -> None:
+        """Write the code of an output, with its translations inlined."""
+        if frame.eval_ctx.autoescape and not frame.eval_ctx.volatile:
+            children = [inner for child in node.nodes for inner in _translated_nodes(child)]
+            node = nodes.Output(children, lineno=node.lineno, environment=node.environment)
+        super().visit_Output(node, frame)
+
+    def visit_Getattr(self, node: nodes.Getattr, frame: Frame) -> None:
+        """Write the code of an attribute access."""
+        if not self._is_view_template:
+            super().visit_Getattr(node, frame)
+            return
+        self.visit(node.node, frame)
+        self.write(f".{node.attr}")
+
+    def visit_Call(self, node: nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
+        """Write the code of a call. A message within an expression is inlined as in an output."""
+        fragments = _fragments_of(node) if self.is_trusted else None
+        if fragments is None:
+            super().visit_Call(node, frame, forward_caller=forward_caller)
+            return
+        self.write("Markup(concat((")
+        for fragment in fragments:
+            if isinstance(fragment, nodes.TemplateData):
+                self.write(f"{fragment.data!r}, ")
+            else:
+                self.write("escape_html(")
+                self.visit(fragment, frame)
+                self.write("), ")
+        self.write(")))")
+
+    @property
+    def _is_view_template(self) -> bool:
+        return self.is_trusted and _VIEW_TEMPLATES.fullmatch(self.name or "") is not None
+
+    def _output_child_pre(self, node: nodes.Expr, frame: Frame, finalize: Any) -> None:
+        if frame.eval_ctx.autoescape and not frame.eval_ctx.volatile and finalize.src is None:
+            self.write("escape_html(")
+        else:
+            super()._output_child_pre(node, frame, finalize)
+
+
+class ParseOnceEnvironment(Environment):
+    """Parses each template once, although its overlays compile the template for every language."""
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**options)
+        self._parsed: dict[tuple[str | None, str], nodes.Template] = {}
+
+    def compile(self, source: Any, name: str | None = None, *others: Any, **options: Any) -> Any:
+        """Return the code of a template, as Jinja does."""
+        if isinstance(source, str):
+            key = (name, source)
+            if key not in self._parsed:
+                self._parsed[key] = self.parse(source, name)
+            source = self._parsed[key]
+        return super().compile(source, name, *others, **options)
+
+
+class HashedBytecodeCache(BytecodeCache):
+    """Caches compiled templates in memory and, for other processes, in an optional folder.
+
+    Each file carries a checksum, so damaged code is never run.
+    """
+
+    def __init__(self, folder: Path | None) -> None:
+        self._folder = folder
+
+    def get_source_checksum(self, source: str) -> str:
+        """Return a hash of a template, of its Chinese messages, and of how templates are compiled."""
+        source = with_chinese_messages(source)
+        return hashlib.sha256(f"{_CODE_VERSION}\0{source}".encode()).hexdigest()
+
+    def load_bytecode(self, bucket: Bucket) -> None:
+        """Fill ``bucket`` with the cached code, if there is any."""
+        path = self._path(bucket)
+        code = _compiled.get(_memory_key(bucket))
+        if code is not None:
+            bucket.code = code
+            if path is not None and not path.exists():
+                self.dump_bytecode(bucket)
+            return
+        bytecode = read_cache(path) if path is not None else None
+        if bytecode is not None:
+            bucket.bytecode_from_string(bytecode)
+            _remember(bucket)
+
+    def dump_bytecode(self, bucket: Bucket) -> None:
+        """Store the compiled code; other processes of this build may write the same file."""
+        _remember(bucket)
+        path = self._path(bucket)
+        if path is not None:
+            write_cache(path, bucket.bytecode_to_string(), writer=str(os.getpid()))
+
+    def _path(self, bucket: Bucket) -> Path | None:
+        return self._folder / f"{bucket.key}.cache" if self._folder is not None else None
+
+
+class LocalisedBytecodeCache(HashedBytecodeCache):
+    """Caches compiled templates per language; a changed translation invalidates the template."""
+
+    def get_cache_key(self, name: str, filename: str | None = None) -> str:
+        """Return the key of a template: its name and the current language."""
+        language = current_language()
+        key = super().get_cache_key(name, filename)
+        return key if language is None else f"{key}-{language.code}"
+
+    def get_source_checksum(self, source: str) -> str:
+        """Return a hash of a template and of the translations that it uses."""
+        source = with_chinese_messages(source)
+        translations = [translate_message(text[1:-1]) for text in _CALL.findall(source)]
+        return hashlib.sha256("\0".join((_CODE_VERSION, source, *translations)).encode("utf-8")).hexdigest()
+
+
+def _memory_key(bucket: Bucket) -> tuple[type[Environment], str, str]:
+    return type(bucket.environment), bucket.key, bucket.checksum
+
+
+def _remember(bucket: Bucket) -> None:
+    if bucket.code is not None:
+        _compiled[_memory_key(bucket)] = bucket.code
+
+
+def _translated_nodes(child: nodes.Expr) -> Iterator[nodes.Expr]:
+    """Yield the translated text and the values of a call of ``_``; any other ``child`` unchanged."""
+    fragments = _fragments_of(child)
+    yield from (child,) if fragments is None else fragments
+
+
+def _fragments_of(child: nodes.Expr) -> list[nodes.Expr] | None:
+    """Return the translated text and the values of a call of ``_``; None for any other expression."""
+    message = _message_of(child)
+    return None if message is None else _split_message(*message)
+
+
+def _message_of(child: nodes.Expr) -> tuple[str, dict[str, nodes.Expr]] | None:
+    if not isinstance(child, nodes.Call) or child.dyn_args is not None or child.dyn_kwargs is not None:
+        return None
+    if not isinstance(child.node, nodes.Name) or child.node.name != "_" or len(child.args) != 1:
+        return None
+    (text,) = child.args
+    if not isinstance(text, nodes.Const) or not isinstance(text.value, str):
+        return None
+    return translate_message(text.value), {keyword.key: keyword.value for keyword in child.kwargs}
+
+
+def _split_message(text: str, values: dict[str, nodes.Expr]) -> list[nodes.Expr] | None:
+    """Return ``text`` split at each ``%(name)s``; None if it is malformed, so that the call reports it."""
+    fragments: list[nodes.Expr] = []
+    named: set[str] = set()
+    start = 0
+    for match in _PLACEHOLDER.finditer(text):
+        percent, name = match.groups()
+        if name is not None and name not in values:
+            return None
+        before = text[start : match.start()]
+        if "%" in before:
+            return None
+        fragments.append(nodes.TemplateData(before + (percent or "")))
+        if name is not None:
+            named.add(name)
+            fragments.append(values[name])
+        start = match.end()
+    if "%" in text[start:] or named != values.keys():
+        return None
+    fragments.append(nodes.TemplateData(text[start:]))
+    return [
+        fragment for fragment in fragments if not isinstance(fragment, nodes.TemplateData) or fragment.data
+    ]

@@ -1,0 +1,66 @@
+"""Finds where a corrected row is on its page today."""
+
+from __future__ import annotations
+
+from generator.compare.corrections.correction_kinds import Correction
+from generator.compare.corrections.row_sentences import sentence_count
+from generator.compare.diff.diff_phrases import column_lines
+from generator.compare.row_history.row_lives import RowLife, lives_by_row
+from generator.core.values.resource import Resource
+from generator.core.values.spoken_references import row_keys
+from generator.core.values.table import Table
+from generator.render.data.lookups.articles import read_articles
+from generator.render.data.lookups.question_replies import row_anchor
+from generator.render.data.village_data import VillageData
+from generator.render.feeds.correction_reasons import own_corrections
+from generator.subjects.rules.edition import article_table
+
+
+def corrected_rows(
+    village_data: VillageData, resource: Resource, table: Table, part: str = ""
+) -> dict[int, RowLife]:
+    """Return, by index, the history of each row of ``table`` that changed or was added after publication."""
+    corrections = own_corrections(village_data, resource.path)
+    # Across a version that cannot be compared, nobody knows which row was which.
+    if not corrections or resource.item.is_private or any(one.changes.refusal for one in corrections):
+        return {}
+    return lives_by_row(reversed(corrections), table, part)
+
+
+def row_fragment(village_data: VillageData, resource: Resource, correction: Correction) -> str:
+    """Return the URL fragment, such as "#n003", of a correction's first row; "" if the page has none."""
+    for anchor, life in village_data.once(_rows_by_anchor, resource).items():
+        # A version holds a copy of its correction, which shares the changes.
+        if any(one.made.changes is correction.changes and one.kind != "renumbered" for one in life.versions):
+            return f"#{anchor}"
+    return ""
+
+
+def changes_only_current_rows(village_data: VillageData, resource: Resource, correction: Correction) -> bool:
+    """Return whether a correction did nothing but change rows that are still on the page."""
+    if correction.meanings or any(
+        table.is_replaced or any(column_lines(table.difference.columns))
+        for table in correction.changes.tables
+    ):
+        return False
+    lives = village_data.once(_rows_by_anchor, resource).values()
+    changed = sum(
+        version.made.changes is correction.changes and version.kind == "changed"
+        for life in lives
+        for version in life.versions
+    )
+    return 0 < changed == sentence_count(correction)
+
+
+def _rows_by_anchor(village_data: VillageData, resource: Resource) -> dict[str, RowLife]:
+    table = village_data.tables.get(resource.path)
+    if table is not None and not resource.item.is_document:
+        keys = row_keys(table, table.schema)
+        rows = corrected_rows(village_data, resource, table)
+        return {row_anchor(keys[index]): life for index, life in rows.items()}
+    for name, part in resource.parts.items():
+        if part is article_table(resource):
+            articles = read_articles(part)
+            rows = corrected_rows(village_data, resource, part, name)
+            return {articles[index].anchor: life for index, life in rows.items()}
+    return {}

@@ -1,0 +1,60 @@
+"""The page 我家该得多少.
+
+A village's build does not read the county's records. Its page links to the county's page of the same name,
+and the script puts that page's standards in the link's place.
+"""
+
+from __future__ import annotations
+
+from generator.core.language import _
+from generator.core.values.site import NavEntry, Page
+from generator.render.answers.scheme_totals import scheme_link
+from generator.render.data.village_data import VillageData
+from generator.render.guides.question_panel import page_asking
+from generator.render.parts.links import ListLink
+from generator.render.renderer import Renderer
+from generator.render.village.entitlement.calculator import calculator_of, current_standards
+from generator.render.village.entitlement.latest_lists import latest_lists
+from generator.render.village.entitlement.list_rates import list_rate_cards
+from generator.render.village.entitlement.my_household import my_household
+
+_NAME = "entitlement"
+
+
+def entitlement_entry(village_data: VillageData) -> NavEntry:
+    """Return the page's title and address."""
+    return NavEntry(_("What my household can get"), f"{village_data.url}{_NAME}/")
+
+
+def has_entitlements(village_data: VillageData) -> bool:
+    """Return whether the page has rates or lists to show. Other pages link to it only if it does."""
+    if village_data.superiors.county_url or current_standards(village_data):
+        return True
+    return any(one.is_subsidy for one in village_data.once(latest_lists))
+
+
+def entitlement_page(village_data: VillageData, renderer: Renderer) -> Page:
+    """Return the page with the village's own standards and the way to the county's."""
+    entry = entitlement_entry(village_data)
+    office = village_data.superiors.county_url
+    county = ListLink(_("County subsidy rates"), _("Paid by age or by area"), None, f"{office}{_NAME}/")
+    view = calculator_of(village_data, *current_standards(village_data))
+    schemes = village_data.schemes
+    if not office:
+        # Beside the county's rates, a list's rate would put the same land into the household's total twice.
+        view = view._replace(cards=(*view.cards, *list_rate_cards(village_data, schemes)))
+    content = renderer.content(
+        "entitlement.html.j2",
+        entry.url,
+        view=view,
+        schemes=[scheme_link(village_data, scheme) for scheme in schemes],
+        county=county if office else None,
+        lists=[one for one in village_data.once(latest_lists) if one.is_subsidy],
+        mine=my_household(village_data),
+        asking=page_asking(village_data, _NAME, entry.title),
+    )
+    description = _(
+        "Enter your shares, age or land area to see your dividend, old-age allowance or farm subsidy, "
+        "when it is paid and what to bring"
+    )
+    return Page(entry.url, entry.title, description, content)

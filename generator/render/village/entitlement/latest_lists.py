@@ -1,0 +1,71 @@
+"""The way from an answer to the village's latest lists of persons.
+
+Only the register is read: these links outlast a display, and whoever verifies their pages has no lists.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
+
+from generator.core.language import _
+from generator.core.values.resource import Resource
+from generator.render.answers.expired_list import lookup_sentence
+from generator.render.answers.time_spans import begun
+from generator.render.data.village_data import VillageData
+from generator.render.parts.number_text import join_sentences
+
+
+class LatestList(NamedTuple):
+    """A list of the ``schemes`` named, on display until ``last``; without or after that, ``closed`` holds."""
+
+    title: str
+    url: str
+    schemes: tuple[str, ...]
+    is_subsidy: bool
+    last: date | None
+    closed: str
+
+
+def latest_lists(village_data: VillageData) -> list[LatestList]:
+    """Return all lists on display, then the last one of each scheme."""
+    return sorted(_lists(village_data), key=lambda one: one.last is None)
+
+
+def _lists(village_data: VillageData) -> Iterator[LatestList]:
+    for item in (one for one in village_data.shown_items() if one.is_private):
+        resources = [one for one in village_data.items.get(item.name, ()) if not one.is_recovery]
+        resources.sort(key=lambda one: (one.period.end, not one.is_further_batch))
+        newest = {_schemes(one): one.period for one in begun(village_data, resources)}
+        for resource in reversed(resources):
+            link = _link(village_data, resource)
+            if link.last or resource.period == newest.get(link.schemes):
+                yield link
+
+
+def _schemes(resource: Resource) -> tuple[str, ...]:
+    """Return what a list is of; one that names no scheme, but a kind in each row, may hold them all."""
+    item = resource.item
+    kinds = item.schemes.values() if item.schema.name_of("category") else ()
+    name = item.scheme_title(resource.slug) if item.schemes else ""
+    return (name,) if name else (item.title, *kinds)
+
+
+def _link(village_data: VillageData, resource: Resource) -> LatestList:
+    obligation = village_data.obligations.get(resource.path)
+    display = obligation.display if obligation else None
+    last = None
+    state = _("Not on display")
+    if resource.is_held_back:
+        state = _("Awaiting correction")
+    elif resource.shows_only_totals:
+        state = _("Only totals are published")
+    elif obligation and obligation.hold:
+        state = _("Names not shown for now")
+    elif display and village_data.has_come(display.start):
+        last = display.end if display.is_running else None
+        state = _("The display period has ended")
+    url = village_data.resource_url(resource)
+    closed = join_sentences(_("{text}.").format(text=state), lookup_sentence(village_data))
+    return LatestList(resource.title, url, _schemes(resource), bool(resource.item.schemes), last, closed)

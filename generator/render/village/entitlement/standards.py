@@ -1,0 +1,372 @@
+"""Sorts a table's published rates into cards, by what a household must type: shares, age or area."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from generator.core.language import _, pgettext, translate_term
+from generator.core.values.item import EntitlementRule
+from generator.core.values.resource import Resource
+from generator.read.formats.cells.units import money_factor
+from generator.render.answers.document_names import document_name
+from generator.render.answers.documents import change_remarks
+from generator.render.answers.group_rates import group_average, group_rates
+from generator.render.answers.remarks.caveats import remarks_on
+from generator.render.answers.time_spans import files_of
+from generator.render.data.village_data import VillageData
+from generator.render.parts.facts import facts_of
+from generator.render.parts.links import ListLink
+from generator.render.parts.number_text import (
+    YUAN,
+    day,
+    in_unit,
+    money_text,
+    qualified,
+    unrounded,
+    yuan_and_unit,
+)
+from generator.render.parts.page_language import is_english_page, is_in_page_language
+from generator.render.parts.place_names import place_name
+
+SHARES = "shares"
+AGE = "age"
+AREA = "area"
+LISTED = ""
+_Facts = tuple[tuple[str, str], ...]
+_NOTE = "备注"
+_ANY_AGE = 999
+_MONTHS = 12
+_Record = Mapping[str, Any]
+
+
+class RateView(NamedTuple):
+    """One published rate: ``who`` gets ``figure``; ``facts`` are those that its scheme's rates do not share.
+
+    The rest is for the script, and empty where nothing may be calculated: the rate in 元 (``value``), the
+    band of ``ages`` ("80-89", "100-"), and the wording of a result (``yields``) and of its working (``sum``).
+    ``limit`` stands before a result in place of ``who``, and quotes the rate's remark. A rate by age
+    counts so many ``times`` in the bill; a list that pays ``per`` (50元/月) names it by its ``band``.
+    """
+
+    who: str
+    figure: str
+    facts: _Facts = ()
+    value: str = ""
+    ages: str = ""
+    sum: str = ""
+    yields: str = ""
+    limit: str = ""
+    band: str = ""
+    per: str = ""
+    times: int = 1
+    # When the rate is paid: a date, or the words of the record.
+    paid: str = ""
+
+    @property
+    def label(self) -> str:
+        """Return ``who``, after the band of ages if an English reader cannot read the record's words."""
+        if self.band and is_english_page() and not is_in_page_language(self.who):
+            return _("{text} ({qualifiers})").format(text=self.band.capitalize(), qualifiers=self.who)
+        return self.who
+
+
+class SchemeView(NamedTuple):
+    """The rates of one name; ``outside`` is said to an age that lies in none of their bands.
+
+    ``several`` stands before the results if more than one rate fits what was typed.
+    """
+
+    title: str
+    rates: tuple[RateView, ...]
+    facts: _Facts
+    outside: str = ""
+    several: str = ""
+
+
+class StandardsCard(NamedTuple):
+    """The schemes for which the same number is typed; those of ``kind`` LISTED are not calculated.
+
+    ``label`` asks for the number and ``wrong`` refuses it. ``warning`` says that the table is of another
+    year or held back, that a later document has changed it, or what else speaks against it.
+    """
+
+    anchor: str
+    kind: str
+    title: str
+    label: str
+    wrong: str
+    warning: str
+    schemes: tuple[SchemeView, ...]
+    source: ListLink
+    # Always empty; counties' templates may name it.
+    note: str = ""
+    # What follows every result of a document: its day of payment.
+    terms: str = ""
+    year: int = 0
+    # Equal for one payer's cards of all years, so that a remembered number applies to the next year's card.
+    series: str = ""
+    paid_from: date | None = None
+
+
+def standards_cards(
+    village_data: VillageData, resource: Resource, rule: EntitlementRule
+) -> Iterator[StandardsCard]:
+    """Yield the cards of a resource as its item's ``rule`` reads it."""
+    table = village_data.tables.get(resource.path)
+    anchor = f"{resource.item.name}-{resource.stem}"
+    name = translate_term(rule.title or resource.item.title)
+    source = source_link(village_data, resource)
+    if table is None:
+        held = _("{title} is awaiting correction; its figures are not published until then").format(
+            title=resource.title
+        )
+        yield StandardsCard(anchor, LISTED, name, "", "", held, (), source)
+        return
+    records = [record for record in table.records() if record[rule.rate] is not None]
+    warning = other_year_warning(resource, records, village_data.now("year").start)
+    remarks = (*change_remarks(village_data, resource), warning, *remarks_on(village_data, [resource]))
+    warning = next(filter(None, remarks), "")
+    own_name = document_name(village_data, resource)
+    year = resource.period.start.year
+    # The first land is the one offered, so the schemes that villages list (farmland) come first.
+    usual = {
+        name for one in village_data.config.catalogue.versions.values() for name in one[-1].schemes.values()
+    }
+    lead = table.schema.name_of("lead") or ""
+    records.sort(key=lambda record: record.get(lead) not in usual)
+    records.sort(key=lambda record: not is_in_page_language(str(record.get(lead) or "")))
+    for kind, (heading, label, wrong) in _wording(resource, rule, records, name, own_name).items():
+        chosen = [record for record in records if _kind_of(resource, rule, record) == kind]
+        if chosen:
+            schemes = tuple(_schemes(resource, rule, chosen, kind))
+            own_anchor = f"{anchor}-{kind or 'other'}"
+            paid_from = _paid_from(resource, rule, chosen[0])
+            terms = _("It is paid from {day}. ").format(day=day(paid_from)) if paid_from else ""
+            series = (resource.village.slug, resource.item.name, resource.slug, kind, *payer_of(resource))
+            yield StandardsCard(
+                own_anchor,
+                kind,
+                heading,
+                label,
+                wrong,
+                warning,
+                schemes,
+                source,
+                terms=terms,
+                year=year,
+                series="/".join(str(part) for part in series if part),
+                paid_from=paid_from,
+            )
+
+
+def payer_of(plan: Resource) -> tuple[object, ...]:
+    """Return whose plan it is: its entity and, if it is for a single group, that group."""
+    rule, table = plan.item.entitlement, plan.table
+    part = plan.parts.get(rule.groups.part) if rule and rule.groups else None
+    groups = part.values.get(rule.groups.name, ()) if rule and rule.groups and part is not None else ()
+    return (
+        *table.values.get(table.schema.name_of("entity") or "", ()),
+        *(groups if len(groups) == 1 else ()),
+    )
+
+
+def _paid_from(resource: Resource, rule: EntitlementRule, record: _Record) -> date | None:
+    paid = record.get(rule.paid)
+    if not resource.item.is_document or not isinstance(paid, date) or not record[rule.rate]:
+        return None
+    return paid
+
+
+def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[StandardsCard]:
+    """Yield a card on the schemes and ages that the table before those of ``resources`` has and they lack."""
+    for resource in {one.item.name: one for one in resources}.values():
+        rule = resource.item.entitlement
+        lead = resource.item.schema.name_of("lead")
+        tables = [village_data.tables.get(one.path) for one in files_of(village_data, resource)]
+        if rule is None or rule.per_share or not lead or None in tables:
+            continue
+        now = [record for table in tables if table is not None for record in table.records()]
+        series = village_data.items[resource.item.name]
+        last = max((one.period for one in series if one.period < resource.period), default=None)
+        for before in (one for one in series if one.period == last and one.path in village_data.tables):
+            gone = (_gone(rule, lead, old, now) for old in village_data.tables[before.path].records())
+            if names := list(dict.fromkeys(filter(None, gone))):
+                warning = _(
+                    "The table for {period} does not list {names}. "
+                    "Ask the village committee or the township what is paid now, if anything."
+                ).format(period=resource.period.title, names=_(", ").join(names))
+                title = _("Only in the table for {period}").format(period=before.period.title)
+                source = source_link(village_data, before)
+                yield StandardsCard(
+                    f"{before.item.name}-{before.stem}", LISTED, title, "", "", warning, (), source
+                )
+
+
+def _gone(rule: EntitlementRule, lead: str, old: _Record, now: Sequence[_Record]) -> str:
+    """Return the name of an earlier rate if ``now`` lacks its scheme or its first age; else ""."""
+    name = str(old.get(lead) or "")
+    age = old.get(rule.age_from)
+    same = [one for one in now if one.get(lead) == old.get(lead)]
+    if not same:
+        return name
+    if age is None or any(
+        (one.get(rule.age_from) or 0) <= age <= (one.get(rule.age_to) or age) for one in same
+    ):
+        return ""
+    return _("{name} ({unit})").format(
+        name=name, unit=old.get(rule.who) or _("aged {number}").format(number=age)
+    )
+
+
+def source_link(village_data: VillageData, resource: Resource) -> ListLink:
+    """Return the link from a card to the record that states its rates."""
+    title = _("{village}, {title}").format(village=place_name(village_data.village), title=resource.title)
+    return ListLink(title, "", None, village_data.resource_url(resource))
+
+
+def _wording(
+    resource: Resource, rule: EntitlementRule, records: Sequence[_Record], name: str, own_name: str
+) -> dict[str, tuple[str, str, str]]:
+    """Return for each kind of card its title, its question, and what it says to a wrong number."""
+    entity = resource.item.schema.name_of("entity")
+    owner = translate_term(records[0][entity] or "") if entity and records else ""
+    owner = (
+        own_name
+        if own_name.startswith(owner)
+        else pgettext("clauses", ", ").join(filter(None, (owner, own_name)))
+    )
+    dividend = _("{what}, {period}").format(period=resource.period.title, what=name)
+    number = _("Enter a number of 0 or more, such as 3 or 3.5.")
+    area = translate_term(rule.area)
+    return {
+        SHARES: (
+            _("{name} ({unit})").format(name=dividend, unit=owner) if owner else dividend,
+            _("How many shares?"),
+            number,
+        ),
+        AGE: (_("Paid by age"), _("Age in years"), _("Type the age in whole years, such as 80.")),
+        AREA: (_("Paid by area"), _("How many {unit}?").format(unit=area), number),
+        LISTED: (_("{title}: rates only, with no calculation").format(title=name), "", ""),
+    }
+
+
+def other_year_warning(resource: Resource, records: Sequence[_Record], today: date) -> str:
+    """Return a warning unless the table is of this year; a plan is decided and paid after its own year."""
+    days = [cell for record in records for cell in record.values() if isinstance(cell, date)]
+    if max((resource.period.end, *days)).year < today.year:
+        return _("This rate is for {period}, a past year, and may have changed.").format(
+            period=resource.period.title
+        )
+    if resource.period.start.year > today.year:
+        return _("This rate is for {period}, which has not started yet.").format(period=resource.period.title)
+    return ""
+
+
+def _kind_of(resource: Resource, rule: EntitlementRule, record: _Record) -> str:
+    if record[rule.rate] < 0 or not money_factor(resource.item.schema.field_named(rule.rate).unit):
+        return LISTED
+    if rule.per_share:
+        return SHARES
+    if rule.area and record[rule.per] == rule.area:
+        return AREA
+    has_band = record.get(rule.age_from) is not None or record.get(rule.age_to) is not None
+    return AGE if has_band else LISTED
+
+
+def _schemes(
+    resource: Resource, rule: EntitlementRule, records: Sequence[_Record], kind: str
+) -> Iterator[SchemeView]:
+    lead = "" if rule.title else resource.item.schema.name_of("lead") or ""
+    by_title: dict[str, list[_Record]] = {}
+    for record in records:
+        by_title.setdefault(str(record.get(lead) or ""), []).append(record)
+    for title in sorted(by_title, key=lambda title: not is_in_page_language(title)):
+        rows = by_title[title]
+        facts = [_facts(resource, rule, row) for row in rows]
+        shared = tuple(fact for fact in facts[0] if all(fact in others for others in facts))
+        rates = tuple(
+            rate._replace(facts=tuple(fact for fact in own if fact not in shared))
+            for row, own in zip(rows, facts, strict=True)
+            for rate in _rates(resource, rule, row, kind)
+        )
+        outside = _("Only for {ages}").format(ages=_ages(rule, rows)) if kind == AGE else ""
+        several = _("{count} rates match. Do not add them together; ask the village which one applies.")
+        can_compete = kind == AGE and len(rates) > 1
+        yield SchemeView(title, rates, shared, outside, several if can_compete else "")
+
+
+def _ages(rule: EntitlementRule, rows: Sequence[_Record]) -> str:
+    """Return the ages that ``rows`` cover; bands that touch are told as one."""
+    bands: list[list[int]] = []
+    ends = ((row.get(rule.age_from) or 0, row.get(rule.age_to)) for row in rows)
+    for first, last in sorted((first, _ANY_AGE if last is None else last) for first, last in ends):
+        if not bands or first > bands[-1][1] + 1:
+            bands.append([first, last])
+        bands[-1][1] = max(bands[-1][1], last)
+    return _(", ").join(
+        (_("ages {first} and over") if last == _ANY_AGE else _("ages {first} to {last}")).format(
+            first=first, last=last
+        )
+        for first, last in bands
+    )
+
+
+def _when_paid(rule: EntitlementRule, record: _Record) -> str:
+    paid = record.get(rule.paid)
+    return _("from {day}").format(day=day(paid)) if isinstance(paid, date) else str(paid or "")
+
+
+def _facts(resource: Resource, rule: EntitlementRule, record: _Record) -> _Facts:
+    when = _when_paid(rule, record)
+    facts = facts_of(resource.item.schema, record, rule.show)
+    return ((_("When it is paid"), when), *facts) if when else facts
+
+
+def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str) -> Iterator[RateView]:
+    measure = "" if rule.per_share else str(record[rule.per] or "")
+    per = _("share") if rule.per_share else translate_term(measure, "1")
+    rate = record[rule.rate]
+    unit = resource.item.schema.field_named(rule.rate).unit
+    groups = list(group_rates(resource, rule.groups, rate)) if rule.groups else []
+    if all(own == rate for _group, own in groups):
+        groups = [(str(record.get(rule.who) or ""), rate)]
+    for who, own in groups:
+        if own is None:
+            text = _("No rate per share has been published")
+            if rule.groups and (average := group_average(resource, rule.groups, who)):
+                figure = in_unit(unrounded(average), unit)
+                text = _(
+                    "{text}; based on the published total and number of shares, "
+                    "the average is {figure} per share"
+                ).format(text=text, figure=figure)
+            yield RateView(who, text)
+            continue
+        value = Decimal(own) * (money_factor(unit) or 1)
+        money = money_text(own, unit)
+        figure = _("{figure} per {unit}").format(unit=per, figure=money) if per else money
+        view = RateView(who, figure, paid=_when_paid(rule, record))
+        if kind == AGE:
+            ages = (record.get(column) for column in (rule.age_from, rule.age_to))
+            band = "-".join("" if age is None else str(age) for age in ages)
+            view = view._replace(value=f"{value:f}", ages=band, sum=_("aged {number}"), yields=figure)
+            short = "".join(yuan_and_unit(unrounded(value), measure))
+            view = view._replace(band=_ages(rule, [record]), per=short)
+            if record[rule.per] == "月":
+                yearly = money_text(value * _MONTHS)
+                view = view._replace(
+                    times=_MONTHS, sum=_("{figure} for a full 12 months").format(figure=yearly)
+                )
+        elif kind != LISTED:
+            view = multiplied(view, value, money, translate_term(measure) or per)
+        if kind in (AGE, AREA) and (note := record.get(_NOTE)):
+            view = view._replace(limit=qualified(who, [note]))
+        yield view
+
+
+def multiplied(view: RateView, value: Decimal, money: str, unit: str) -> RateView:
+    """Return a rate that the script multiplies by a number of ``unit``; ``money`` is ``value`` as printed."""
+    working = _("{number} {unit} × {figure}").format(number="{number}", unit=unit, figure=money)
+    return view._replace(value=f"{value:f}", sum=working, yields=in_unit("{total}", YUAN))

@@ -1,0 +1,27 @@
+"""Articles and their table of contents as plain tuples, which counties' templates unpack."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.values.table import Table
+from generator.render.data.lookups.articles import FEW_ARTICLES, is_rule_book, read_articles
+
+__all__ = ["Article", "articles_of", "is_rule_book", "jumps_to"]
+
+# Heading (第三条), title and paragraphs.
+Article = tuple[str, str, tuple[str, ...]]
+
+
+def articles_of(table: Table) -> tuple[Article, ...]:
+    """Return the articles of a rule book."""
+    return tuple((one.cited, one.title, one.texts) for one in read_articles(table))
+
+
+def jumps_to(
+    articles: Sequence[Article], config: CountyConfig | None = None
+) -> tuple[tuple[int, str, str], ...]:
+    """Return each article's number and title; () if they are few. Templates and callers unpack three."""
+    jumps = ((number, title or heading, "") for number, (heading, title, _body) in enumerate(articles, 1))
+    return tuple(jumps) if len(articles) > FEW_ARTICLES else ()

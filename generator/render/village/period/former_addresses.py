@@ -1,0 +1,37 @@
+"""Finds the addresses that records had before their files were renamed or joined within a period."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator.compare.corrections.correction_kinds import Correction
+from generator.core.values.period import read_stem
+from generator.core.values.resource import BOOK_SLUG, Resource
+from generator.read.folders.stored_files import record_stem
+from generator.render.data.village_data import VillageData
+
+
+def former_addresses(village_data: VillageData) -> Iterator[tuple[str, Resource]]:
+    """Yield each former address with the record that has its rows now. Another page may have the address."""
+    history = village_data.corrections
+    for correction in (*history.entries, *history.rearranged):
+        if correction.before is None or not (correction.is_renamed or correction.is_rearranged):
+            continue
+        stem = record_stem(correction.before.path)
+        resource = _present_record(village_data, correction, stem)
+        if resource is not None:
+            yield f"{village_data.item_url(resource.item.name)}{stem}/", resource
+
+
+def _present_record(village_data: VillageData, correction: Correction, former_stem: str) -> Resource | None:
+    """Return the corrected record, or else the first of its period. Lists of persons are never copied."""
+    period, slug = read_stem(former_stem)
+    # A slug in free words may have been renamed because it had a person's name.
+    if slug and not (slug.isdecimal() or slug.startswith(BOOK_SLUG)):
+        return None
+    records = village_data.items.get(correction.subject.name, ())
+    files = [one for one in records if one.period == period and not one.item.is_private]
+    own = [one for one in files if one.path == correction.path]
+    if own or not correction.is_rearranged:
+        return next(iter(own), None)
+    return next(iter(files), None)

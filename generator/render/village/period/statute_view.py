@@ -1,0 +1,226 @@
+"""Lays out an edition of rules, with what changed against the edition before."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from difflib import SequenceMatcher
+from typing import NamedTuple
+
+from markupsafe import Markup, escape
+
+from generator.core.language import _, translate_term
+from generator.core.values.resource import Resource
+from generator.core.values.text_layout import without_spaces
+from generator.render.answers.editions import (
+    adoption_words,
+    edition_name,
+    edition_note,
+    edition_of,
+    is_dated_by_amendment,
+    predates_edition,
+)
+from generator.render.data.lookups.articles import FEW_ARTICLES, ShownArticle, shown_articles
+from generator.render.data.village_data import VillageData
+from generator.render.parts.formatted_text import Block, text_blocks
+from generator.render.parts.number_text import capitalised, day
+from generator.render.village.period.row_folds import row_folds
+from generator.subjects.rules.article import Line
+from generator.subjects.rules.edition import Edition
+
+# An article that keeps its number and this share of its text is an amendment of the former one.
+_LEAST_KEPT = 0.75
+
+
+class MarkedArticle(NamedTuple):
+    """An article, the ``mark`` of its change, and the former articles that it ``was``."""
+
+    article: ShownArticle
+    mark: str = ""
+    was: tuple[ShownArticle, ...] = ()
+    tone: str = "due"
+
+
+class StatuteView(NamedTuple):
+    """The page of an edition. ``gone`` are the articles of the ``former`` one that no article continues."""
+
+    adopted: str
+    note: str
+    newer_url: str
+    former: str
+    articles: tuple[MarkedArticle, ...]
+    gone_title: str
+    gone: tuple[ShownArticle, ...]
+    shared_count: int = 3
+    # The mark and the fold of each article that was corrected, by its index.
+    folds: Mapping[int, tuple[str, Markup]] = {}
+    preamble: tuple[Line, ...] = ()
+    is_formatted: bool = True
+    # How the preamble differs from the former edition's, if it does, and that edition's wording.
+    preamble_mark: str = ""
+    former_preamble: str = ""
+    # Whether an article that seems new may be one of those that are ``gone``, in other words.
+    may_be_rewritten: bool = False
+
+    def unformatted(self) -> StatuteView:
+        """Return the view as older templates show it: plain, and without changes to the preamble."""
+        articles = []
+        for one in self.articles:
+            lines = tuple(Line(line.text) for line in one.article.lines)
+            articles.append(one._replace(article=one.article._replace(lines=lines)))
+        return self._replace(articles=tuple(articles), is_formatted=False, preamble_mark="")
+
+    @property
+    def preamble_blocks(self) -> list[Block]:
+        """Return the paragraphs, lists and tables of the preamble."""
+        if self.is_formatted:
+            return text_blocks(self.preamble)
+        return [Block(line.text, escape(line.text)) for line in self.preamble]
+
+    @property
+    def shared(self) -> tuple[str, ...]:
+        """Return the lines of the first articles, which go into the picture and the shared text."""
+        first = (one.article for one in self.articles[: self.shared_count])
+        lines = (line for one in first for line in (f"{one.label} {one.title}".strip(), *one.texts))
+        return tuple(filter(None, lines))
+
+    @property
+    def contents(self) -> list[tuple[str, str, str]]:
+        """Return anchor, number and title of the chapters, or else of the articles; none if they are few."""
+        articles = [one.article for one in self.articles] if len(self.articles) > FEW_ARTICLES else []
+        chapters = [(one.anchor, "", " ".join(one.opens)) for one in articles if one.opens]
+        return chapters or [(one.anchor, one.label, one.title) for one in articles if one.label or one.title]
+
+    @property
+    def changes(self) -> list[tuple[str, list[ShownArticle]]]:
+        """Return each mark with its articles."""
+        marks = dict.fromkeys(one.mark for one in self.articles if one.mark)
+        return [(mark, [one.article for one in self.articles if one.mark == mark]) for mark in marks]
+
+
+def statute_view(village_data: VillageData, resource: Resource) -> StatuteView | None:
+    """Return the view of an edition; None for any other record."""
+    return village_data.once(_statute_view, resource)
+
+
+def _statute_view(village_data: VillageData, resource: Resource) -> StatuteView | None:
+    if (edition := edition_of(village_data, resource)) is None or resource.item.layout != "document":
+        return None
+    former = edition_of(village_data, edition.former) if edition.former else None
+    articles = shown_articles(edition.text.articles)
+    before = shown_articles(former.text.articles) if former and articles else ()
+    # Only the clerk can tell a new article from a rewritten one.
+    named = {number for one in articles for number in _named(one)}
+    is_stated = bool(named) and named <= {one.number for one in before}
+    sources = list(_sources(articles, before))
+    if not named:
+        sources = list(_with_small_edits(articles, before, sources))
+    continued = {one for was in sources for one in was}
+    gone = tuple(one for one in before if one not in continued)
+    may_be_rewritten = bool(gone) and not is_stated and not all(sources)
+    return StatuteView(
+        adopted=capitalised(_adopted(village_data, edition.text)),
+        note=edition_note(village_data, resource),
+        newer_url=village_data.resource_url(edition.replaced_by) if edition.replaced_by else "",
+        former=edition_name(village_data, former.resource) if former else "",
+        articles=tuple(
+            _marked(one, was, may_be_rewritten=may_be_rewritten) if continued else MarkedArticle(one)
+            for one, was in zip(articles, sources, strict=True)
+        ),
+        preamble=edition.text.preamble,
+        preamble_mark=_preamble_mark(edition.text, former.text) if former else "",
+        former_preamble=_preamble(former.text) if former else "",
+        gone_title=_("Articles removed") if is_stated else _("Articles rewritten or removed"),
+        gone=gone,
+        may_be_rewritten=may_be_rewritten,
+        folds={
+            index: fold
+            for name, table in resource.parts.items()
+            if table is edition.text.table
+            for index, fold in row_folds(village_data, resource, table, name).items()
+        },
+    )
+
+
+def _preamble(text: Edition) -> str:
+    return " ".join(line.text for line in text.preamble)
+
+
+def _preamble_mark(text: Edition, former: Edition) -> str:
+    if without_spaces(_preamble(text)) == without_spaces(_preamble(former)):
+        return ""
+    if not text.preamble:
+        return _("Rewritten or removed")
+    return _("Amended") if former.preamble else _("New or rewritten")
+
+
+def _named(article: ShownArticle) -> list[int]:
+    return [int(number) for number in re.findall("[0-9]+", article.former)]
+
+
+def _words(article: ShownArticle) -> str:
+    return "".join("".join(article.texts).split())
+
+
+def _sources(
+    articles: Sequence[ShownArticle], before: Sequence[ShownArticle]
+) -> Iterator[tuple[ShownArticle, ...]]:
+    """Yield for each article the former articles that it names, or else the one with its text or title."""
+    by_words: dict[str, list[ShownArticle]] = {}
+    by_title: dict[str, list[ShownArticle]] = {}
+    for one in before:
+        by_words.setdefault(_words(one), []).append(one)
+        by_title.setdefault(one.title, []).append(one)
+    for article in articles:
+        if named := _named(article):
+            yield tuple(one for one in before if one.number in named)
+        elif same := by_words.get(_words(article)):
+            yield tuple(same)
+        else:
+            titled = by_title.get(article.title, [])
+            yield tuple(titled) if article.title and len(titled) == 1 else ()
+
+
+def _with_small_edits(
+    articles: Sequence[ShownArticle],
+    before: Sequence[ShownArticle],
+    sources: Sequence[tuple[ShownArticle, ...]],
+) -> Iterator[tuple[ShownArticle, ...]]:
+    """Yield ``sources``, filling each gap with the former article of that number if its text is similar."""
+    continued = {one for was in sources for one in was}
+    unmatched = {one.cited: one for one in before if one not in continued}
+    for article, was in zip(articles, sources, strict=True):
+        former = None if was else unmatched.get(article.cited)
+        yield (former,) if former and _is_similar(former, article) else was
+
+
+def _is_similar(former: ShownArticle, article: ShownArticle) -> bool:
+    return SequenceMatcher(None, _words(former), _words(article), autojunk=False).ratio() >= _LEAST_KEPT
+
+
+def _marked(article: ShownArticle, was: tuple[ShownArticle, ...], *, may_be_rewritten: bool) -> MarkedArticle:
+    if not was and may_be_rewritten:
+        return MarkedArticle(article, _("New or rewritten"))
+    if not was:
+        return MarkedArticle(article, _("Added"), tone="ok")
+    is_same = all(_words(one) == _words(article) for one in was)
+    return MarkedArticle(article) if is_same else MarkedArticle(article, _("Amended"), was)
+
+
+def _adopted(village_data: VillageData, text: Edition) -> str:
+    """Return on which day the rules were adopted, and by whom if one meeting voted on that day."""
+    resource = text.resource
+    adopted = text.adopted_on
+    if adopted and predates_edition(village_data, text, adopted):
+        return ""
+    bodies = [
+        vote[body]
+        for votes in resource.parts.values()
+        if (body := votes.schema.name_of("body"))
+        for vote in votes.records()
+        if vote[body] and vote.get(votes.schema.name_of("date") or "") == adopted
+    ]
+    # The meeting that an amended text names may be the one that first adopted the text.
+    if adopted and len(bodies) == 1 and not is_dated_by_amendment(resource):
+        return _("Adopted on {day} ({body})").format(day=day(adopted), body=translate_term(bodies[0]))
+    return adoption_words(resource) if adopted and text.effective_from else ""

@@ -1,0 +1,297 @@
+"""What the bills of a year and of a month share: bars, the equation, and the entities beneath a sum."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
+from itertools import pairwise
+from typing import NamedTuple
+
+from generator.check.arithmetic.continuity import left_behind
+from generator.core.language import _, pgettext, translate_term
+from generator.core.values.book_names import book_name
+from generator.core.values.period import Period
+from generator.core.values.table import ZERO, known_sum
+from generator.render.answers.ledger_payments import Payment
+from generator.render.answers.named_persons import names_somebody
+from generator.render.answers.passing_money import has_earmarked_money, passing_lines, passing_sums
+from generator.render.answers.time_spans import covered_days, previous
+from generator.render.data.ledger_summary import (
+    LedgerSummary,
+    balance_of,
+    balances_by_period,
+    by_period,
+    closing_of,
+    sum_periods,
+)
+from generator.render.data.money_sums import MoneySums, sum_name
+from generator.render.data.village_data import VillageData
+from generator.render.parts.charts import bar_percent
+from generator.render.parts.number_text import (
+    YUAN,
+    amount,
+    day,
+    exact_figure,
+    in_unit,
+    ledger_figure,
+    money_text,
+    month_day,
+    rounded_amount,
+)
+from generator.render.village.year.ledger_charts import in_yuan
+from generator.render.village.year.ledger_icons import icon_of
+from generator.subjects.finance.coverage import Coverage
+from generator.subjects.finance.village_balance import VillageBalance
+
+
+class BillRow(NamedTuple):
+    """A row with a figure and a bar of ``percent``, which is 0 for a negative figure.
+
+    ``tone`` is "in", "out" or "". ``notes`` stand below the label. Without ``url`` it leads nowhere.
+    Where ``label`` names a person, ``neutral_label`` takes its place in what is passed on.
+    """
+
+    label: str
+    figure: str
+    percent: int = 0
+    tone: str = ""
+    icon: str = ""
+    notes: tuple[str, ...] = ()
+    url: str = ""
+    neutral_label: str = ""
+
+
+class EntityPart(NamedTuple):
+    """One entity's share of a sum, from its opening to its closing balance, as (label, figure) in 元."""
+
+    entity: str
+    figures: tuple[tuple[str, str], ...]
+
+
+def yuan(value: Decimal) -> str:
+    """Return an exact amount: 12,345.60 元."""
+    return in_unit(amount(value), YUAN)
+
+
+def share_of(value: Decimal, longest: Decimal) -> int:
+    """Return the length of a bar in per cent; a negative amount has none."""
+    return bar_percent(value, longest) if value > 0 else 0
+
+
+def side_rows(sums: MoneySums) -> tuple[BillRow, BillRow]:
+    """Return income and spending as two bars on one scale; a note has a large sum in everyday form."""
+
+    def side(name: str, value: Decimal, tone: str) -> BillRow:
+        notes = (rounded_amount(value),) if exact_figure(value) else ()
+        return BillRow(name, yuan(value), share_of(value, longest), tone, notes=notes)
+
+    income = sums.total("income")
+    expense = sums.total("expense")
+    longest = max(income, expense)
+    return side(sums.label("income"), income, "in"), side(sums.label("expense"), expense, "out")
+
+
+def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
+    """Return each entity's totals over ``summaries``, in 元; () if there is only one entity."""
+    if len({account.entity for summary in summaries for account in summary.accounts}) < 2:
+        return ()
+    summaries = MoneySums(summaries).summaries
+    is_opening_assumed = by_period(summaries)[0].is_opening_assumed
+    periods = balances_by_period(summaries)
+    accounts = sum_periods(
+        summary
+        if summary.unit == YUAN
+        else replace(summary, accounts=tuple(in_yuan(summary, [account]) for account in summary.accounts))
+        for summary in periods
+    )
+    # The money of a book that named no entity is in those that continue it.
+    ended = set(summaries[0].resource.item.schema.unnamed_book)
+    ended -= {one.entity for one in periods[-1].accounts}
+    accounts = tuple(replace(one, closing=None) if one.entity in ended else one for one in accounts)
+    labels = _balance_labels(summaries)
+    return tuple(
+        EntityPart(
+            book_name(own.entity),
+            (
+                *(
+                    [(labels[own.entity][0], ledger_figure(own.opening))]
+                    if not is_opening_assumed
+                    and own.opening is not None
+                    and own.opening + own.change == own.closing
+                    else []
+                ),
+                (translate_term(summaries[-1].income), ledger_figure(own.income)),
+                (sum_name(summaries[-1].expense), ledger_figure(own.expense)),
+                *([(_("Net internal transfers"), ledger_figure(own.moved))] if own.moved else []),
+                *(
+                    (label, ledger_figure(value))
+                    for label, value in passing_lines(passing_sums(summaries, own.entity))
+                ),
+                *([(labels[own.entity][1], ledger_figure(own.closing))] if own.closing is not None else []),
+            ),
+        )
+        for own in accounts
+        if own.entity in labels
+    )
+
+
+def _balance_labels(summaries: Sequence[LedgerSummary]) -> dict[str, tuple[str, str]]:
+    """Return each entity's words for its two balances, with a date if its books start late or stop early."""
+    periods: dict[str, list[Period]] = {}
+    for summary in summaries:
+        for totals in summary.accounts:
+            periods.setdefault(totals.entity, []).append(summary.resource.period)
+    labels = {}
+    for entity, own in periods.items():
+        opening = pgettext("short", "Opening balance")
+        closing = pgettext("short", "Closing balance")
+        if own[0] != summaries[0].resource.period:
+            opening = _("{name} ({unit})").format(name=opening, unit=own[0].title)
+        if own[-1] != summaries[-1].resource.period:
+            closing = _("{name} ({unit})").format(name=closing, unit=own[-1].title)
+        labels[entity] = (opening, closing)
+    return labels
+
+
+class BalanceSpan(NamedTuple):
+    """The balances in 元 before the day ``start`` and on the day ``last``, and the ``sums`` between them.
+
+    ``opening`` is what the period before closed with, even if books have come or gone since. ``joined`` is
+    by how much opening balances exceed the closing balances before them. Unknown figures are None.
+    """
+
+    sums: MoneySums
+    start: date
+    last: date | None
+    opening: Decimal | None
+    joined: Decimal | None
+    closing: Decimal | None
+    # Whether a period between the first and the last is missing.
+    has_gap: bool
+
+
+def balance_span(
+    village_data: VillageData, summaries: Sequence[LedgerSummary], coverage: Coverage | None = None
+) -> BalanceSpan:
+    """Return the balances of one period or, with the ``coverage`` of their books, those of a year."""
+    closing = closing_of(summaries)
+    sums = MoneySums(balances_by_period(summaries))
+    periods = sums.summaries
+    start = periods[0].resource.period.start
+    last = village_data.covered_until(periods[-1].resource)
+    has_gap = False
+    if coverage is not None:
+        start, last = covered_days(village_data, coverage, start.year)
+        has_gap = not all(coverage.joins(a.resource.period, b.resource.period) for a, b in pairwise(periods))
+    totals = [in_yuan(summary) for summary in periods]
+    opening = None if periods[0].is_opening_assumed else totals[0].opening
+    joined = known_sum((*(t.opening for t in totals[1:]), known_sum((t.closing for t in totals[:-1]), -1)))
+    brought = previous_balance(village_data, periods[0]).total
+    if opening is not None and joined is not None and brought is not None:
+        joined += opening - brought
+        opening = brought
+    return BalanceSpan(sums, start, last, opening, joined, closing if periods[-1].accounts else None, has_gap)
+
+
+def equation_of(
+    village_data: VillageData, summaries: Sequence[LedgerSummary], coverage: Coverage | None = None
+) -> tuple[tuple[str, str], ...]:
+    """Return a ``balance_span`` as (label, figure) for released templates; () if the last balance is unknown.
+
+    Where a period is missing, or the figures do not add up, only the last line is returned.
+    """
+    sums, start, last, opening, joined, left, has_gap = balance_span(village_data, summaries, coverage)
+    if left is None:
+        return ()
+    totals = [in_yuan(summary) for summary in sums.summaries]
+    closing = _("Balance on {day}").format(day=day(last)) if last else pgettext("short", "Closing balance")
+    change = sum(one.change for one in totals)
+    if has_gap or opening is None or joined is None or opening + joined + change != left:
+        return ((closing, yuan(left)),)
+    closing = _("Balance on {day}").format(day=month_day(last)) if last else closing
+    end = sums.summaries[-1].resource.period.end
+    before = start - timedelta(days=1)
+    since = month_day(before) if before.year == end.year else _("31 December")
+    is_net_misleading = not sums.is_neutral and has_earmarked_money(village_data, end)
+    flows = _side_lines(sums) if is_net_misleading else [_net_line(sums)]
+    return (
+        (_("Balance on {day}").format(day=since), yuan(opening)),
+        *_movement_lines(sums, flows, joined=joined, moved=sum((one.moved for one in totals), ZERO)),
+        (_("= {what}").format(what=closing), yuan(left)),
+    )
+
+
+def previous_balance(village_data: VillageData, first: LedgerSummary) -> VillageBalance:
+    """Return the balance of the period before ``first``; empty unless a single ledger provides it."""
+    earlier = [] if first.resource.position else previous(village_data, first.resource)
+    summary = village_data.summaries.get(earlier[0].path) if len(earlier) == 1 else None
+    return VillageBalance() if summary is None else balance_of([summary])
+
+
+def _movement_lines(
+    sums: MoneySums, flows: Sequence[tuple[str, str]], *, joined: Decimal, moved: Decimal
+) -> Iterator[tuple[str, str]]:
+    """Yield (label, figure) for each step from the opening to the closing balance.
+
+    ``joined`` is by how much opening balances exceed the closing balances before them, ``flows`` are the
+    lines for income and spending, and ``moved`` is the net amount of internal transfers.
+    """
+    if joined:
+        if any(left_behind(file) for one in sums.summaries for file in one.resources):
+            label = (
+                _("+ Difference from the previous period")
+                if joined > 0
+                else _("− Difference from the previous period")
+            )
+        else:
+            label = (
+                _("+ Higher opening balance (e.g. accounts added)")
+                if joined > 0
+                else _("− Lower opening balance (e.g. accounts omitted)")
+            )
+        yield label, yuan(abs(joined))
+    yield from flows
+    for label, value in passing_lines(passing_sums(sums.summaries)):
+        yield label, yuan(value)
+    if moved:
+        yield _("+ Net internal transfers"), yuan(moved)
+
+
+def _net_line(sums: MoneySums) -> tuple[str, str]:
+    """Return one line for the difference between income and spending."""
+    net = sums.total("income") - sums.total("expense")
+    if net > 0:
+        return sums.choose(_("+ More received than spent"), _("+ More in than out")), yuan(net)
+    if net < 0:
+        return sums.choose(_("− More spent than received"), _("− More out than in")), yuan(-net)
+    return sums.choose(_("+ Income equals spending"), _("+ Money in equals money out")), yuan(ZERO)
+
+
+def _side_lines(sums: MoneySums) -> list[tuple[str, str]]:
+    """Return a line for income and one for spending, which draw no conclusion from their difference."""
+    return [
+        (_("+ {side}").format(side=sums.label("income")), yuan(sums.total("income"))),
+        (_("− {side}").format(side=sums.label("expense")), yuan(sums.total("expense"))),
+    ]
+
+
+def category_name(category: str) -> str:
+    """Return a category as a page prints it."""
+    return translate_term(category) if category else _("No category given")
+
+
+def payment_row(village_data: VillageData, payment: Payment, longest: Decimal, *notes: str) -> BillRow:
+    """Return a payment as a bar that leads to its row, with its day and ``notes``."""
+    neutral = _("One payment under {category}").format(category=category_name(payment.kind))
+    return BillRow(
+        payment.marked(village_data.things.label_and_thing(payment.label)[0] or neutral),
+        money_text(payment.amount),
+        share_of(payment.amount, longest),
+        "out",
+        icon_of(payment.kind),
+        tuple(filter(None, (payment.day_text, *notes))),
+        f"{village_data.url}{payment.url}",
+        payment.marked(neutral) if names_somebody(payment.label) else "",
+    )

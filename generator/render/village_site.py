@@ -1,0 +1,225 @@
+"""Turns a checked village into pages, files and a menu."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import cache, partial
+from typing import NamedTuple
+
+from generator.core.language import _
+from generator.core.language.languages import Language
+from generator.core.values.resource import Resource
+from generator.core.values.site import File, NavEntry, Page, Site
+from generator.render.data.community_terms import own_terms
+from generator.render.data.village_data import VillageData
+from generator.render.downloads.data_package import (
+    ResourceFiles,
+    package_file,
+    word_files,
+)
+from generator.render.downloads.data_zip import zipped_package
+from generator.render.downloads.english_copies import downloads_of
+from generator.render.feeds.atom_feeds import feed_files, feed_urls
+from generator.render.guides.whom_to_ask import whom_to_ask_url, whom_to_ask_view
+from generator.render.localised_sites import build_per_language
+from generator.render.parts.links import ListLink
+from generator.render.renderer import Renderer
+from generator.render.search.answer_index import answers_file
+from generator.render.search.village_search import (
+    english_index_files,
+    index_files,
+    search_entry,
+    search_page,
+    titles_file,
+    translated_file,
+)
+from generator.render.village.calendar_page import (
+    calendar_file,
+    calendar_page,
+    calendar_url,
+    dates_file,
+)
+from generator.render.village.correction_feeds import correction_feed
+from generator.render.village.correction_log import corrections_page
+from generator.render.village.correction_pages import (
+    corrections_entry,
+    replaced_file,
+)
+from generator.render.village.entitlement.entitlement_page import entitlement_page
+from generator.render.village.home_page import home_page, site_name
+from generator.render.village.households.households_page import own_figures_file
+from generator.render.village.item_page import category_pages, item_pages
+from generator.render.village.kinds.kind_page import kind_pages
+from generator.render.village.period.period_page import (
+    former_period_pages,
+    period_page,
+    whole_period_pages,
+)
+from generator.render.village.schemes.scheme_page import scheme_pages
+from generator.render.village.thing_page import thing_pages, thing_pictures
+from generator.render.village.year.year_page import year_entry, year_pages
+
+
+class _Downloads(NamedTuple):
+    """A village's files for download, shared by all languages. ``published`` is keyed by path."""
+
+    published: Mapping[str, ResourceFiles]
+    package: File
+    zipped: File
+
+    @property
+    def digests(self) -> dict[str, str]:
+        return {path: files.digest for path, files in self.published.items()}
+
+
+def _downloads(village_data: VillageData) -> _Downloads:
+    published = published_of(village_data)
+    return _Downloads(
+        published, package_file(village_data, published), zipped_package(village_data, published)
+    )
+
+
+def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()) -> Site:
+    """Return the whole site of one village; ``villages`` are listed on a township office's home page."""
+    return _main_site(village_data, renderer, villages, _downloads(village_data))
+
+
+def _main_site(
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _Downloads
+) -> Site:
+    with own_terms(village_data):
+        pages = _pages(village_data, renderer, villages, downloads)
+        nav = _nav(village_data)
+        pictures = tuple(thing_pictures(village_data))
+        index = (
+            *index_files(village_data, pages),
+            *english_index_files(village_data, pages),
+            answers_file(village_data),
+            titles_file(village_data, downloads.digests),
+        )
+    records = downloads.published.values()
+    files = [file for record in records for file in record.files]
+    files += [record.copy for record in records if record.copy is not None]
+    files += [file for record in records for _part, file in record.english]
+    return Site(
+        site_name(village_data),
+        village_data.url,
+        nav,
+        pages,
+        (
+            *files,
+            *word_files(village_data),
+            downloads.package,
+            downloads.zipped,
+            calendar_file(village_data),
+            dates_file(village_data),
+            *index,
+            *pictures,
+            *feed_files(village_data, pages),
+            *correction_feed(village_data),
+            *replaced_file(village_data),
+            *own_figures_file(village_data),
+        ),
+    )
+
+
+def record_site(village_data: VillageData, renderer: Renderer, resource: Resource) -> Site:
+    """Return a site with one record's page, which prints as it does in the whole site; feeds are empty."""
+    published = downloads_of(village_data, resource)
+    with own_terms(village_data):
+        page = period_page(village_data, renderer, resource, published)
+        nav = _nav(village_data)
+    feeds = tuple(File(url, b"") for url in feed_urls(village_data))
+    return Site(site_name(village_data), village_data.url, nav, (page,), feeds)
+
+
+def village_sites(
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()
+) -> tuple[tuple[Language | None, Site], ...]:
+    """Return the site of one village in each language of the county, the main one with the files first."""
+    # The main language is the first to ask for the downloads, so their titles are in that language.
+    downloads = cache(partial(_downloads, village_data))
+
+    def make(prefix: str) -> Site:
+        if not prefix:
+            return _main_site(village_data, renderer, villages, downloads())
+        return _translated_site(
+            replace(village_data, prefix=prefix), renderer.below(prefix), villages, downloads()
+        )
+
+    return build_per_language(village_data.config.languages, make)
+
+
+def _translated_site(
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _Downloads
+) -> Site:
+    """Return the site in a further language, which has only the files with translated text."""
+    pages = _pages(village_data, renderer, villages, downloads)
+    files = (
+        translated_file(village_data, downloads.digests, pages),
+        answers_file(village_data),
+        *english_index_files(village_data, pages),
+    )
+    return Site(site_name(village_data), village_data.url, _nav(village_data), pages, files)
+
+
+def published_of(village_data: VillageData) -> dict[str, ResourceFiles]:
+    """Return what is published of each resource, by its path."""
+    return {
+        resource.path: downloads_of(village_data, resource)
+        for resource in village_data.checked_village.package.resources
+    }
+
+
+def _pages(
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _Downloads
+) -> tuple[Page, ...]:
+    resources = village_data.checked_village.package.resources
+    published, package, zipped = downloads
+    pages = (
+        home_page(village_data, renderer, digest=package.sha256, size=len(zipped.content), villages=villages),
+        calendar_page(village_data, renderer),
+        entitlement_page(village_data, renderer),
+        whom_to_ask_page(village_data, renderer),
+        *category_pages(village_data, renderer),
+        *item_pages(village_data, renderer),
+        *(period_page(village_data, renderer, resource, published[resource.path]) for resource in resources),
+        *whole_period_pages(village_data, renderer, published),
+        *thing_pages(village_data, renderer),
+        *year_pages(village_data, renderer),
+        *kind_pages(village_data, renderer),
+        *scheme_pages(village_data, renderer),
+        *corrections_page(village_data, renderer),
+        search_page(village_data, renderer),
+    )
+    return (*pages, *former_period_pages(village_data, renderer, published, pages))
+
+
+def _nav(village_data: VillageData) -> tuple[NavEntry, ...]:
+    entries = [NavEntry(_("Home"), village_data.url), *year_entry(village_data)]
+    items = village_data.shown_items()
+    for category in dict.fromkeys(item.category for item in items):
+        children = tuple(
+            NavEntry(item.shown_title, village_data.item_url(item.name))
+            for item in items
+            if item.category == category
+        )
+        entries.append(
+            NavEntry(village_data.category_title(category), village_data.category_url(category), children)
+        )
+    entries.append(NavEntry(_("Disclosure calendar"), calendar_url(village_data)))
+    entries.extend(corrections_entry(village_data))
+    entries.append(search_entry(village_data.url))
+    return tuple(entries)
+
+
+def whom_to_ask_page(village_data: VillageData, renderer: Renderer) -> Page:
+    """Return the long form of one village."""
+    url = whom_to_ask_url(village_data)
+    content = renderer.content("whom_to_ask.html.j2", url, view=whom_to_ask_view(village_data))
+    description = _(
+        "How to ask a question, whether you can ask anonymously, "
+        "when to expect an answer and who to appeal to"
+    )
+    return Page(url, _("Who to ask"), description, content)

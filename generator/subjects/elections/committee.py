@@ -1,0 +1,236 @@
+"""Who holds each office, after one vote and after all of them.
+
+A vote changes only what it shows. Posts are compared by their standard names, and "" is an unstated post.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from datetime import date
+from itertools import product
+from typing import NamedTuple
+
+from generator.subjects.elections.election import CHAIR, Candidate, Election
+from generator.subjects.elections.majority import SENT_TO_RUNOFF
+from generator.subjects.elections.runoffs import continues
+from generator.subjects.elections.same_post import PostNames
+
+
+class Holder(NamedTuple):
+    """A winner, and the vote that seated them. ``is_current`` is false if they may have been replaced."""
+
+    winner: Candidate
+    vote: Election
+    is_current: bool = True
+    predecessor: str = ""
+
+
+class Team(NamedTuple):
+    """The winners of ``votes`` who are not known to have left, the chair first, and the ``former`` ones.
+
+    ``size`` counts the seats of the first vote. ``vacancies`` counts the seats known to be empty, by post.
+    """
+
+    votes: tuple[Election, ...]
+    holders: list[Holder]
+    size: int
+    vacancies: Counter[str]
+    former: tuple[Holder, ...] = ()
+
+    @property
+    def chair(self) -> Holder | None:
+        """Return the holder of the chair."""
+        return next((one for one in self.holders if one.winner.post.is_chair), None)
+
+    @property
+    def offices(self) -> dict[str, list[Holder]]:
+        """Return the holders by the name of their post."""
+        offices: dict[str, list[Holder]] = {}
+        for holder in self.holders:
+            offices.setdefault(holder.winner.post.name, []).append(holder)
+        return offices
+
+    @property
+    def is_certain(self) -> bool:
+        """Return whether every holder is known to be in office."""
+        return all(one.is_current for one in self.holders)
+
+    @property
+    def term_end(self) -> date | None:
+        """Return the last day of the term, if a record states it and no new term may have begun since."""
+        last = self.votes[-1]
+        for vote in reversed(self.votes):
+            if vote.term_end:
+                return vote.term_end if vote is last or last.day <= vote.term_end else None
+            if vote.may_be_general and _contested(vote).keys() & {CHAIR, ""}:
+                return None
+        return None
+
+
+def winners_of(vote: Election) -> Team:
+    """Return those whom one vote elected, in any of its rounds."""
+    holders = [Holder(winner, vote) for winner in vote.winners]
+    size = sum(vote.seats_by_post.values()) + len(vote.winners_without_seats)
+    if vote.total_seats and (vote.winners_without_seats or not vote.seats):
+        size = vote.total_seats
+    return Team((vote,), holders, size, _unfilled(vote))
+
+
+def team_after(votes: list[Election]) -> Team:
+    """Return who is in office after ``votes``, of which there must be one."""
+    team = winners_of(votes[0])
+    for vote in votes[1:]:
+        is_new = vote.is_general and not _is_runoff(team, vote)
+        team = winners_of(vote) if is_new else _changed(team, vote)
+    return team
+
+
+def _changed(team: Team, vote: Election) -> Team:
+    """Return the team after a vote that is not known to be a general election."""
+    if not _departed(vote) and not vote.candidates:
+        return team
+    staying, left, vacancies = _turnover(team, vote)
+    size = team.size
+    if _is_runoff(team, vote):
+        vacancies |= _contested(vote)
+        size = max(size, len(staying) + len(vote.winners))
+    votes = (*team.votes, vote)
+    names = PostNames(votes)
+    holders = []
+    for holder in staying:
+        if vote.is_runoff:
+            # A runoff only fills what its first round left open, but a missing first round may have
+            # replaced anybody.
+            is_doubtful = not continues(vote, team.votes)
+        else:
+            is_doubtful = _may_replace(vote, holder, vacancies, names)
+        holders.append(holder._replace(is_current=False) if is_doubtful else holder)
+    holders += (Holder(one, vote, predecessor=_predecessor(team, vote, one, left)) for one in vote.winners)
+    holders.sort(key=lambda one: one.winner.post.rank)
+    return Team(votes, holders, size, _vacancies_after(vote, vacancies, names), (*team.former, *left))
+
+
+def _departed(vote: Election) -> set[str]:
+    """Return the names of those who left before a vote, or whom it recalled."""
+    return {*vote.departed, *(one.name for one in vote.recalls if one.has_passed)}
+
+
+class _Turnover(NamedTuple):
+    """A team just before a vote's winners take their seats. A re-elected holder is in neither list."""
+
+    staying: list[Holder]
+    left: list[Holder]
+    vacancies: Counter[str]
+
+
+def _turnover(team: Team, vote: Election) -> _Turnover:
+    departed = _departed(vote)
+    elected = {one.name: one.post.standard for one in vote.winners}
+    vacated = _vacated_posts(team, vote)
+    vacancies = team.vacancies.copy()
+    staying = []
+    left = []
+    for holder in team.holders:
+        name = holder.winner.name
+        post = holder.winner.post.standard
+        if name in departed or post in vacated:
+            vacancies[post] += holder.is_current or name in departed
+            if name not in elected:
+                left.append(holder)
+        elif name in elected:
+            # A winner gives up the post that they had.
+            vacancies[post] += holder.is_current and elected[name] not in (post, "")
+        else:
+            staying.append(holder)
+    return _Turnover(staying, left, vacancies)
+
+
+def _vacancies_after(vote: Election, before: Counter[str], names: PostNames) -> Counter[str]:
+    """Return the seats that are known to be empty after a vote, by post."""
+    contested = _contested(vote)
+    if "" in contested or before[""]:
+        # Without the posts, it is unknown which of the seats were filled.
+        return _unfilled(vote)
+    vacancies = before.copy()
+    for post, empty in product(contested - before, before):
+        if empty and names.may_be_same(post, empty):
+            # The empty seat may have been filled under another name.
+            del vacancies[empty]
+    return vacancies - contested + _unfilled(vote)
+
+
+def _predecessor(team: Team, vote: Election, winner: Candidate, left: list[Holder]) -> str:
+    """Return whose seat a winner took, or "" unless only one seat of that post changed hands."""
+    post = winner.post.standard
+    earlier = [one for one in left if one.winner.post.standard == post]
+    if len(earlier) != 1 or _filled(vote)[post] != 1 or team.vacancies[post]:
+        return ""
+    return earlier[0].winner.name if post and earlier[0].is_current else ""
+
+
+def _vacated_posts(team: Team, vote: Election) -> set[str]:
+    """Return the posts of which a vote fills or empties every seat."""
+    # Any other vote states only the seats that it fills, of which the post may have more.
+    seats = _seats(team.votes[0]) if team.votes[0].is_general else Counter()
+    seats[CHAIR] = 1
+    changed = _filled(vote) | Counter(one.post.standard for one in vote.recalls if one.has_passed)
+    return {post for post, count in seats.items() if changed[post] >= count}
+
+
+def _may_replace(vote: Election, holder: Holder, vacancies: Counter[str], names: PostNames) -> bool:
+    """Return whether a vote may have been for a holder's seat, because the empty seats do not explain it."""
+    if not vote.rounds:
+        return False
+    if vote.may_be_general and holder.vote.term_end and holder.vote.term_end < vote.day:
+        return True
+    own = holder.winner.post.standard
+    if own and any((one.name, one.post.standard) == (holder.winner.name, own) for one in vote.candidates):
+        return True
+    contested = _contested(vote)
+    if (not own or "" in contested) and contested.total() > vacancies.total():
+        return True
+    return any(names.may_be_same(own, post) for post in contested - vacancies if own and post)
+
+
+def _is_runoff(team: Team, vote: Election) -> bool:
+    """Return whether a vote is only among the candidates for seats that an earlier vote left open."""
+    is_continued = continues(vote, team.votes)
+    waiting: dict[str, set[str]] = {}
+    for earlier in team.votes:
+        for poll in earlier.rounds_by_date:
+            for race in earlier.races_in(poll.name):
+                others = (one for one in race.candidates if not one.has_won)
+                waiting[race.post.standard] = {
+                    one.name for one in others if one.outcome == SENT_TO_RUNOFF or is_continued
+                }
+    nominated = [one for one in vote.candidates if not one.is_write_in]
+    return bool(nominated) and all(one.name in waiting.get(one.post.standard, ()) for one in nominated)
+
+
+def _seats(vote: Election) -> Counter[str]:
+    return Counter({post.standard: vote.seats_by_post[post.name] for _round, post in vote.seats})
+
+
+def _filled(vote: Election) -> Counter[str]:
+    return Counter(one.post.standard for one in vote.winners)
+
+
+def _unfilled(vote: Election) -> Counter[str]:
+    """Return the stated seats that nobody won. A candidate without a result may have won one."""
+    taken = Counter(one.post.standard for one in vote.candidates if one.has_won or not one.outcome)
+    return _seats(vote) - taken
+
+
+def _contested(vote: Election) -> Counter[str]:
+    """Return how many seats a vote may have been for, by post."""
+    posts = {one.post.standard for one in vote.candidates}
+    if len(posts) > 1:
+        # Losers and write-in candidates are often listed without a post.
+        posts.discard("")
+    seats = _seats(vote)
+    # Without stated seats, every candidate who has no result may have won one.
+    unknown = posts - seats.keys()
+    undecided = Counter(
+        one.post.standard for one in vote.candidates if not one.outcome and one.post.standard in unknown
+    )
+    return Counter(posts) | seats | (_filled(vote) + undecided)

@@ -1,0 +1,299 @@
+"""An election: its rounds of voting, the race for each post, its candidates and its recalls."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+
+from generator.core.config.catalogue.statutes import Statutes
+from generator.core.values.item import STATUTORY_POSTS
+from generator.core.values.resource import Resource
+from generator.read.documents.elections.election_rows import group_in_name
+from generator.subjects.elections.majority import (
+    BY_ELECTION,
+    GENERAL_ELECTION,
+    Keys,
+    Threshold,
+)
+
+CHAIR, DEPUTY_CHAIR, MEMBER = STATUTORY_POSTS
+
+
+@dataclass(frozen=True, slots=True)
+class Post:
+    """A post as the record has it (``written``), as pages print it (``name``) and as rules compare it.
+
+    All three are "" if the record does not state the post.
+    """
+
+    written: str
+    name: str
+    standard: str
+
+    @property
+    def is_chair(self) -> bool:
+        """Return whether this is the chair, which always has one seat."""
+        return self.standard == CHAIR
+
+    @property
+    def rank(self) -> tuple[bool, bool]:
+        """Return a key that sorts the chair first and the deputies second."""
+        return not self.is_chair, DEPUTY_CHAIR not in self.standard
+
+
+@dataclass(frozen=True, slots=True)
+class Candidate:
+    """One person's votes for one post in one round.
+
+    ``outcome`` is "" if the record states no result. ``votes`` is None in a notice that only names winners.
+    """
+
+    name: str
+    post: Post
+    round_name: str
+    votes: int | None
+    outcome: str
+    has_won: bool
+    is_write_in: bool
+    line: int
+    sex: str = ""
+
+    @property
+    def counted(self) -> int:
+        """Return the votes for a sum or a ranking, in which unstated votes count as none."""
+        return self.votes or 0
+
+
+@dataclass(frozen=True, slots=True)
+class Round:
+    """One round of voting. ``counts`` has the stated numbers of voters and ballots, by their column's role.
+
+    ``day`` is ``stated_day``, or else the record's date. It decides which version of the law applies.
+    """
+
+    name: str
+    is_first: bool
+    day: date
+    stated_day: date | None
+    counts: Mapping[str, int]
+    turnout_articles: Keys
+    majority_articles: Keys
+    line: int
+
+    @property
+    def registered(self) -> int | None:
+        """Return how many people could vote."""
+        return self.counts.get("registered")
+
+    @property
+    def voted(self) -> int | None:
+        """Return how many people voted."""
+        return self.counts.get("voted")
+
+    @property
+    def turnout_percent(self) -> str:
+        """Return the turnout with two decimals, rounded half up; "" if it is unknown."""
+        if self.voted is None or not self.registered:
+            return ""
+        hundredths = (20_000 * self.voted + self.registered) // (2 * self.registered)
+        return f"{hundredths // 100}.{hundredths % 100:02}"
+
+    @property
+    def is_judged_by_ballots(self) -> bool:
+        """Return whether this is a runoff that states its returned ballots."""
+        return not self.is_first and "returned" in self.counts
+
+    @property
+    def majority_base(self) -> int | None:
+        """Return what a winner needs a share of: a runoff's returned ballots, or else those who voted."""
+        return self.counts["returned"] if self.is_judged_by_ballots else self.voted
+
+    def votes_required(self, law: Statutes) -> list[Threshold]:
+        """Return what each article in force requires of a winner; nothing if a count is missing."""
+        if self.majority_base is None:
+            return []
+        return [Threshold(one, self.majority_base) for one in law.in_force(self.majority_articles, self.day)]
+
+    def turnout_required(self, law: Statutes) -> list[Threshold]:
+        """Return the turnout that each article in force requires; nothing if a count is missing."""
+        if self.registered is None or self.voted is None:
+            return []
+        return [Threshold(one, self.registered) for one in law.in_force(self.turnout_articles, self.day)]
+
+
+@dataclass(frozen=True, slots=True)
+class Race:
+    """The candidates for one post in one round, in the record's order, and the seats stated for them."""
+
+    round_name: str
+    post: Post
+    seats: int | None
+    candidates: tuple[Candidate, ...]
+
+    @property
+    def ranking(self) -> list[Candidate]:
+        """Return the candidates, most votes first."""
+        return sorted(self.candidates, key=lambda one: -one.counted)
+
+    @property
+    def winners(self) -> list[Candidate]:
+        """Return those recorded as elected, most votes first."""
+        return [one for one in self.ranking if one.has_won]
+
+    @property
+    def unfilled(self) -> int:
+        """Return how many of the stated seats have no winner."""
+        return max(0, (self.seats or 0) - len(self.winners))
+
+    @property
+    def by_group(self) -> dict[str, Race]:
+        """Return a race for each village group if the groups voted separately, and otherwise nothing.
+
+        They did if the post is outside the committee, and every group has a winner of its own.
+        """
+        if self.post.standard in STATUTORY_POSTS:
+            return {}
+        members: dict[str, list[Candidate]] = {}
+        for one in self.candidates:
+            members.setdefault(group_in_name(one.name), []).append(one)
+        races = {group: replace(self, seats=None, candidates=tuple(own)) for group, own in members.items()}
+        if "" in races or not all(race.winners for race in races.values()):
+            return {}
+        return races
+
+
+@dataclass(frozen=True, slots=True)
+class Motion:
+    """A motion to recall one person: the petition, and the vote on it."""
+
+    name: str
+    post: Post
+    petitioners: str
+    petition_day: date
+    signers: int
+    eligible: int
+    petition_articles: Keys
+    poll: Round
+    yes: int
+    outcome: str
+    has_passed: bool
+
+    def signatures_required(self, law: Statutes) -> list[Threshold]:
+        """Return how many signatures each article in force requires."""
+        return [
+            Threshold(one, self.eligible) for one in law.in_force(self.petition_articles, self.petition_day)
+        ]
+
+
+@dataclass(frozen=True, slots=True)
+class Election:
+    """One record of an election, a by-election or a recall. Its lists are in the record's order.
+
+    A text that the record omits is "". ``seats`` is keyed by the round's name and the post. ``departed`` are
+    the people who, according to the record, left office before the vote. ``day`` is that of the last round.
+    """
+
+    resource: Resource
+    title: str
+    kind: str
+    mode: str
+    reason: str
+    day: date
+    term_end: date | None
+    total_seats: int | None
+    departed: tuple[str, ...]
+    rounds: tuple[Round, ...]
+    seats: Mapping[tuple[str, Post], int]
+    candidates: tuple[Candidate, ...]
+    races: tuple[Race, ...]
+    recalls: tuple[Motion, ...]
+    # Those elected in any round, the chair first.
+    winners: Sequence[Candidate] = field(init=False, repr=False, compare=False)
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "winners", [one for one in self.candidates_by_post if one.has_won])
+
+    def races_in(self, round_name: str) -> list[Race]:
+        """Return the races of one round."""
+        return [race for race in self.races if race.round_name == round_name]
+
+    @property
+    def rounds_by_date(self) -> list[Round]:
+        """Return the rounds in the order in which they were held."""
+        return sorted(self.rounds, key=lambda one: (one.day, not one.is_first))
+
+    @property
+    def candidates_by_post(self) -> list[Candidate]:
+        """Return the candidates, those for the chair first."""
+        return sorted(self.candidates, key=lambda one: one.post.rank)
+
+    @property
+    def seats_by_post(self) -> dict[str, int]:
+        """Return the stated seats by the post's name. A later round fills seats, and adds none."""
+        seats: dict[str, int] = {}
+        for (_round, post), count in self.seats.items():
+            seats[post.name] = max(count, seats.get(post.name, 0))
+        return seats
+
+    @property
+    def winners_without_seats(self) -> list[Candidate]:
+        """Return the winners of the posts whose number of seats the record does not state."""
+        stated = self.seats_by_post
+        return [one for one in self.winners if one.post.name not in stated]
+
+    @property
+    def names_rounds(self) -> bool:
+        """Return whether the rounds' names can be trusted. A lone round is read as the first by default."""
+        return len(self.rounds) != 1 or not self.rounds[0].is_first
+
+    @property
+    def is_by_election(self) -> bool:
+        """Return whether the record's type, or else its title, calls it a by-election."""
+        return BY_ELECTION in (self.kind or self.title)
+
+    @property
+    def is_runoff(self) -> bool:
+        """Return whether the record has only later rounds, and so continues an earlier vote."""
+        return bool(self.rounds) and not any(one.is_first for one in self.rounds)
+
+    @property
+    def has_votes(self) -> bool:
+        """Return whether the record states votes, which it does for all candidates or for none."""
+        return any(one.votes is not None for one in self.candidates)
+
+    @property
+    def may_be_general(self) -> bool:
+        """Return whether nothing shows that the vote only fills or empties seats of a sitting body."""
+        is_partial = self.is_by_election or bool(self.recalls)
+        return bool(self.candidates) and any(one.is_first for one in self.rounds) and not is_partial
+
+    @property
+    def is_general(self) -> bool:
+        """Return whether the record states that a whole new committee is elected.
+
+        The tally for one post may carry the general election's title, so a title needs a full slate as well.
+        """
+        if not self.may_be_general:
+            return False
+        if self.kind:
+            return self.kind == GENERAL_ELECTION
+        posts = {one.post.standard for one in self.candidates} - {""}
+        return GENERAL_ELECTION in self.title and posts > {CHAIR}
+
+    @property
+    def is_dated(self) -> bool:
+        """Return whether ``day`` is stated, by every round or else by the name of the file."""
+        is_named = len(self.rounds) == 1 and self.resource.period.kind == "day"
+        return is_named or all(one.stated_day for one in self.rounds)
+
+    @property
+    def is_decided(self) -> bool:
+        """Return whether the record says who won, or that nobody did."""
+        return bool(self.winners) or all(one.outcome for one in self.candidates)
+
+    @property
+    def has_all_outcomes(self) -> bool:
+        """Return whether the record gives a result for every post, so that its winners can be counted."""
+        with_outcome = {one.post.name for one in self.candidates if one.outcome}
+        return all(one.post.name in with_outcome for one in self.candidates if one.post.name)

@@ -1,0 +1,53 @@
+"""What restic passes over or barely mentions reaches the operator."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from generator.admin.backups.restic import Restic
+from generator.admin.backups.restore_backup import choose_snapshot
+from generator.core.values.finding import SetupError
+from tests.support.publish.restic_keys import cheapen_key
+
+
+@pytest.fixture
+def backups(tmp_path: Path) -> Restic:
+    made = Restic(str(tmp_path / "disk"), "key")
+    made.create()
+    cheapen_key(tmp_path / "disk", made.key)
+    (tmp_path / "stage").mkdir()
+    for text in ("九月", "十月"):
+        (tmp_path / "stage/file").write_text(text, "utf-8")
+        made.save(tmp_path / "stage", {"erasures": "0"})
+    return made
+
+
+@pytest.mark.slow
+def test_an_older_backup_does_not_pass_for_the_newest_that_is_damaged(backups: Restic):
+    older, newest = backups.snapshots()
+    Path(backups.place, "snapshots", newest.name).unlink()
+    Path(backups.place, "snapshots", newest.name).write_bytes(b"x" * 200)
+
+    with pytest.raises(SetupError, match=f"{newest.name[:8]} 坏了.*{older.name[:8]}"):
+        choose_snapshot(backups, "")
+    assert choose_snapshot(backups, older.name[:8])[0] == older
+
+
+@pytest.mark.soak  # restic tries again for a minute
+def test_a_backup_that_lacks_a_file_is_called_damaged(backups: Restic, tmp_path: Path):
+    before = backups.packs()
+    (tmp_path / "stage/file").write_text("".join(map(str, range(20_000))), "ascii")
+    backups.save(tmp_path / "stage", {})
+    packs = (Path(backups.place, "data", name[:2], name) for name in backups.packs() - before)
+    max(packs, key=lambda path: path.stat().st_size).unlink()
+
+    with pytest.raises(SetupError, match=r"有损坏.*--snapshot"):
+        backups.fetch(backups.snapshots()[-1], tmp_path / "back")
+
+
+@pytest.mark.usefixtures("system_tools")
+def test_a_disk_that_is_not_mounted_is_told_in_words(tmp_path: Path):
+    with pytest.raises(SetupError, match=r"找不到备份（Fatal: [^{]*磁盘挂上没有"):
+        Restic(str(tmp_path / "absent"), "key").snapshots()

@@ -1,0 +1,103 @@
+"""A county that is kept in English: its files, its title, and what its scripts and MkDocs print."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from generator.admin.county.upgrade_files import plan_upgrade
+from generator.core.config.county_config import load_config
+from generator.core.config.engine_version import engine_version
+from tests.support.cli import cunwu
+
+pytestmark = pytest.mark.slow
+
+CHINESE = "[\u4e00-\u9fff]"
+
+
+def init(folder: Path, name: str) -> Path:
+    done = cunwu("init", folder, "--english", "--code", "999900", "--name", name, "--engine", "cunwu")
+    assert done.returncode == 0, done.stderr
+    return folder
+
+
+@pytest.fixture(scope="module")
+def county(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return init(tmp_path_factory.mktemp("english") / "county", "Demo County")
+
+
+def test_the_comments_of_settings_scripts_and_pipelines_are_english(county: Path):
+    patterns = ("*", "ci/*.sh", "ci/*.txt", "site_config/*.yaml", ".git*/workflows/*")
+    paths = [path for pattern in patterns for path in county.glob(pattern) if path.is_file()]
+    text = "".join(path.read_text("utf-8") for path in paths)
+
+    assert re.findall(f"# .*{CHINESE}.*", text) == [], "add them to admin/county/files/en/phrases.tsv"
+
+
+@pytest.mark.soak
+def test_a_county_with_a_chinese_name_keeps_chinese_comments(tmp_path: Path):
+    county = init(tmp_path / "county", "示范县")
+
+    assert (county / "site_config/county.yaml").read_text("utf-8").startswith("# 本县的设置")
+
+
+def test_an_upgrade_keeps_the_files_in_english(county: Path):
+    upgrade = plan_upgrade(county, engine_version())
+
+    assert upgrade.steps == ()
+    assert upgrade.new.language == "en"
+
+
+def test_the_title_is_english(county: Path):
+    config = load_config(county)
+
+    assert config.settings.title == "Demo County Village and Community Disclosure"
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [
+        ("ci/check.sh", "Usage: sh ci/check.sh"),
+        ("ci/check.sh base head clerk", "Failed: this change"),
+        ("ci/publish.sh ../www", "the site is unchanged: missing-program was not found"),
+        ("ci/install.sh", "has no hash"),
+        ("ci/served.sh", "Usage: sh ci/served.sh"),
+    ],
+)
+def test_the_scripts_print_english(
+    county: Path, monkeypatch: pytest.MonkeyPatch, command: str, expected: str
+):
+    monkeypatch.setenv("CUNWU_LANG", "en")
+    monkeypatch.setenv("CUNWU", "missing-program")
+
+    done = subprocess.run(["sh", *command.split()], cwd=county, capture_output=True, text=True, check=False)
+
+    assert expected in done.stderr
+    assert not re.search(CHINESE, done.stdout + done.stderr)
+
+
+@pytest.mark.soak
+def test_mkdocs_builds_without_a_warning_and_prints_english(county: Path, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setenv("CUNWU_LANG", "en")
+    command = [sys.executable, "-m", "mkdocs", "build", "--strict"]
+
+    done = subprocess.run(command, cwd=county, capture_output=True, text=True, check=False)
+
+    assert done.returncode == 0, done.stderr
+    assert re.findall(f".*{CHINESE}.*", done.stdout + done.stderr) == []
+
+
+@pytest.mark.soak
+def test_init_lists_the_expected_items_and_says_how_to_change_them(tmp_path: Path):
+    folder = tmp_path / "county"
+
+    done = cunwu("init", folder, "--english", "--code", "999900", "--name", "Demo", "--engine", "cunwu")
+
+    titles = dict(re.findall(r"^  ([a-z_]+)  +(.+)$", done.stdout, re.MULTILINE))
+    assert tuple(titles) == load_config(folder).settings.items
+    assert titles["finance"] == "Income and expenses"
+    assert "edit items in site_config/county.yaml" in done.stdout

@@ -1,0 +1,190 @@
+"""A new county has the four subjects' schemas, and takes all other rule files from the program."""
+
+from __future__ import annotations
+
+import os
+import re
+from pathlib import Path
+
+import pytest
+
+from generator.admin.county.upgrade_files import FileAction, editor_steps, plan_upgrade
+from generator.core.config.county_config import load_config
+from generator.core.config.engine_version import LOCK, engine_version
+from generator.core.values.finding import SetupError
+from generator.privacy.leaks import PERSON_LIST
+from generator.privacy.scan.refused_files import WorkTree
+from generator.privacy.scan.scan_folder import scan_path
+from generator.privacy.scan.scan_git import scan_history, scan_range, scan_staged
+from tests.support.build.compiled import with_compiled_templates
+from tests.support.cli import cunwu
+from tests.support.counties import changed, sample_config, written
+from tests.support.git.repositories import Repo
+from tests.support.new_counties import QINGXI, init_county, init_whole_county
+from tests.support.sample import ROOT
+
+pytestmark = pytest.mark.slow
+
+VILLAGE = "content/qingxi/qingshi"
+MEETING = "schemas/meeting.yaml"
+LEDGER = "date,description,income,expense\n2026-08-01,Opening balance,52000,\n2026-08-20,Canal repair,,3200\n"
+# Without known headings, only the item's schema can tell that this is a list of people.
+LIST = "甲,乙\n冉某戊,150\n"
+DEBTS = (
+    "编号,主体,种类,对方,事由,期初余额,本期增加,本期减少,期末余额\nZ01,村集体,应收款,砖厂,租金,900,0,0,900\n"
+)
+WELFARE = "编号,组,户主,类别,保障人数,数量,单位,标准,金额\n001,一组,冉某戊,低保,2,3,月,920.00,2760.00\n"
+PUBLIC_LIST = f"{VILLAGE}/welfare_list/2026Q3.csv"
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> Repo:
+    repo = Repo(init_county(tmp_path / "county", *QINGXI))
+    repo.git("config", "core.hooksPath", os.devnull)
+    return repo
+
+
+def run(county: Repo, *words: str | Path) -> str:
+    done = cunwu(*words, cwd=county.root)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def add_village(county: Repo) -> None:
+    run(county, "new-village", "qingxi", "qingshi", "青石村", "999901201000")
+
+
+def copy_built_in(root: Path, name: str) -> Path:
+    return written(root, name, (ROOT / name).read_text("utf-8"))
+
+
+def test_a_new_county_has_four_schemas_and_knows_every_item_law_and_code(county: Repo):
+    config = load_config(county.root)
+    sample = sample_config()
+
+    names = sorted(path.stem for path in county.root.glob("schemas/*.yaml"))
+    assert names == ["election", "finance", "subsidy", "village_rules"]
+    assert list(config.catalogue.versions) == list(sample.catalogue.versions)
+    assert config.law.articles == sample.law.articles
+    assert (config.codes, config.workdays) == (sample.codes, sample.workdays)
+    assert config.profile.national == sample.profile.national
+
+
+def test_village_rules_are_among_the_first_items(county: Repo):
+    assert "village_rules" in load_config(county.root).settings.items
+
+
+def test_a_county_s_file_wins_over_the_built_in_one(county: Repo):
+    changed(copy_built_in(county.root, MEETING), MEETING, ("title: 会议决策", "title: 村里的会"))
+
+    assert load_config(county.root).catalogue.versions["meeting"][-1].title == "村里的会"
+
+
+def test_an_exported_descriptor_does_not_make_a_built_in_private_item_public(county: Repo):
+    county.write("schemas/welfare_list.json", '{"fields": [{"name": "户主", "type": "string"}]}')
+
+    (item,) = load_config(county.root).catalogue.versions["welfare_list"]
+    assert item.is_private
+
+
+def test_a_schema_that_an_older_county_deleted_stays_deleted(tmp_path: Path):
+    root = init_whole_county(tmp_path / "county", *QINGXI)
+    for name in ("micro.yaml", "codes/institutions.yaml"):
+        (root / "schemas" / name).unlink()
+
+    assert "micro" not in load_config(root).catalogue.versions
+
+
+def test_a_lost_lock_is_one_error_that_names_it(county: Repo):
+    (county.root / LOCK).unlink()
+
+    with pytest.raises(SetupError, match=LOCK):
+        load_config(county.root)
+
+
+@pytest.mark.parametrize("lost", ["", LOCK])
+def test_every_scan_refuses_a_list_in_the_public_folder_of_a_built_in_item(county: Repo, lost: str):
+    config = load_config(county.root)
+    first = county.git("rev-parse", "HEAD")
+    if lost:
+        (county.root / lost).unlink()
+    county.write(PUBLIC_LIST, LIST)
+    county.git("add", "--all")
+    scans = [
+        list(scan_staged(county.root)),
+        scan_path(county.root),
+        list(WorkTree(config).refused([PUBLIC_LIST])),
+    ]
+    county.commit()
+    bare = county.root.with_name("bare.git")
+    county.git("clone", "--quiet", "--bare", ".", bare)
+    scans += [scan_range(bare, f"{first}..HEAD", is_push=True), scan_history(county.root)]
+
+    found = [[leak.file for leak in scan if leak.kind == PERSON_LIST and leak.is_error] for scan in scans]
+    assert found == [[PUBLIC_LIST]] * 5
+
+
+def test_a_list_is_refused_even_if_an_older_county_deleted_its_schema(tmp_path: Path):
+    repo = Repo(init_whole_county(tmp_path / "county", *QINGXI))
+    (repo.root / "schemas/welfare_list.yaml").unlink()
+    repo.write(PUBLIC_LIST, LIST)
+    repo.git("add", "--all")
+
+    assert [leak.kind for leak in scan_staged(repo.root)] == [PERSON_LIST]
+
+
+def test_an_upgrade_adds_no_schemas_and_lists_only_an_edited_copy(county: Repo):
+    (county.root / "schemas/election.yaml").unlink()
+    copy_built_in(county.root, "schemas/projects.yaml")
+    changed(copy_built_in(county.root, MEETING), MEETING, ("title: 会议决策", "title: 村里的会"))
+
+    plan = plan_upgrade(county.root, engine_version())
+
+    assert [(step.path, step.action) for step in plan.steps] == [(MEETING, FileAction.EDITED)]
+    assert not plan.is_needed
+
+
+def test_the_editor_s_files_follow_the_items_that_are_used(county: Repo):
+    assert not list(editor_steps(load_config(county.root)))
+
+    county.write(f"{VILLAGE}/notice/2026-08-03.yaml", "")
+
+    assert [step.path for step in editor_steps(load_config(county.root))] == [
+        ".vscode/cunwu/notice.json",
+        ".vscode/settings.json",
+    ]
+
+
+@pytest.mark.soak
+def test_a_small_site_gains_an_item_s_dictionary_page_with_its_first_record(county: Repo):
+    add_village(county)
+    county.write(f"{VILLAGE}/finance/2026-08.csv", LEDGER)
+    county.commit()
+    with_compiled_templates(county.root)
+    dictionary = county.root / "site/dictionary"
+    run(county, "build", "--workers", "1")
+    described = {path.stem for path in dictionary.glob("*.json")}
+    assert described == {*load_config(county.root).settings.items, "publications"}
+    assert len(county.git("ls-files").splitlines()) <= 60
+
+    county.write(f"{VILLAGE}/debts/2026Q3.csv", DEBTS)
+    run(county, "build", "--workers", "1")
+
+    assert {path.stem for path in dictionary.glob("*.json")} == described | {"debts"}
+    pages = "".join(path.read_text("utf-8") for path in county.root.glob("site/**/*.html"))
+    linked = set(re.findall(r'href="[./]*dictionary/(\w+)/', pages))
+    assert "debts" in linked
+    assert all((dictionary / name / "index.html").is_file() for name in linked)
+
+
+def test_a_built_in_list_is_shown_from_the_private_folder(county: Repo):
+    add_village(county)
+    path = county.write("../list.csv", WELFARE)
+    where = ("--village", "qingshi", "--item", "welfare_list", "--period", "2026-08-03")
+    run(county, "import", "--display", path, *where)
+    with_compiled_templates(county.root)
+    run(county, "build", "--workers", "1")
+
+    (page,) = county.root.glob("site/qingshi/welfare_list/*/index.html")
+    assert "2,760" in page.read_text("utf-8")
+    assert not list(county.root.glob(f"{VILLAGE}/welfare_list/*.csv"))

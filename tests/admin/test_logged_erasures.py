@@ -1,0 +1,255 @@
+"""The public log names every erasure, so that neither a restore nor a rollback brings anything back."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from generator.core.git.init_repository import author_options
+from generator.core.git.run_git import run_git
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.publication_log import LogEntry, read_log
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo, allow, make_key
+from tests.support.publish.backed_up import BackedUp, server_with_lists
+from tests.support.publish.hooked_server import LISTED
+from tests.support.publish.shown_county import AUGUST
+from tests.support.sample import ROOT
+
+pytestmark = pytest.mark.slow
+
+ERASED = "site_config/erased_receipts.txt"
+WHY = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--yes")
+
+
+def entries(folder: Path) -> list[LogEntry]:
+    found, faults = read_log((folder / LOG).read_bytes())
+    assert not faults
+    return found
+
+
+def holders(folder: Path, name: str) -> list[Path]:
+    return [path for path in folder.rglob("*") if path.is_file() and name.encode() in path.read_bytes()]
+
+
+def purge(server: BackedUp, lists: Path, *options: str | Path) -> subprocess.CompletedProcess[str]:
+    (server.folder / "name").write_text(LISTED[0], "utf-8")
+    for key, value in (("user.name", "管理员"), ("user.email", "a@example.invalid")):
+        Repo(lists).git("config", key, value)
+    return cunwu("privacy", "purge", "--value-from", server.folder / "name", *WHY, *options, cwd=lists)
+
+
+@pytest.fixture
+def local(tmp_path: Path) -> BackedUp:
+    """A county that publishes by hand, without a server."""
+    county = BackedUp(tmp_path)
+    county.make()
+    return county
+
+
+@pytest.fixture
+def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
+    """A server whose backups fail from now on, since their disk is away."""
+    made, _lists = server_with_lists(tmp_path_factory)
+    made.run("backup", made.store)
+    shutil.copy(made.folder / "srv/county-keys/backup", made.secret)
+    made.disk = made.disk.rename(made.folder / "away")
+    return made
+
+
+def test_an_erased_receipt_is_logged_leaves_kept_releases_and_stays_erased_after_a_revert(local):
+    local.publish()
+    (receipt,) = local.root.glob("receipts/*/*.jpg")
+    picture = receipt.read_bytes()
+    local.run("attach", "--erase", receipt.stem, "--reason", "图上有人脸")
+    # As in a clone that pulled the erasure and has not synced.
+    receipt.write_bytes(picture)
+    local.commit()
+
+    assert "[purge-unpublished]" in cunwu("verify", local.www / "current", cwd=local.root).stdout
+    assert cunwu("publish", local.www, cwd=local.root).returncode == 1
+    local.publish()
+    (local.root / ERASED).unlink()
+    local.publish()
+
+    erasure = entries(local.root)[1]
+    assert (erasure.kind, erasure.record, erasure.reason) == ("receipt-erasure", receipt.stem, "图上有人脸")
+    assert not list(local.www.rglob(f"{receipt.stem}*"))
+    assert "销毁了一张票据图像 图上有人脸" in local.run("verify", local.www / "current")
+
+
+def test_the_small_copies_of_an_erased_photograph_leave_the_site_and_all_kept_releases(local):
+    (receipt,) = local.root.glob("receipts/*/*.jpg")
+    for schema in ("schemas/projects.yaml", "schemas/tenders.yaml"):
+        shutil.copy(ROOT / schema, local.root / schema)
+        local.edit(schema, "category: projects", "category: finance")
+    projects = (local.root / AUGUST).parents[1] / "projects/2026.csv"
+    projects.parent.mkdir(exist_ok=True)
+    row = f"1,村集体,东沟桥,900,施工中,桥墩 sha256:{receipt.stem}"
+    projects.write_text(f"项目号,主体,项目,预算,进度,票据\n{row}\n", "utf-8")
+    local.publish()
+    assert len(list(local.www.glob(f"current/*/receipts/*/{receipt.stem}-*"))) == 2
+
+    local.run("attach", "--erase", receipt.stem, "--reason", "图上有人脸")
+    local.publish()
+
+    assert not list(local.folder.rglob(f"{receipt.stem}*"))
+    assert not holders(local.www / "current", f"{receipt.stem}-w")
+
+
+@pytest.mark.soak
+def test_a_reason_with_a_personal_number_erases_nothing(local):
+    (receipt,) = local.root.glob("receipts/*/*.jpg")
+
+    done = cunwu("attach", "--erase", receipt.stem, "--reason", "图上有手机号 13912345678", cwd=local.root)
+
+    assert done.returncode == 2 and receipt.exists() and not (local.root / ERASED).exists()
+
+
+@pytest.mark.soak
+def test_an_erasure_before_the_first_publication_hides_no_earlier_correction(local):
+    (receipt,) = local.root.glob("receipts/*/*.jpg")
+    local.edit("site_config/county.yaml", 'as_of: "2026-09-25"\n', "")
+    local.git("checkout", "--quiet", "--orphan", "dated")
+    for day, amount in (("19", "1000.00"), ("22", "1200.00")):
+        local.edit(AUGUST, "1000.00", amount)
+        local.git("add", "--all")
+        moment = f"2026-09-{day}T10:00:00+08:00"
+        dates = {"GIT_AUTHOR_DATE": moment, "GIT_COMMITTER_DATE": moment}
+        run_git(local.root, *author_options(local.root), "commit", "--message", "记录", extra=dates)
+    local.run("attach", "--erase", receipt.stem)
+
+    local.publish()
+
+    assert [entry.kind for entry in entries(local.root)] == ["receipt-erasure", "publication"]
+    assert [money for _title, _kind, money in local.told()] == ["200.00"]
+
+
+@pytest.mark.soak
+def test_a_restore_erases_again_the_receipt_that_an_auditor_s_log_calls_erased(server):
+    (receipt,) = server.root.glob("receipts/*/*.jpg")
+    blob = server.git("hash-object", str(receipt))
+    server.run("attach", "--erase", receipt.stem, "--reason", "图上有人脸")
+    server.commit()
+    synced = cunwu("sync", cwd=server.root)
+    assert synced.returncode == 1 and "服务器没有备份好" in synced.stderr
+    (erasure,) = (entry for entry in entries(server.root) if entry.kind == "receipt-erasure")
+    assert erasure.by[ERASED].startswith("account:")
+    server.destroy()
+
+    assert server.restore().returncode == 3
+    done = server.restore("--log", server.kept)
+
+    assert done.returncode == 0 and "备份里还有后来清除的内容" in done.stdout, done.stdout + done.stderr
+    assert server.is_continued() and not list((server.folder / "srv").rglob(f"{receipt.stem}*"))
+    carrier = f"--git-dir={server.folder / 'srv/county-private.git'}"
+    assert blob not in server.git(carrier, "cat-file", "--batch-all-objects", "--batch-check")
+    server.run("backup", server.store)
+    (only,) = server.stored()
+    assert not list(only.rglob(f"{receipt.stem}*"))
+
+
+@pytest.mark.soak
+def test_a_restore_waits_for_the_purged_lists_that_an_auditor_s_log_names(server):
+    lists = server.folder / "county-private"
+    purged = purge(server, lists, "--key", server.key, "--push")
+    assert purged.returncode == 0 and "公开日志记下了这次清除" in purged.stdout, purged.stdout + purged.stderr
+    (line,) = (entry for entry in entries(server.www / "current") if entry.kind == "lists-purge")
+    assert ([*line.by.values()], line.reason) == (["key:admin"], "县管理员：误写姓名")
+    assert holders(server.folder / "srv", LISTED[0]) == []
+    server.destroy()
+
+    halted = server.restore("--log", server.kept)
+    assert halted.returncode == 3 and "git push --force" in halted.stderr, halted.stderr
+    assert not (server.www / "current").exists()
+    Repo(lists).git("push", "--force", "origin", "main")
+    # The log says only that the list was held back after the backup, not that the purge was the reason.
+    assert "--lists-synced" in server.restore("--log", server.kept).stderr
+    done = server.restore("--log", server.kept, "--lists-synced")
+
+    assert done.returncode == 1 and "[seal-stale]" in done.stdout, done.stdout + done.stderr
+    assert (server.www / "current" / LOG).read_bytes().startswith(server.kept.read_bytes())
+    assert holders(server.folder / "srv", LISTED[0]) == []
+    carrier = f"--git-dir={server.folder / 'srv/county-private.git'}"
+    assert LISTED[0] not in server.git(carrier, "log", "--all", "--patch")
+
+
+@pytest.mark.soak
+def test_a_new_server_publishes_no_stale_clone_of_lists_until_the_purge_is_done_again(server):
+    stale = shutil.copytree(server.folder / "county-private", server.folder / "stale")
+    assert purge(server, server.folder / "county-private", "--unsigned", "--push").returncode == 0
+    (line,) = (entry for entry in entries(server.www / "current") if entry.kind == "lists-purge")
+    server.destroy()
+    server.attempt("--no-verify", "origin", "main")
+    assert cunwu("restore", server.store, "--log", server.kept).returncode == 1
+
+    Repo(stale).git("push", "origin", "main")
+    night = server.night()
+
+    assert night.returncode and line.record in night.stdout and holders(server.www, LISTED[0]) == []
+    assert purge(server, stale, "--unsigned", "--role", "副管理员").returncode == 0
+    (stale / "redone-purges.txt").write_text(line.record, "utf-8")
+    Repo(stale).commit("重做")
+    Repo(stale).git("push", "--force", "origin", "main")
+    assert entries(server.www / "current")[-2].reason == "副管理员：误写姓名"
+    assert holders(server.folder / "srv", LISTED[0]) == []
+
+
+def test_a_name_that_only_a_waiting_list_holds_leaves_the_server(tmp_path_factory):
+    server, lists = server_with_lists(tmp_path_factory)
+    store, name = server.folder / "srv/county-private.git", "钱某福"
+    lists.git("switch", "--quiet", "--create", "desk/one")
+    lists.write("content/waiting.csv", f"{name}\n")
+    lists.commit("待审核")
+    lists.git("push", "--quiet", "origin", "desk/one")
+    lists.git("switch", "--quiet", "main")
+    # This one arrives after the purge has fetched.
+    commit = f'git -C "{store}" commit-tree -p main -F "{server.folder}/name" main^{{tree}}'
+    late = f'git -C "{store}" branch desk/late $({commit})'
+    lists.write(".git/hooks/pre-push", f'#!/bin/sh\nrm "$0"\nunset GIT_DIR\n{late}\n')
+    (lists.root / ".git/hooks/pre-push").chmod(0o755)
+    for key, value in (("user.name", "管理员"), ("user.email", "a@example.invalid")):
+        for repository in (lists, Repo(store, bare=True)):
+            repository.git("config", key, value)
+    (server.folder / "name").write_text(name, "utf-8")
+
+    words = ("--value-from", server.folder / "name", *WHY, "--unsigned", "--push")
+    done = cunwu("privacy", "purge", *words, cwd=lists.root)
+
+    assert (done.returncode, "会被扣下" in done.stdout) == (0, False), done.stdout + done.stderr
+    assert name.encode() not in Repo(store, bare=True).output("cat-file", "--batch", "--batch-all-objects")
+    assert Repo(store, bare=True).git("branch", "--list", "desk/*").split() == ["desk/one"]
+
+
+@pytest.mark.soak
+def test_a_purge_of_lists_ends_a_rollback(server):
+    server.edit(AUGUST, "维修水渠", "维修东渠")
+    server.push()
+    assert server.on_server("rollback", server.www, "--push").returncode == 0
+
+    assert purge(server, server.folder / "county-private", "--unsigned", "--push").returncode == 0
+
+    assert holders(server.folder / "srv", LISTED[0]) == []
+    assert server.on_server("rollback", server.www, "--push").returncode != 0
+
+
+def test_a_purge_of_lists_names_the_county_s_signers_and_what_their_line_lacks(tmp_path):
+    county = BackedUp(tmp_path)
+    lists = Repo(tmp_path / "county-private")
+    lists.write("content/list.csv", f"户主\n{LISTED[0]}\n")
+    lists.commit("名单")
+    public = make_key(tmp_path)
+
+    alone = purge(county, lists.root, "--key", county.key)
+    place = ("--code", "999900", "--name", "示范县", "--township", "清溪镇=999901000000")
+    assert cunwu("init", county.root, *place).returncode == 0
+    allow(county.root / "site_config/allowed_signers", "admin", public, 'namespaces="git"')
+    restricted = purge(county, lists.root, "--key", county.key)
+
+    assert alone.returncode == 3 and "把县的仓库克隆到旁边" in alone.stderr and "--unsigned" in alone.stderr
+    assert restricted.returncode == 3 and str(county.root) in restricted.stderr
+    assert "「admin」的密钥登记过" in restricted.stderr
+    assert 'namespaces="git,cunwu-purge"' in restricted.stderr

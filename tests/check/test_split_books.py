@@ -1,0 +1,219 @@
+"""A village has the same balances, however its books are divided into files."""
+
+from __future__ import annotations
+
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from generator.check.bank_marks.bank_ledger import bank_ledger
+from generator.check.books.village_books import Books
+from generator.render.data.ledger_summary import balance_of, by_period
+from generator.render.data.village_data import VillageData
+from generator.render.village.year.ledger_charts import in_yuan
+from tests.support.pages.drawing import SmallCounty
+
+TODAY = date(2027, 1, 15)
+HEAD = "日期,摘要,收入,支出,余额\n"
+BANK = "日期,摘要,收入,支出,余额,账户\n"
+OWNERS = "date,description,income,expense,balance,entity\n"
+OPENING = "10-1,上月结转,,,9000"
+RENT = "10-5,收租金,700,,"
+POWER = "10-12,付电费,,400,"
+PAPER = "10-25,买纸,,50,"
+PENS = "11-3,买笔,,20,"
+# The opening and the closing balance of October and of November.
+TRUE = [(9000, 9250), (9250, 9230)]
+
+
+def plain(*rows: str) -> str:
+    return HEAD + "".join(f"{row}\n" for row in rows)
+
+
+def bank(*rows: str) -> str:
+    return BANK + "".join(f"{row},银行\n" for row in rows)
+
+
+def village_with(root: Path, files: dict[str, str]) -> VillageData:
+    county = SmallCounty(root)
+    for name, text in files.items():
+        county.put(f"finance/{name}.csv", text)
+    return county.book(TODAY)
+
+
+def balances(village: VillageData) -> list[tuple[object, object]]:
+    periods = by_period(village.summaries.values())
+    assert [in_yuan(one).closing for one in periods] == [balance_of([one]).total for one in periods]
+    return [(in_yuan(one).opening, in_yuan(one).closing) for one in periods]
+
+
+def codes(village: VillageData) -> list[str]:
+    findings = (one for one in village.checked_village.findings if "/finance/2" in one.place.file)
+    return [one.code for one in findings if one.code != "publication-missing"]
+
+
+SPLITS = {
+    "no second opening": {"2026-10": (OPENING, RENT), "2026-10--2": (POWER, PAPER)},
+    "a second opening": {"2026-10": (OPENING, RENT), "2026-10--2": ("10-1,上月结转,,,9700", POWER, PAPER)},
+    "running balances": {
+        "2026-10": (OPENING, f"{RENT}9700"),
+        "2026-10--2": (f"{POWER}9300", f"{PAPER}9250"),
+    },
+    "three parts": {"2026-10": (OPENING, RENT), "2026-10--3": (POWER,), "2026-10--2": (PAPER,)},
+    "the later part first": {"2026-10": (POWER, PAPER), "2026-10--2": (OPENING, RENT)},
+    "slugs in words": {"2026-10--early": (OPENING, RENT), "2026-10--late": (POWER, PAPER)},
+}
+
+
+@pytest.mark.parametrize(
+    "november", [(PENS,), ("11-1,上月结转,,,9250", f"{PENS}9230")], ids=["bare", "stated"]
+)
+@pytest.mark.parametrize("table", [plain, bank])
+@pytest.mark.parametrize("parts", SPLITS.values(), ids=SPLITS)
+def test_a_month_split_by_date_is_one_book(tmp_path: Path, parts, table, november):
+    files = {name: table(*rows) for name, rows in {**parts, "2026-11": november}.items()}
+
+    village = village_with(tmp_path, files)
+
+    assert balances(village) == TRUE
+    assert codes(village) == []
+
+
+OTHER_DIVISIONS = {
+    "income apart from spending": {
+        "2026-10": bank(OPENING, POWER, PAPER),
+        "2026-10--2": bank(RENT),
+        "2026-11": bank(PENS),
+    },
+    "files named after the book": {
+        "2026-10 bank": plain(OPENING, RENT),
+        "2026-10 bank--2": plain(POWER, PAPER),
+        "2026-11 bank": plain(PENS),
+    },
+    "parts that leave out the account": {
+        "2026-09": bank("9-1,上月结转,,,9000"),
+        "2026-10": plain(RENT),
+        "2026-10--2": plain(POWER, PAPER),
+        "2026-11": plain(PENS),
+    },
+    "a numbered file alone": {"2026-10--2": bank(OPENING, RENT, POWER, PAPER), "2026-11": bank(PENS)},
+}
+
+
+@pytest.mark.parametrize("files", OTHER_DIVISIONS.values(), ids=OTHER_DIVISIONS)
+def test_a_book_continues_in_whichever_file_has_it(tmp_path: Path, files: dict[str, str]):
+    village = village_with(tmp_path, files)
+
+    assert balances(village)[-2:] == TRUE
+    assert codes(village) == []
+
+
+def test_groups_keep_their_balances_through_a_month_in_one_file(tmp_path: Path):
+    joined = "2026-10-05,Rent,700,,,Group 1\n2026-10-06,Pump,,60,,Group 2\n"
+    files = {
+        "2026-09 group 1": plain("9-1,上月结转,,,800"),
+        "2026-09 group 2": plain("9-1,上月结转,,,300"),
+        "2026-10--groups": OWNERS + joined,
+        "2026-11 group 1": plain(PENS),
+        "2026-11 group 2": plain("11-8,收租金,5,,"),
+    }
+
+    village = village_with(tmp_path, files)
+
+    assert balances(village) == [(1100, 1100), (1100, 1740), (1740, 1725)]
+    assert codes(village) == []
+
+
+def test_a_new_book_with_its_own_opening_stays_apart(tmp_path: Path):
+    files = {
+        "2026-09": plain("9-1,上月结转,,,9000"),
+        "2026-10": plain(POWER),
+        "2026-10--2": plain("10-1,期初余额,,,500", RENT),
+    }
+
+    assert balances(village_with(tmp_path, files))[-1] == (9500, 9800)
+
+
+def test_a_part_that_opens_with_another_amount_is_an_error(tmp_path: Path):
+    files = {"2026-10": bank(OPENING, RENT), "2026-10--2": bank("10-11,上期结转,,,9600", POWER)}
+
+    assert codes(village_with(tmp_path, files)) == ["continuity"]
+
+
+def test_a_correction_that_the_later_part_does_not_follow_is_an_error(tmp_path: Path):
+    files = {
+        "2026-10": bank(OPENING, "10-5,收租金,800,,9800"),
+        "2026-10--2": bank(f"{POWER}9300", f"{PAPER}9250"),
+    }
+
+    assert codes(village_with(tmp_path, files)) == ["continuity"]
+
+
+CORRECTED = (OPENING, "10-5,收租金,800,,")
+# Later parts that still follow a rent of 700.
+STALE_PARTS = {
+    "running balances": (f"{POWER}9300", f"{PAPER}9250"),
+    "an opening on the first day": ("10-1,上月结转,,,9700", POWER, PAPER),
+    "an undated opening": (",Balance brought forward,,,9700", POWER, PAPER),
+    "an opening on the day of the last entry": ("10-5,上期结转,,,9700", "10-5,付电费,,400,"),
+}
+
+
+@pytest.mark.parametrize("names", [("2026-10", "2026-10--2"), ("2026-10--early", "2026-10--late")])
+@pytest.mark.parametrize("later", STALE_PARTS.values(), ids=STALE_PARTS)
+def test_a_later_part_that_may_be_another_book_is_not_added_up(tmp_path: Path, later, names):
+    parts = dict(zip(names, (plain(*CORRECTED), plain(*later)), strict=True))
+
+    village = village_with(tmp_path, {"2026-09": plain("9-1,上月结转,,,9000"), **parts})
+
+    assert balances(village)[-1] == (9000, 9800)
+    assert codes(village) == ["book-doubt"]
+
+
+def test_only_the_part_that_does_not_follow_is_asked_about(tmp_path: Path):
+    files = {
+        "2026-10": plain(*CORRECTED),
+        "2026-10--2": plain(POWER),
+        "2026-10--3": plain(f"{PAPER}9250"),
+    }
+
+    [finding] = (one for one in village_with(tmp_path, files).checked_village.findings if one.is_error)
+
+    assert finding.place.file.endswith("2026-10--3.csv")
+    assert (finding.facts["opening"], finding.facts["closing"]) == ("9,300.00", "9,400.00")
+
+
+def test_a_second_book_that_the_next_month_continues_is_not_asked_about(tmp_path: Path):
+    files = {
+        "2026-10": plain(OPENING, RENT),
+        "2026-10--2": plain("10-1,期初余额,,,500", POWER),
+        "2026-11": plain("11-1,上月结转,,,9700", PENS),
+        "2026-11--2": plain("11-1,上月结转,,,100", "11-8,收租金,5,,"),
+    }
+
+    village = village_with(tmp_path, files)
+
+    assert balances(village) == [(9500, 9800), (9800, 9785)]
+    assert codes(village) == []
+
+
+UNSURE = {
+    "an unreadable part": (bank(OPENING, RENT), bank("10-12,付电费,,4OO,", PAPER), bank(PENS)),
+    "a part or another book": (plain(OPENING, RENT, PAPER), plain(POWER), plain(PENS)),
+}
+
+
+@pytest.mark.parametrize("tables", UNSURE.values(), ids=UNSURE)
+def test_no_balance_is_computed_from_one_part_alone(tmp_path: Path, tables):
+    village = village_with(tmp_path, dict(zip(("2026-10", "2026-10--2", "2026-11"), tables, strict=True)))
+
+    assert balances(village)[-1] == (None, None)
+
+
+def test_the_bank_is_compared_with_the_whole_month(tmp_path: Path):
+    village = village_with(tmp_path, {"2026-10": bank(POWER, PAPER), "2026-10--2": bank(OPENING, RENT)})
+
+    [months] = bank_ledger(Books(village.checked_village.package, village.config, TODAY)).values()
+
+    assert [(one.opening, one.closing) for one in months.values()] == TRUE[:1]

@@ -1,0 +1,154 @@
+"""cunwu words, and the language in which the verbs speak."""
+
+from __future__ import annotations
+
+import html
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from generator.cli import verbs
+from generator.commands.county.docs import commands_of
+from tests.catalogue import POT, TERMS_POT, read_translation
+from tests.support.cli import chinese_in, cunwu
+from tests.support.sample import lean_sample, since_august
+
+pytestmark = pytest.mark.slow
+
+
+def asked(language: str, *arguments: str, cwd: Path) -> subprocess.CompletedProcess[str]:
+    """Run a verb that is asked to speak ``language``."""
+    return cunwu(*arguments, "--lang", language, cwd=cwd)
+
+
+@pytest.mark.soak
+def test_a_new_language_begins_with_every_message(county: Path):
+    result = cunwu("words", "bo", cwd=county)
+    sheet = county / "site_config/locale/bo.po"
+    found = [entry for entry in read_translation(sheet) if entry.id]
+
+    assert result.returncode == 0, result.stderr
+    wanted = sum(1 for pot in (POT, TERMS_POT) for entry in read_translation(pot) if entry.id)
+    assert len(found) == wanted
+    assert f"bo：共 {wanted} 条，已译 0 条，还缺 {wanted} 条" in result.stdout
+
+
+def test_a_translation_stays_when_the_file_is_written_anew(small: Path):
+    cunwu("words", "bo", cwd=small)
+    sheet = small / "site_config/locale/bo.po"
+    text = sheet.read_text(encoding="utf-8")
+    sheet.write_text(
+        text.replace('msgid "公开日历"\nmsgstr ""', 'msgid "公开日历"\nmsgstr "ལོ་ཐོ།"'), encoding="utf-8"
+    )
+    first = sheet.read_text(encoding="utf-8")
+    result = cunwu("words", "bo", cwd=small)
+
+    assert "ལོ་ཐོ།" in first and "已译 1 条" in result.stdout
+    assert sheet.read_text(encoding="utf-8").count("ལོ་ཐོ།") == 1
+
+
+@pytest.mark.soak
+def test_a_language_of_the_package_lacks_nothing(county: Path):
+    for language in ("en", "zh-Hant"):
+        result = cunwu("words", language, "--missing", cwd=county)
+
+        assert (result.returncode, result.stdout) == (0, ""), language
+    assert not (county / "site_config/locale").exists()
+
+
+def test_missing_translations_are_listed_and_set_the_exit_code(county: Path):
+    schema = county / "schemas/finance.yaml"
+    text = schema.read_text(encoding="utf-8")
+    schema.write_text(text.replace("question: ", "question: 又", 1), encoding="utf-8")
+    result = cunwu("words", "en", "--missing", cwd=county)
+
+    assert result.returncode == 1
+    assert len(result.stdout.splitlines()) == 1 and result.stdout.startswith("又")
+
+
+def test_a_message_that_nobody_says_is_named(small: Path):
+    folder = small / "site_config/locale"
+    folder.mkdir()
+    (folder / "en.po").write_text('msgid ""\nmsgstr ""\n\nmsgid "没有这句话"\nmsgstr "x"\n', encoding="utf-8")
+
+    assert "没有这句话" in cunwu("words", "en", "--missing", cwd=small).stderr
+
+
+def test_a_verb_speaks_chinese_unless_it_is_asked_otherwise(small: Path):
+    chinese = cunwu("items", cwd=small).stdout
+    english = asked("en", "items", cwd=small).stdout
+
+    assert chinese.splitlines()[-1].startswith("共 ")
+    assert not english.splitlines()[-1].startswith("共 ")
+    assert "Village affairs disclosure: check records" in asked("en", "--help", cwd=small).stdout
+
+
+def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path: Path):
+    county = since_august(lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan")))
+    for workers in ("1", "2"):
+        told = asked("en", "check", "--workers", workers, cwd=county)
+        assert "is missing for September 2026" in told.stdout and "3 places" in told.stdout
+        assert "逾期" not in told.stdout
+
+
+@pytest.mark.soak
+def test_a_build_in_another_language_writes_nothing_and_words_the_cached_findings(small: Path):
+    ledger = small / "content/qingxi/qingshi/finance/2026-10.csv"
+    ledger.parent.mkdir(exist_ok=True)
+    ledger.write_text("日期,摘要,收入,支出\n2026-10-08,修水渠,,错误\n", "utf-8")
+    chinese = cunwu("build", cwd=small)
+
+    english = asked("en", "build", cwd=small)
+
+    assert "wrote 0 files" in english.stdout
+    assert "「错误」不是数" in chinese.stderr
+    assert "Error: “错误” is not a number. Write only" in english.stderr
+
+
+def test_a_comment_names_columns_and_choices_in_english_that_the_file_may_use(tmp_path: Path):
+    small = lean_sample(tmp_path, "village_rules")
+    rules = small / "content/qingxi/qingshi/village_rules/2026.yaml"
+    rules.parent.mkdir(exist_ok=True)
+    text = "adopted: 2026-09-25\narticles: [Keep dogs in.]\nstages: [{stage: %s, date: 2026-09-01}]\n"
+    rules.write_text(text % "Writing", "utf-8")
+    comment = html.unescape(asked("en", "check", str(rules), "--format", "markdown", cwd=small).stdout)
+    rules.write_text(text % "Drafting", "utf-8")
+
+    assert "“stage”" in comment and ", Drafting," in comment
+    assert asked("en", "check", str(rules), cwd=small).returncode == 0
+
+
+def test_a_doubted_category_is_explained_and_answered_in_english(small: Path):
+    ledger = small / "content/qingxi/qingshi/finance/2020-10.csv"
+    ledger.parent.mkdir(exist_ok=True)
+    text = "date,description,category,income,expense\n2020-10-01,Opening balance,,5,\n2020-10-08,Pump,%s,9,\n"
+    ledger.write_text(text % "Withdrawal", "utf-8")
+    doubt = asked("en", "check", str(ledger), cwd=small).stdout
+    ledger.write_text(text % "Internal transfer", "utf-8")
+
+    assert "“Internal transfer”" in doubt and '--map "category:WORD=CATEGORY"' in doubt
+    assert "word-doubt" not in asked("en", "check", str(ledger), cwd=small).stdout
+
+
+def test_every_help_is_english_but_for_quoted_words():
+    for path, _command in [("cunwu", None), *commands_of(verbs)]:
+        said = cunwu("--lang=en", *path.split()[1:], "--help").stdout
+
+        assert said.startswith("Usage: ") and chinese_in(re.sub("“[^”]*”", "", said)) == [], path
+    assert "For English, add --lang en" in cunwu("--help").stdout
+
+
+def test_a_language_that_does_not_exist_is_one_message(small: Path):
+    result = asked("xx", "items", cwd=small)
+
+    assert result.returncode == 3
+    assert "xx" in result.stderr and "Traceback" not in result.stderr
+
+
+def test_an_annotation_names_the_column_in_the_user_s_language(small: Path):
+    ledger = small / "content/qingxi/qingshi/finance/2026-10.csv"
+    ledger.write_text("date,description,income,expense\n2026-10-08,Rent,8OOO,\n", encoding="utf-8")
+
+    assert ",line=2,title=income cell-type::" in asked("en", "check", "--format=github", cwd=small).stdout

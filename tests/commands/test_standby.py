@@ -1,0 +1,194 @@
+"""A command that a standby runs behaves as if its asker had run it."""
+
+from __future__ import annotations
+
+import os
+import socket
+import subprocess
+import sys
+import uuid
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from generator.admin.server.desk_gate import STAND_BY
+from generator.admin.server.desk_service import DeskPaths
+from tests.support.desk.running import wait_until
+from tests.support.git.repositories import left_alone
+from tests.support.publish.hooked_server import published_server
+from tests.support.publish.shown_county import AUGUST
+
+pytestmark = pytest.mark.slow
+
+_NOBODY = 65534
+_STANDBY = """
+import os, sys, time
+from generator.commands.standby import stand_by
+name, changed = sys.argv[1:]
+stand_by(name, lambda: os.environ.update(LOADED="yes"), lambda: not os.path.exists(changed))
+if sys.argv[1] == "wait":
+    print(os.getpid(), flush=True)
+    time.sleep(600)
+print(*sys.argv[1:], os.getcwd(), input(), *(os.environ.get(one) for one in ("OWN", "LOADED", "ASKED")))
+print("说明", oct(os.umask(0)), file=sys.stderr)
+sys.exit(7)
+"""
+_ASKER = """
+import os, sys
+from generator.commands.standby import hand_over
+hand_over(os.environ["ASKED"])
+print("by itself")
+"""
+
+
+class Standby:
+    def __init__(self, process: subprocess.Popen[bytes], name: str, folder: Path) -> None:
+        self.process, self.name, self.folder = process, name, folder
+
+    def ask(self, *words: str) -> subprocess.Popen[str]:
+        pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+        variables = os.environ | {"ASKED": self.name}
+        command = [sys.executable, "-c", _ASKER, *words]
+        return subprocess.Popen(
+            command, env=variables, cwd=self.folder, encoding="utf-8", umask=0o27, **pipes
+        )
+
+
+def connected(name: str) -> socket.socket:
+    connection = socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET)
+    try:
+        connection.connect(f"\0{name}")
+    except OSError:
+        connection.close()
+        raise
+    return connection
+
+
+@contextmanager
+def started(command: list[str], name: str, folder: Path) -> Iterator[subprocess.Popen[bytes]]:
+    """Yield a standby once it listens; the block's end closes its input and waits for it."""
+    variables = os.environ | {"OWN": "yes"}
+    with (
+        (folder / "said").open("wb") as said,
+        subprocess.Popen(command, stdin=subprocess.PIPE, stdout=said, stderr=said, env=variables) as process,
+    ):
+        wait_until(lambda: connected(name).close() is None, folder / "said")
+        yield process
+
+
+@pytest.fixture
+def standby(tmp_path: Path) -> Iterator[Standby]:
+    name = uuid.uuid4().hex
+    with started(
+        [sys.executable, "-c", _STANDBY, name, str(tmp_path / "changed")], name, tmp_path
+    ) as process:
+        yield Standby(process, name, tmp_path)
+
+
+def test_a_command_gets_its_askers_words_folder_variables_and_streams_and_gives_it_its_code(standby: Standby):
+    asker = standby.ask("青石村", "--x")
+
+    assert asker.communicate("输入\n") == (
+        f"青石村 --x {standby.folder} 输入 None yes {standby.name}\n",
+        "说明 0o27\n",
+    )
+    assert asker.returncode == 7
+
+
+def test_a_command_is_killed_with_its_asker(standby: Standby):
+    asker = standby.ask("wait")
+    asker.stdout.readline()
+
+    asker.kill()
+
+    # Its output ends only when the command has let go of it.
+    assert asker.communicate(timeout=60) == ("", "")
+
+
+def test_an_asker_whose_command_is_killed_fails_and_does_not_run_it_again(standby: Standby):
+    asker = standby.ask("wait")
+
+    os.kill(int(asker.stdout.readline()), 9)
+
+    assert (asker.communicate(), asker.returncode) == (("", ""), 137)
+
+
+def test_a_standby_ends_with_its_input_and_what_it_began_goes_on(standby: Standby):
+    asker = standby.ask("wait")
+    command = int(asker.stdout.readline())
+
+    standby.process.communicate()
+
+    assert standby.ask().communicate()[0] == "by itself\n"
+    os.kill(command, 15)
+    assert (asker.communicate(), asker.returncode) == (("", ""), 143)
+
+
+def test_a_standby_whose_program_has_changed_runs_nothing_more(standby: Standby):
+    (standby.folder / "changed").touch()
+
+    assert standby.ask().communicate()[0] == "by itself\n"
+    assert standby.process.wait() == 0
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can be another user")
+def test_neither_side_talks_to_another_user(standby: Standby):
+    with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as squatter:
+        squatter.bind(f"\0{standby.name}-taken")
+        os.seteuid(_NOBODY)
+        try:
+            stranger = connected(standby.name)
+            squatter.listen()
+        finally:
+            os.seteuid(0)
+        said = Standby(standby.process, f"{standby.name}-taken", standby.folder).ask().communicate(timeout=60)
+
+        with stranger, squatter.accept()[0] as asked:
+            stranger.settimeout(60)
+            assert (stranger.recv(1), asked.recv(1), said[0]) == (b"", b"", "by itself\n")
+
+
+@pytest.mark.soak
+def test_the_hooks_of_the_desks_pushes_load_nothing_of_what_the_standby_has(tmp_path: Path):
+    paths = DeskPaths(tmp_path / "county.git")
+    git = ("git", "-c", "protocol.ext.allow=always", "-c", "user.name=x", "-c", "user.email=x@desk.invalid")
+    for words in (("init", "--bare", paths.repository), ("init",), ("commit", "--allow-empty", "-mx")):
+        subprocess.run([*git, *words], cwd=tmp_path, capture_output=True, check=True)
+    hook = paths.repository / "hooks/pre-receive"
+    hook.write_text(f"#!/bin/sh\n{sys.executable} -X importtime -P -m generator.cli --version; exit 1\n")
+    hook.chmod(0o755)
+    address = f"ext::{' '.join(paths.gate_command())} %s {paths.repository}"
+    status = paths.repository.stat()
+
+    def said() -> str:
+        push = [*git, "push", address, "HEAD:refs/heads/main"]
+        return subprocess.run(push, cwd=tmp_path, capture_output=True, text=True, check=False).stderr
+
+    with started([*paths.gate_command(), STAND_BY], f"cunwu-{status.st_dev}-{status.st_ino}", tmp_path):
+        with_standby = said()
+    without = said()
+
+    assert ", version " in with_standby and ", version " in without
+    assert ("click" in with_standby, "click" in without) == (False, True)
+
+
+@pytest.mark.soak
+def test_a_plain_push_runs_in_the_standby_and_within_its_budget_of_git_processes(tmp_path_factory, tmp_path):
+    server, trace = published_server(tmp_path_factory), tmp_path / "trace"
+    server.push()  # the first one through the hooks also sets the server's clone up
+    server.edit(AUGUST, "维修水渠", "维修东渠")
+    server.commit()
+    name = f"cunwu-{server.store.stat().st_dev}-{server.store.stat().st_ino}"
+    # Not through the gate, whose low priority starves it on a busy machine.
+    standby = ["env", f"CUNWU_STANDBY={name}", sys.executable, "-P", "-m", "generator.cli", "--stand-by"]
+    variables = left_alone() | {"GIT_TRACE": str(trace), "PYTHONPROFILEIMPORTTIME": "1"}
+
+    with started(standby, name, tmp_path):
+        push = ["git", "-C", server.root, "push", "origin", "main"]
+        said = subprocess.run(push, env=variables, capture_output=True, text=True, check=True).stderr
+
+    assert "维修东渠" in server.page("qingshi/finance/2026-08/index.html")
+    assert "programs.standby" in said and "click" not in said
+    assert trace.read_text("utf-8").count("built-in: git") <= 125

@@ -1,0 +1,85 @@
+"""The comparison alone agrees with the independent model. It needs no build, so many mixtures are cheap."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from generator.compare.changes.compare_village import compare_village
+from generator.compare.changes.record_change import ChangeKind
+from generator.compare.changes.snapshot_states import SnapshotStates
+from generator.compare.changes.snapshots import Snapshot
+from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.engine_version import LOCK
+from generator.core.config.rule_files import BUILT_IN_KEY
+from generator.core.values.village import Village
+from tests.support.edits import facts
+from tests.support.edits.county import SETTINGS
+from tests.support.edits.edits import commits_of, mixture
+from tests.support.edits.files import public_files
+from tests.support.edits.prediction import predict
+from tests.support.soak import with_soak
+
+pytestmark = pytest.mark.slow
+
+VILLAGE = Village("qingshi", "Qingshi", "999901201000", "village", "qingxi", "qingxi/qingshi")
+# Each case tries ``STEP`` seeds, beginning with one of these.
+STEP = 20
+STARTS = range(60, 260, STEP)
+NOT_CORRECTIONS = (ChangeKind.FORMATTING, ChangeKind.REARRANGED, ChangeKind.UNSHOWN)
+
+
+@pytest.fixture(scope="module")
+def config(tmp_path_factory: pytest.TempPathFactory) -> CountyConfig:
+    root = tmp_path_factory.mktemp("county")
+    files = public_files(facts.first_village())
+    files["site_config/county.yaml"] = SETTINGS
+    files[LOCK] = json.dumps({BUILT_IN_KEY: True})
+    for name, text in files.items():
+        Path(root, name).parent.mkdir(parents=True, exist_ok=True)
+        Path(root, name).write_text(text, "utf-8")
+    return load_config(root)
+
+
+@pytest.mark.parametrize("start", with_soak(STARTS, *STARTS[1:]))
+def test_mixed_edits_have_the_predicted_amount(config: CountyConfig, start: int):
+    problems = [problem for seed in range(start, start + STEP) for problem in disagreements(config, seed)]
+
+    assert not problems, "\n".join(problems)
+
+
+@pytest.mark.parametrize(("seed", "other_edit"), [(98, "call_spending_a_loan"), (410, "rename_account")])
+def test_a_reworded_row_that_moves_to_another_account_counts_once(
+    config: CountyConfig, seed: int, other_edit: str
+):
+    edits = {edit for group in mixture(seed) for edit in group}
+
+    assert edits == {"change_description", "move_to_other_account", other_edit}
+    assert list(disagreements(config, seed)) == []
+
+
+def disagreements(config: CountyConfig, seed: int) -> Iterator[str]:
+    groups = mixture(seed)
+    before = facts.first_village()
+    after = commits_of(groups, seed)[-1].village
+    # These snapshots have no private list and no schemas.
+    after.batches["list"] = before.batches["list"]
+    after.shows_fee_notes = before.shows_fee_notes
+    expected = predict(before, after)
+    states = SnapshotStates(snapshot(before), snapshot(after), config).of_villages([VILLAGE])
+    changes = [change for pair in states for change in compare_village(*pair).records]
+    amount = sum(change.amount for change in changes)
+    if amount not in expected.amounts:
+        yield f"{seed} {groups}: the amount is {amount}, not one of {sorted(expected.amounts)}"
+    of_records = (change for change in changes if change.subject.item)
+    has_corrections = any(change.kind not in NOT_CORRECTIONS for change in of_records)
+    if has_corrections != bool(expected.corrections):
+        yield f"{seed} {groups}: the model has {len(expected.corrections)} corrections"
+
+
+def snapshot(village: facts.Village) -> Snapshot:
+    texts = {path: text for path, text in public_files(village).items() if path.startswith("content/")}
+    return Snapshot("", texts, {path: text.encode() for path, text in texts.items()}.get)

@@ -1,0 +1,453 @@
+"""The month board and the page of an approved submission, against a site that was really published."""
+
+from __future__ import annotations
+
+import io
+import re
+from contextlib import redirect_stdout
+from pathlib import Path
+
+import pypdf
+import pytest
+
+from generator.desk.pages.background import start_daily_warm_up, start_warm_up
+from generator.desk.pages.board import month_board
+from tests.support.cli import cunwu
+from tests.support.counties import changed
+from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk, Person
+from tests.support.desk.clerks import (
+    EXPENSE,
+    INCOME,
+    OPENING,
+    TARGET,
+    Clerk,
+    Page,
+    git,
+    hand_in,
+    in_county,
+    lean_git_county,
+    ledger,
+    waiting,
+    work_of,
+)
+from tests.support.desk.documents import begun, filled
+from tests.support.desk.running import wait_until
+from tests.support.git.repositories import Repo
+
+pytestmark = pytest.mark.slow
+
+DAYS = {"posted_from": "2026-10-20", "posted_to": "2026-11-05", "place": "村委会公开栏"}
+SIGNED = {"passphrase": PASSWORD}
+
+
+def banner(person: Clerk, address: str = "/") -> str:
+    html = person.get(address).html.partition('class="month-next')[2].partition("</section>")[0]
+    return " ".join(re.sub(r"<[^>]+>", " ", html.partition(">")[2]).split())
+
+
+def heading(page: Page) -> str:
+    return re.sub(r"<[^>]+>", "", page.html.partition("<h1>")[2].partition("</h1>")[0])
+
+
+def approved(clerk: Person, supervisor: Person, sheet: bytes = b"", **form: str) -> str:
+    """Return the address to which the approval of a month leads."""
+    hand_in(clerk, clerk.put_in("账.csv", sheet or ledger()), **form)
+    return supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}).onward
+
+
+def publish(county: Path, site: Path) -> None:
+    assert cunwu("build", "--workers", "1", cwd=county).returncode in (0, 1)
+    done = cunwu("publish", site, cwd=county)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@in_county(lean_git_county)
+def test_an_overdue_month_is_the_banner_whichever_month_is_chosen(desk: Desk):
+    clerk = desk.person("clerk", ZHUYUAN)
+
+    for address in ("/", "/?month=2026-03", "/?month=nonsense&state=x&township=y"):
+        assert "竹园村 2026年9月 财务收支：逾期" in banner(clerk, address)
+
+
+@in_county(lean_git_county)
+def test_a_day_that_no_rule_sets_is_never_called_overdue(county: Path, tmp_path: Path):
+    profile = county / "site_config/profiles/chongqing.yaml"
+    profile.write_text(profile.read_text("utf-8").partition("\ndue:")[0] + "\n", "utf-8")
+
+    page = Desk(county, tmp_path / "home").person("clerk", ZHUYUAN).get("/")
+
+    assert "竹园村 2026年9月 财务收支：还没交 建议在10月15日前公开" in page.text
+    assert "逾期" not in page.text
+
+
+@pytest.mark.soak
+def test_a_draft_is_shown_from_what_its_last_import_found(desk: Desk, county: Path, tmp_path: Path):
+    clerk = desk.person("clerk")
+    draft = work_of(clerk.put_in("账.csv", ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE)))
+    unknown = work_of(clerk.put_in("不认得.csv", "甲,乙\n1,2\n".encode()))
+    for original in (tmp_path / "home/works").glob("*/*.bin"):
+        original.unlink()
+
+    page = Clerk(county, tmp_path / "home").get("/?month=2026-03")
+
+    assert re.search("青石村.*2026年10月 财务收支 账.csv：.*三千", page.text)
+    assert (f'href="{draft}"' in page.html, f'href="{unknown}"' in page.html) == (True, True)
+
+
+@pytest.mark.soak
+@in_county(lean_git_county)
+def test_each_role_has_the_banner_of_its_own_turn(desk: Desk):
+    clerk = desk.person("clerk")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    supervisor, administrator = desk.person("supervisor"), desk.person("administrator")
+
+    assert banner(clerk).startswith("眼下没有等您办的")
+    assert f"请您审核：https://tianbao.example.invalid{waiting(clerk)}" in clerk.get("/").text
+    assert banner(supervisor) == "先办这一件 青石村 2026年10月 财务收支：等审核 今天交的 去审核"
+    assert banner(desk.person("auditor")) == "还有 1 个村没办完"
+    assert "2 个村的人还不齐 石桥村缺交表的、审核的；竹园村缺交表的、审核的" in banner(administrator)
+    assert "等审核" in administrator.get("/").text
+    assert re.findall('(?:href|action)="/(?:review|done|works)', administrator.get("/").html) == []
+
+
+@in_county(lean_git_county)
+def test_one_village_has_a_list_by_turn_and_several_have_a_table(desk: Desk):
+    clerk = desk.person("clerk")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    filled(clerk, begun(clerk, "notice"), {"标题": "停水"})
+
+    page = clerk.get("/")
+
+    assert re.search("该您办 1 .*停水.* 等监委会 1 等审核 2026年10月 财务收支", page.text)
+    assert "该您办" not in clerk.get("/?state=waiting").text
+    assert "<table" not in page.html
+    assert "<table" in desk.person("township", "qingxi").get("/").html
+
+
+@pytest.mark.soak
+def test_a_returned_table_stays_on_the_board_until_it_is_dismissed(desk: Desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    address = waiting(supervisor)
+    supervisor.post(address, {"act": "return", "reason": "请附合同", **SIGNED})
+
+    assert "被退回 退回的原因：「请附合同」" in banner(clerk, "/?month=2026-03")
+    assert "请附合同" not in desk.person("administrator").get("/").text
+    clerk.post(f"/done/{address[-16:]}/dismiss", {})
+    assert "被退回" not in clerk.get("/").text
+    assert "拿出来接着改" in clerk.get(f"/done/{address[-16:]}").text
+
+
+@in_county(lean_git_county)
+def test_a_withheld_month_says_why_and_opens_for_correction(desk: Desk, county: Path):
+    clerk = desk.person("clerk")
+    assert "待更正" not in clerk.get("/").text
+    path = county / "content" / QINGSHI / "finance/2026-09.csv"
+    path.write_text(path.read_text("utf-8").replace("612903.18", "612993.18"), "utf-8")
+
+    assert re.search("2026年9月 财务收支：待更正 .*612,?993.18.* 去更正", banner(clerk, "/?month=2026-03"))
+    form = {"village": "qingshi", "item": "finance", "stem": "2026-09"}
+    assert clerk.post("/works/correction", form | {"stem": "../../zhuyuan/finance/2026-08"}).status == 422
+    clerk.follow(clerk.post("/works/correction", form))
+    assert "2026年9月 财务收支：没交完" in banner(clerk)
+
+
+@in_county(lean_git_county)
+def test_a_large_county_is_shown_by_township_and_opens_where_something_waits(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+):
+    monkeypatch.setattr(month_board, "MOST_VILLAGES", 2)
+    clerk, auditor = desk.person("clerk"), desk.person("auditor", ".")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+
+    assert heading(desk.person("supervisor", ".").get("/")) == "清溪镇 9 月的事"
+    text = auditor.get("/?township=baiyun").text
+    assert ("石桥村" in text, "青石村" in text) == (True, False)
+
+
+@pytest.mark.soak
+def test_without_a_site_folder_nothing_is_called_public(desk: Desk):
+    clerk = desk.person("clerk")
+    page = clerk.get(approved(clerk, desk.person("supervisor")))
+
+    assert heading(page) == "已通过"
+    assert (
+        'class="state live"><svg class="i" aria-hidden="true"><use href="/static/icons.svg#i-done"'
+        not in (clerk.get("/").html)
+    )
+    assert re.findall("送出|存成文件|bundle", clerk.get("/done").text + page.text) == []
+
+
+def test_a_table_is_called_public_only_while_the_served_site_has_this_very_content(
+    county: Path, tmp_path: Path
+):
+    site = tmp_path / "www"
+    site.mkdir()
+    desk = Desk(county, tmp_path / "home", site)
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address = approved(clerk, supervisor)
+
+    before = clerk.get(address)
+    assert (heading(before), 'http-equiv="refresh"' in before.html) == ("正在公开", True)
+    assert "cunwu.example" not in before.text
+
+    publish(county, site)
+    page = clerk.get(address)
+    assert (heading(page), 'http-equiv="refresh"' in page.html) == ("已经公开", False)
+    public = (site / "current/qingshi/finance/2026-10/index.html").read_text("utf-8")
+    # October's 614,703.18, and the 56,125.89 of the books that were last listed in September.
+    for text in ("670,829.07", "修水渠", "1,200 元"):
+        assert (text in page.text, text in public) == (True, True)
+    assert "全部内容在这里看：https://cunwu.example/qingshi/finance/2026-10/" in page.text
+    assert "正在公开" not in clerk.get("/").text
+
+    desk.wait(minutes=1)
+    sheet = ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠"))
+    corrected = approved(clerk, supervisor, sheet, reason="摘要写全")
+    assert (heading(clerk.get(address)), heading(clerk.get(corrected))) == ("后来又改过", "正在公开")
+    publish(county, site)
+    assert heading(clerk.get(corrected)) == "已经公开"
+    assert cunwu("rollback", site, cwd=county).returncode == 0
+    page = clerk.get(corrected)
+    assert (heading(page), 'http-equiv="refresh"' in page.html) == ("县里换回了旧网页", False)
+    assert "县里换回了旧网页" in clerk.get("/").text
+    desk.wait(minutes=1)
+    sheet = ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修四组水渠"))
+    assert heading(clerk.get(approved(clerk, supervisor, sheet, reason="组写错了"))) == "正在公开"
+
+
+def test_a_reverted_table_is_called_gone_only_while_it_is_not_served(county: Path, tmp_path: Path):
+    site = tmp_path / "www"
+    desk = Desk(county, tmp_path / "home", site)
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address, form = approved(clerk, supervisor), {"reason": "交早了", **SIGNED}
+    publish(county, site)
+
+    def said() -> tuple[str, bool, bool]:
+        is_on_board = "村民的网页上还看得到" in clerk.get("/?month=2026-03").text
+        return heading(clerk.get(address)), is_on_board, ">已撤回<" in clerk.get("/done").html
+
+    asked = clerk.post(f"{address}/undo", form).onward
+    supervisor.post(asked, SIGNED)
+    assert said() == ("正在撤下", True, False)
+    publish(county, site)
+    assert said() == ("已撤回", False, True)
+    assert cunwu("rollback", site, cwd=county).returncode == 0
+    assert (site / "current/qingshi/finance/2026-10/index.html").is_file()
+    assert said() == ("县里换回了旧网页", True, False)
+    assert "县里换回了旧网页" in desk.person("administrator").get("/").text
+
+
+def test_telephone_numbers_are_called_public_only_once_the_served_page_has_them(county: Path, tmp_path: Path):
+    site = tmp_path / "www"
+    publish(county, site)
+    desk = Desk(county, tmp_path / "home", site)
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    # Two of three numbers go, so the old page has every number of the new one.
+    form = {
+        "title.0": "青石村村务监督委员会",
+        "phone.0": "000-10010001",
+        "hours.0": "周一、周三、周五 9:00–17:00",
+    }
+    clerk.post("/contacts/qingshi", form | {"seen": clerk.get("/contacts/qingshi").field("seen")})
+    address = supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}).onward
+    assert heading(clerk.get(address)) == "正在公开"
+
+    publish(county, site)
+
+    page = clerk.get(address)
+    assert (heading(page), "https://cunwu.example/qingshi/" in page.text) == ("已经公开", True)
+
+
+@pytest.mark.soak
+@in_county(lean_git_county)
+def test_a_village_is_checked_before_anybody_opens_the_board(desk: Desk):
+    start_warm_up(desk.context).join()
+
+    village = desk.context.whole_county().county.village_named("zhuyuan")
+    assert village is not None and ("finance", "2026-09") in desk.context.statuses.last(village)
+
+
+@pytest.mark.soak
+@in_county(lean_git_county)
+def test_a_returned_nil_declaration_can_be_made_again(desk: Desk):
+    clerk, supervisor = desk.person("clerk", ZHUYUAN), desk.person("supervisor", ZHUYUAN)
+    clerk.post("/nil", {"village": "zhuyuan", "period": "finance/2026-09"})
+    assert 'value="finance/2026-09"' not in clerk.get("/nil?village=zhuyuan").html
+
+    supervisor.post(waiting(supervisor), {"act": "return", "reason": "再查一查", **SIGNED})
+
+    assert 'value="finance/2026-09"' in clerk.get("/nil?village=zhuyuan").html
+
+
+@pytest.mark.soak
+def test_a_revert_that_nobody_could_sign_is_refused_when_the_clerk_asks(desk: Desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address = approved(clerk, supervisor)
+    desk.wait(minutes=1)
+    approved(clerk, supervisor, ledger(OPENING, INCOME, EXPENSE.replace("水渠", "三组水渠")), reason="写全")
+
+    page = clerk.post(f"{address}/undo", {"reason": "交早了"})
+
+    assert (page.status, "不能整份撤回" in page.text) == (409, True)
+    assert "撤回等签字" not in banner(supervisor)
+
+
+@pytest.mark.soak
+def test_a_list_of_persons_gets_a_message_for_the_group_without_names(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    lines = (
+        (county / "content_private" / QINGSHI / "subsidy/2026Q3--elderly.csv").read_text("utf-8").splitlines()
+    )
+    sheet = "\n".join((*lines[:-1], "")).encode()
+    draft = clerk.put_in("青石村2026年第三季度高龄津贴.csv", sheet, item="subsidy", slug="elderly")
+    hand_in(clerk, draft, reason="多列了一户")
+
+    page = clerk.follow(supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}))
+
+    assert (heading(page), "不要发到群里" in page.text, "微信群" in page.text) == ("已通过", True, True)
+    assert lines[1].split(",")[2] not in page.html
+
+
+def test_a_list_in_a_repository_beside_the_county_has_its_original_and_leaves_the_draft(
+    county: Path, tmp_path: Path
+):
+    lists = county.parent / "county-private"
+    lists.mkdir()
+    (county / "content_private").rename(lists / "content")
+    changed(county, "site_config/county.yaml", (": content_private", ": ../county-private/content"))
+    Repo(lists).commit("名单")
+    Repo(county).commit("名单另放")
+    clerk = Desk(county, tmp_path / "home").person("clerk")
+    sheet = (
+        "青石村2026年第四季度高龄津贴发放表\n编号,组,户主,数量,单位,标准,金额\n001,一组,冉某戊,3,月,50,150\n"
+    )
+    files = [(io.BytesIO(sheet.encode()), "名单.csv"), (io.BytesIO("甲,乙\n1,2\n".encode()), "不认得.csv")]
+    draft = clerk.follow(clerk.post("/works", {"files": files}))
+
+    hand_in(clerk, draft)
+
+    assert "冉某戊" in clerk.get(f"{waiting(clerk)}/original").text
+    assert "没有可以提交的表" in clerk.get(f"{work_of(draft)}/submit").text
+
+
+@pytest.mark.soak
+def test_a_clerk_s_days_of_posting_count_once_the_supervisor_signs_them(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address, register = approved(clerk, supervisor), county / "content" / QINGSHI / "publications.csv"
+    assert "还没登记哪天贴的" in banner(clerk)
+
+    assert clerk.post(f"{address}/ask-posting", DAYS | {"posted_to": "2026-10-01"}).status == 422
+    clerk.follow(clerk.post(f"{address}/ask-posting", DAYS))
+    supervisor.post(waiting(supervisor), SIGNED | {"act": "return", "reason": "日子不对"})
+    assert "张贴登记被退回" in banner(clerk)
+    clerk.post(f"{address}/ask-posting", DAYS)
+    assert "2026-11-05" not in register.read_text("utf-8")
+    assert "张贴日期待签字" in banner(supervisor)
+    supervisor.follow(supervisor.post(f"{address}/posting", DAYS | SIGNED))
+
+    assert register.read_text("utf-8").endswith(",2026-10-20,2026-11-05,村委会公开栏,\n")
+    assert banner(clerk) == "眼下没有等您办的"
+
+
+def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address, form = approved(clerk, supervisor), {"reason": "交早了", **SIGNED}
+
+    asked = clerk.post(f"{address}/undo", form).onward
+    assert "撤回等签字" in banner(supervisor)
+    assert supervisor.post(asked, {"passphrase": "wrong"}).status == 409
+    assert (county / TARGET).exists()
+    supervisor.follow(supervisor.post(asked, SIGNED))
+
+    assert not (county / TARGET).exists()
+    message = git(county, "log", "-1", "--format=%B")
+    assert re.search("编制: 报账员\n审核: 村务监督委员会.*\n撤回原因: 交早了", message)
+    assert heading(clerk.get(address)) == "已撤回"
+
+
+@pytest.mark.soak
+def test_the_poster_of_thirteen_rows_is_one_page(desk: Desk, county: Path, tmp_path: Path):
+    rows = [
+        f"{n:03},2026-10-{n:02},记-{n:03},付三组水渠维修材料款第{n}批,村集体,银行,维修养护,,1000.00,"
+        f"{613903 - 1000 * n}.18,"
+        for n in range(2, 14)
+    ]
+    clerk = desk.person("clerk")
+    address = approved(clerk, desk.person("supervisor"), ledger(OPENING, *rows))
+    publish(county, tmp_path / "www")
+
+    pages = pypdf.PdfReader(io.BytesIO(clerk.get(f"{address}/poster/0").content)).pages
+
+    assert len(pages) == 1
+    assert "600,903.18" in pages[0].extract_text()
+    assert clerk.get(f"{address}/poster/1").status == 404
+
+
+@in_county(lean_git_county)
+def test_namesakes_are_told_apart_by_their_townships(county: Path, tmp_path: Path):
+    changed(county, "content/baiyun/shiqiao/village.yaml", ("石桥村", "青石村"))
+    desk = Desk(county, tmp_path / "home")
+
+    home = desk.person("administrator").get("/").text
+    sheet = desk.person("township", ".").put_in("账.csv", ledger()).text
+
+    assert "白云镇青石村缺交表的" in home and home.count("清溪镇青石村") == 2
+    assert "不止一个村：白云镇青石村、清溪镇青石村" in sheet
+
+
+def test_a_period_whose_submission_was_replaced_for_another_period_is_to_be_handed_in_again(desk: Desk):
+    clerk = desk.person("clerk")
+    november = "004,2026-11-09,记-003,买竹苗,村集体,银行,其他支出,,1200.00,,"
+    both = ledger(OPENING, INCOME, EXPENSE, november, title="青石村2026年财务收支")
+    hand_in(clerk, clerk.put_in("账.csv", both))
+    (first,) = desk.context.office.waiting()
+    assert len(first.paths) == 2
+    desk.wait(minutes=1)
+
+    hand_in(clerk, clerk.put_in("账.csv", ledger()), **DAYS)
+
+    assert [one.paths for one in desk.context.office.waiting()] == [(TARGET,)]
+    assert re.search(r"2026年11月 财务收支 [^；]*这一张也不再审核，还不算交了", clerk.get("/").text)
+
+
+@pytest.mark.soak
+def test_the_notices_of_one_day_are_told_apart(desk: Desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    for title in ("停水通知", "停电通知"):
+        fields = {"标题": title, "日期": "2026-10-19", "发布": "村民委员会", "正文": "请提前准备。"}
+        hand_in(clerk, filled(clerk, begun(clerk, "notice"), fields))
+        review = supervisor.get(waiting(supervisor))
+        supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED})
+
+    assert heading(review) == "请审核青石村 2026年10月19日 通知公告（第 2 份）"
+    assert "2026年10月19日 通知公告（第 2 份）" in clerk.get("/?month=2026-10").text
+
+
+@pytest.mark.soak
+def test_a_record_that_the_site_keeps_despite_an_error_is_listed_once_and_opens(county: Path, tmp_path: Path):
+    desk = Desk(county, tmp_path / "home", tmp_path / "www")
+    clerk = desk.person("clerk")
+    approved(clerk, desk.person("supervisor"))
+    publish(county, tmp_path / "www")
+    changed(county, TARGET, (",1200.00,", ",1300.00,"))
+
+    board = clerk.get("/").text
+    opened = desk.person("auditor").get("/records/qingshi/finance/2026-10")
+
+    assert ("待更正" in board, "还在网上" in board, "正在撤下" in board) == (True, True, False)
+    assert (opened.status, "1,200.00" in opened.text) == (200, True)
+
+
+def test_the_caches_are_filled_again_on_each_new_date(desk: Desk, tmp_path: Path):
+    log = tmp_path / "desk.log"
+    with log.open("w", encoding="utf-8") as output, redirect_stdout(output):
+        stopped = start_daily_warm_up(desk.context, seconds=0.01)
+        try:
+            wait_until(lambda: log.read_text("utf-8"), log)
+            desk.wait(days=1)
+            wait_until(lambda: log.read_text("utf-8").count("\n") > 1, log)
+        finally:
+            stopped.set()
+
+    assert log.read_text("utf-8").splitlines() == ["各村的记录已经读好"] * 2

@@ -1,0 +1,237 @@
+"""Before she signs, a supervisor sees what the clerk saw, and what will be public afterwards."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from generator.core.language import WORDING
+from generator.core.values.finding import Finding, Place
+from generator.core.values.period import Period
+from generator.desk.pages.clerk.submitting.clerk_reminders import (
+    reminder_notes,
+    reminders_in,
+    without_contents,
+)
+from generator.desk.pages.views.diff_view import new_record
+from generator.desk.stores.table_location import TablePath
+from generator.desk.submissions.submission_message import REMINDED
+from generator.privacy.scan.scan_message import scan_message
+from generator.read.folders.find_files import walk_county
+from tests.support.counties import sample_config
+from tests.support.desk.accounts import PASSWORD, Desk
+from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, TARGET, git, hand_in, ledger, waiting, work_of
+from tests.support.desk.receipts import attach
+from tests.support.desk.rows import VILLAGE, register_county
+
+pytestmark = pytest.mark.slow
+
+SIGNED = {"passphrase": PASSWORD}
+LIST = "content_private/qingxi/qingshi/subsidy/2026Q3--elderly.csv"
+DEARER = EXPENSE.replace("1200.00,614703.18", "1300.00,614603.18")
+
+
+def passed(clerk, supervisor, draft, **form: str) -> str:
+    address = supervisor.post(hand_in(clerk, draft, **form).onward, {"act": "pass", **SIGNED}).onward
+    clerk.desk.wait(minutes=3)
+    return str(address)
+
+
+def november(opening: str) -> bytes:
+    return ledger(
+        f"001,2026-11-01,,上月结转,村集体,银行,上月结转,,,{opening},", title="青石村2026年11月财务收支公开表"
+    )
+
+
+def corrected_list(desk: Desk, county: Path):
+    """Return clerk, supervisor, the address of a list that has lost a person, and that person."""
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    register = county / VILLAGE / "publications.csv"
+    pattern = "(2026Q3--elderly,1,公开,[^,]*,[^,]*,[^,]*),[^,]*,[^,]*"
+    register.write_text(re.sub(pattern, r"\1,2026-10-12,2026-12-27", register.read_text("utf-8")), "utf-8")
+    git(county, "commit", "--quiet", "--all", "--message=登记")
+    lines = (county / LIST).read_text("utf-8").splitlines()
+    sheet = "\n".join((*lines[:-1], "")).encode()
+    draft = clerk.put_in("青石村2026年第三季度高龄津贴.csv", sheet, item="subsidy", slug="elderly")
+    return clerk, supervisor, passed(clerk, supervisor, draft, reason="多列了一户"), lines[-1].split(",")[2]
+
+
+@pytest.mark.soak
+def test_the_import_s_reminders_reach_the_supervisor_and_the_history_holds_no_cell(desk, county):
+    clerk = desk.person("clerk")
+    sheet = (
+        "青石村2026年10月财务收支公开表\n日期,摘要,主体,账户,收入,支出,结余\n"
+        "2026-10-01,上月结转,村集体,银行,,,612903.18\n2026-10-05,提取现金,村集体,银行,,5000.00,607903.18\n"
+        "2026-10-06,付电费,村集体,银行,,50.00,607853.18\n"
+    )
+    hand_in(clerk, clerk.put_in("账.csv", sheet.encode()))
+
+    text = desk.person("supervisor").get(waiting(clerk)).text
+
+    assert re.search("请多看一眼.*提取现金 5,000.00 这一笔按「内部转账」填了，表里却没有另一个账户", text)
+    assert re.search("按规则补上的.*表里没有「序号」", text)
+    reminders = re.findall("^(?:提醒|按规则): .*", git(county, "log", "--all", "--format=%B"), re.MULTILINE)
+    assert reminders
+    assert not re.search("提取现金|5,?000|内部转账", "".join(reminders))
+
+
+def test_no_reminder_quotes_a_value_or_is_taken_for_personal_data():
+    for code, wording in WORDING.items():
+        facts = dict.fromkeys(re.findall(r"\{(\w+)", wording.message), "王小二 13800001111")
+        text = without_contents(Finding(code, Place(""), "王小二", "", "warning", facts), (), {})
+        assert "王小二" not in text
+        assert wording.severity != "warning" or not [leak for leak in scan_message(text) if leak.is_error], (
+            code
+        )
+
+
+def test_no_reminder_reaches_the_supervisor_with_a_hole_for_a_value():
+    for code in WORDING:
+        note = without_contents(Finding(code, Place(""), "", "", "warning", {}), (), {})
+        (reminder,) = reminders_in([(REMINDED, f"{code} [] {note}")], None)
+        assert reminder.text and "…" not in reminder.text, code
+
+
+@pytest.mark.soak
+def test_both_are_told_of_a_receipt_and_a_question_on_a_row_that_became_another_payment(tmp_path):
+    county = register_county(tmp_path / "county")
+    with (county / VILLAGE / "petitions/2026.csv").open("a", encoding="utf-8") as file:
+        file.write(
+            "Q-2026-099,2026-10-15,来访,道路交通,这笔钱付给了谁,村委会,2026-10-30,,,,,qingshi-finance-2026-10-003\n"
+        )
+    git(county, "commit", "--quiet", "--all", "--message=提问")
+    desk = Desk(county, tmp_path / "home")
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    draft = clerk.put_in("账.csv", ledger())
+    attach(clerk, work_of(draft))
+    passed(clerk, supervisor, draft)
+
+    draft = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "付保洁员工资")))
+    clerks = clerk.get(f"{work_of(draft)}/submit").text
+    hand_in(clerk, draft, reason="摘要写错")
+
+    for text in (clerks, supervisor.get(waiting(supervisor)).text):
+        assert "003 这一行原来的票据留着，但摘要和原来不同" in text
+        assert "第 3 号的摘要改了，而村民问的「这笔钱付给了谁」还指着这一行" in text
+
+
+@pytest.mark.soak
+def test_a_revert_shows_the_totals_that_come_back_or_that_the_page_goes(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    first = passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
+    clerk.post(f"{first}/undo", {"reason": "交早了"})
+    assert re.search("撤回以后.*这一页从网上拿掉", supervisor.get(waiting(supervisor)).text)
+
+    second = passed(clerk, supervisor, clerk.put_in("账.csv", ledger(OPENING, INCOME, DEARER)), reason="抄错")
+    clerk.post(f"{second}/undo", {"reason": "改错了"})
+
+    assert re.search(
+        "现在.*614,603.18.*撤回以后.*614,703.18.*1300.00 → 1200.00.*同意撤回",
+        supervisor.get(waiting(supervisor)).text,
+    )
+    assert "不能整份撤回" in supervisor.get(first).text
+
+
+def test_wrong_days_are_pointed_out_and_entered_again_and_a_revert_says_who_returns(desk, county):
+    clerk, supervisor, address, person = corrected_list(desk, county)
+    register = county / VILLAGE / "publications.csv"
+    past = {"posted_from": "2026-10-01", "posted_to": "2026-10-16", "place": ""}
+
+    warned = supervisor.post(f"{address}/posting", past | {"look": supervisor.get(address).field("look")})
+    assert re.search("比这一份通过的日子.*还早.*马上不再显示", warned.text)
+    supervisor.follow(
+        supervisor.post(f"{address}/posting", {name: warned.field(name) for name in past} | SIGNED)
+    )
+
+    revert = clerk.post(f"{address}/undo", {"reason": "张贴日子填错"}).onward
+    assert re.search(
+        f"撤回以后.*显示姓名，到 2026-12-27 为止.*加 1 行.*{person}", supervisor.get(revert).text
+    )
+    assert person not in clerk.get(revert).html
+    clerk.post(f"/done/{revert[-16:]}/undo", {"reason": "不撤了"})
+
+    right = {"posted_from": "2026-10-18", "posted_to": "2026-12-08", "place": ""}
+    clerk.post(f"{address}/ask-posting", right | {"again": clerk.get(address).field("again")})
+    assert "张贴日期待签字" in supervisor.get("/").text
+    page = supervisor.get(waiting(supervisor))
+    assert re.search("2026-12-08.*原来登记的.*2026-10-16.*显示姓名，到 2026-12-08 为止", page.text)
+    supervisor.follow(supervisor.post(waiting(supervisor), SIGNED))
+
+    assert register.read_text("utf-8").endswith(",2026-10-18,2026-12-08,,多列了一户\n")
+    assert git(county, "log", "-1", "--format=%s").startswith("重新登记张贴")
+
+
+@pytest.mark.soak
+def test_a_passed_month_whose_balances_were_carried_later_is_not_called_wrong(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
+    later = passed(clerk, supervisor, clerk.put_in("账.csv", november("614703.18")))
+    passed(clerk, supervisor, clerk.put_in("账.csv", ledger(OPENING, INCOME, DEARER)), reason="抄错")
+
+    text = supervisor.get(later.replace("/done/", "/review/")).text
+
+    assert re.search("后来又改过.*这一份里写的是.*账上有.*614,703.18", text)
+    assert not re.search("有错误|没有上一期的账", text)
+
+
+@pytest.mark.soak
+def test_an_opening_is_compared_across_a_month_without_entries(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    clerk.post("/nil", {"village": "qingshi", "period": "finance/2026-10"})
+    supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED})
+    hand_in(clerk, clerk.put_in("账.csv", november("612903.18")))
+
+    text = supervisor.get(waiting(supervisor)).text
+
+    assert "2026年9月" in text
+    assert "没有上一期的账" not in text
+
+
+@pytest.mark.soak
+def test_a_receipt_alone_is_said_to_change_no_figure(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
+    draft = clerk.follow(clerk.post("/receipts", {"village": "qingshi", "table": TARGET}))
+    attach(clerk, work_of(draft))
+    texts = [clerk.get(f"{work_of(draft)}{tail}").text for tail in ("", "/submit")]
+    hand_in(clerk, draft, reason="补票据")
+
+    for text in (*texts, supervisor.get(waiting(supervisor)).text):
+        assert "数目没有改，只动了票据" in text
+        assert "未核对" not in text
+
+
+@pytest.mark.soak
+def test_a_receipt_on_a_table_that_has_changed_since_is_not_said_to_change_no_figure(desk, county):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
+    draft = clerk.follow(clerk.post("/receipts", {"village": "qingshi", "table": TARGET}))
+    attach(clerk, work_of(draft))
+    address = hand_in(clerk, draft, reason="补票据").onward
+    (county / TARGET).write_text((county / TARGET).read_text("utf-8").replace("3000.00", "3100.00"), "utf-8")
+    git(county, "commit", "-qam", "Correct an amount")
+
+    assert "数目没有改" not in supervisor.get(address).text
+
+
+def test_a_personal_column_that_was_left_out_is_told_to_the_clerk_alone(desk):
+    clerk = desk.person("clerk")
+    sheet = "青石村2026年第四季度高龄津贴发放表\n组,姓名,身份证号,金额\n一组,田某甲,990101194001****,300\n"
+    work = work_of(clerk.put_in("名单.csv", sheet.encode()))
+    imported = clerk.context.read(clerk.context.uploads.load(work[-16:]))
+    (table,) = imported.report.placed
+
+    assert "sheet-personal-column" in {found.finding.code for _file, found in imported.findings}
+    assert "sheet-personal-column" not in str(list(reminder_notes(table, imported)))
+
+
+def test_an_article_is_reviewed_under_its_number_once():
+    rules = sample_config().catalogue.versions["village_rules"][-1]
+    village = walk_county(sample_config()).villages[-1]
+    location = TablePath("rules.yaml", village, rules, Period.parse("2026-09-18"), "")
+
+    (row,) = new_record(location, "条款:\n  - {条: 1, 内容: 门前三包。}\n".encode()).rows
+
+    assert (row.label, row.cells) == ("第 1 条", (("内容", "", "门前三包。"),))

@@ -1,0 +1,278 @@
+"""Each person reads the desk in their own language, and what is stored is the same for all."""
+
+from __future__ import annotations
+
+import re
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from pathlib import Path
+from threading import Barrier
+
+import pytest
+from jinja2 import Environment
+
+from generator.core.config.settings import load_settings
+from generator.core.config.translations import load_language
+from generator.core.language import _, translate_term
+from generator.core.language.stored_notes import translatable_note
+from generator.core.language.translate import for_user, reader_reads, user_reads
+from generator.core.values.finding import Finding, Place, SetupError
+from generator.core.values.period import Period
+from generator.desk.pages.background import start_warm_up
+from generator.desk.pages.board.public_links import readers_link, villagers_link
+from generator.desk.pages.views.diff_view import change_counts
+from generator.desk.pages.views.template_wording import add_wording
+from generator.importer.staging.table_csv import difference
+from tests.support.counties import sample_config
+from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI, Desk, Person
+from tests.support.desk.clerks import OPENING, Page, git, hand_in, ledger, one_village, waiting, work_of
+from tests.support.sample import ROOT
+
+pytestmark = pytest.mark.slow
+
+# The payment is large enough for a red flag.
+ROWS = (OPENING, "002,2026-10-09,V-1,Canal,村集体,银行,维修养护,,90000.00,522903.18,")
+
+
+def in_english(person: Person) -> Person:
+    person.get("/language/en")
+    return person
+
+
+def chinese_words(page: Page) -> set[str]:
+    """Return the Chinese of a page, but for the names of places and the link to that language."""
+    return set(re.findall("[一-鿿]+", page.text)) - {"示范县", "清溪镇", "青石村", "中文"}
+
+
+def configure(county: Path, line: str) -> None:
+    settings = county / "site_config/county.yaml"
+    settings.write_text(f"{settings.read_text('utf-8')}\n{line}\n", "utf-8")
+    git(county, "commit", "--all", "--message=Set the language")
+
+
+def test_the_county_gives_the_default_and_a_person_may_choose_before_signing_in(county, tmp_path):
+    configure(county, "language: en")
+    browser = Desk(county, tmp_path / "home").browser()
+    form = browser.get("/").onward
+
+    assert chinese_words(browser.get(form)) == set()
+    chosen = browser.client.get(f"{ADDRESS}/language/zh-Hans", headers={"Referer": ADDRESS + form})
+    assert chosen.location == form
+    assert "登录名" in browser.get(form).text
+    assert browser.get("/language/en?next=//other.invalid/").onward == "/"
+    assert browser.get("/language/fr").status == 404
+
+
+def test_a_language_without_a_translation_is_refused_in_the_settings(county):
+    configure(county, "language: english")
+
+    with pytest.raises(SetupError, match="language"):
+        load_settings(county)
+
+
+@pytest.mark.soak
+def test_a_ledger_is_submitted_returned_and_approved_without_chinese(desk):
+    clerk = desk.person("clerk")
+    supervisor = desk.person("supervisor")
+    for person in (clerk, supervisor):
+        person.get("/")
+        in_english(person)
+
+    hand_in(clerk, clerk.put_in("ledger.csv", ledger(*ROWS)))
+    pages = [clerk.get("/"), supervisor.get(waiting(supervisor))]
+    supervisor.post(waiting(supervisor), {"act": "return", "ticked": "序号 002：请补上票据"})
+    pages.append(clerk.get("/"))
+    hand_in(clerk, clerk.put_in("ledger.csv", ledger(*ROWS)))
+    pages.append(supervisor.get(waiting(supervisor)))
+    approval = supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
+    pages.append(supervisor.get("/done"))
+
+    assert approval.status == 302
+    assert [(page.status, chinese_words(page)) for page in pages] == [(200, set())] * 5
+
+
+@pytest.mark.soak
+def test_what_is_committed_does_not_depend_on_the_language(tmp_path):
+    histories = []
+    for code in ("zh-Hans", "en"):
+        county = one_village(tmp_path / code)
+        desk = Desk(county, tmp_path / f"home-{code}")
+        clerk = desk.person("clerk")
+        supervisor = desk.person("supervisor")
+        clerk.get(f"/language/{code}")
+        supervisor.get(f"/language/{code}")
+        start = git(county, "rev-parse", "HEAD").strip()
+        hand_in(clerk, clerk.put_in("ledger.csv", ledger(*ROWS)))
+        address = waiting(supervisor)
+        reasons = re.findall(r'name="ticked" value="([^"]*)"', supervisor.get(f"{address}/return").html)
+        supervisor.post(address, {"act": "pass", "passphrase": PASSWORD})
+        log = git(county, "log", "--topo-order", "--patch", "-m", "--format=%an%n%B", f"{start}..")
+        # The reviewer's key is random, and with it the key's name and the hashes of commits.
+        histories.append((reasons, re.sub(r"-[0-9a-f]{4,7}(?=）|$)", "", log, flags=re.MULTILINE)))
+
+    assert "序号 002：请补上票据" in histories[0][0]
+    assert "已核对" in histories[0][1]
+    assert histories[1] == histories[0]
+
+
+@pytest.mark.soak
+def test_two_people_at_once_each_see_their_own_language(county, tmp_path):
+    configure(county, "languages: [zh-Hans, en]")
+    desk = Desk(county, tmp_path / "home")
+    both_inside = Barrier(2, timeout=60)
+    is_paired = False
+
+    @desk.app.before_request
+    def meet() -> None:
+        if is_paired:
+            both_inside.wait()
+
+    chinese = desk.person("township", "qingxi", "first")
+    english = in_english(desk.person("township", "qingxi", "second"))
+    start_warm_up(desk.context).join()
+    sound = work_of(english.put_in("sound.csv", ledger(*ROWS)))
+    wrong = work_of(chinese.put_in("wrong.csv", ledger(OPENING, ROWS[1].replace("10-09", "13-09"))))
+    preview = sound.replace("/works/", "/preview/work/") + "/qingshi/finance/2026-10/"
+    expected = {
+        wrong: ("不是日期", "is not a date"),
+        preview: ("2026年10月", "October 2026"),
+        "/flags": ("没有附票据", "receipt"),
+    }
+    is_paired = True
+
+    # The language of the terminal that started the desk is nobody's at the desk.
+    with user_reads(load_language(county, "en")), ThreadPoolExecutor(2) as threads:
+        for address, phrases in expected.items():
+            pages = threads.map(Person.get, (chinese, english), (address, address))
+            found = [[phrase for phrase in phrases if phrase in page.text] for page in pages]
+            assert found == [[phrases[0]], [phrases[1]]], address
+
+
+def test_a_template_translates_messages_but_neither_typed_text_nor_the_values_of_fields():
+    environment = Environment(autoescape=True)
+    add_wording(environment)
+    template = environment.from_string(
+        '{{ month }}|{{ month ~ "<" }}|{{ [month, typed] | join("+") }}|<input value="{{ month }}">'
+    )
+
+    with reader_reads(load_language(ROOT, "en")):
+        html = template.render(month=Period.parse("2026-03").title, typed="登录")
+
+    assert html == 'March 2026|March 2026&lt;|March 2026+登录|<input value="2026年3月">'
+
+
+@pytest.mark.parametrize(
+    ("note", "is_translated"),
+    [
+        ("改了原表的「支出」一栏：第 4 行、第 7 行", True),
+        ("原表写的是「秋收以后」，编制的人说这一期只有这一次", False),
+    ],
+)
+def test_a_stored_note_is_translated_whole_or_not_at_all(note, is_translated):
+    with reader_reads(load_language(ROOT, "en")):
+        lazy = translatable_note(note)
+        shown = for_user(lazy)
+
+    assert lazy == note
+    assert ("原表" not in shown) is is_translated
+    assert re.findall(r"\d", shown) == re.findall(r"\d", note)
+
+
+def test_the_board_names_the_problem_of_a_draft_in_the_language_of_each_reader(desk):
+    clerk = desk.person("clerk")
+    clerk.get(work_of(clerk.put_in("wrong.csv", ledger(OPENING, ROWS[1].replace("10-09", "13-09")))))
+
+    assert "is not a date" in in_english(clerk).board().text
+    clerk.get("/language/zh-Hans")
+    assert "不是日期" in clerk.board().text
+
+
+def test_one_added_row_is_counted_in_the_singular():
+    schema = sample_config().catalogue.versions["finance"][-1].schema
+    row = ("1",) * len(schema.fields)
+
+    with reader_reads(load_language(ROOT, "en")):
+        counts = [for_user(text) for text in change_counts(difference(schema, [], [row]))]
+
+    assert counts == ["1 row added"]
+
+
+def test_joined_sentences_are_spaced_in_english_and_not_in_chinese():
+    with reader_reads(load_language(ROOT, "en")):
+        joined = _("None yet.") + "" + _("The others are still here.") + _("Sign in") + _(". ") + _("Copy")
+        english = for_user(joined)
+
+    assert english == "None yet. The others are still here. Sign in. Copy"
+    assert " " not in joined
+
+
+def test_a_template_spaces_the_sentences_that_it_is_given():
+    environment = Environment(autoescape=True)
+    add_wording(environment)
+    template = environment.from_string("{{ one }}{{ one }}|{{ one ~ one }}|{{ [one, one] | join }}")
+
+    with reader_reads(load_language(ROOT, "en")):
+        html = template.render(one=_("None yet."))
+
+    assert [part.strip() for part in html.split("|")] == ["None yet. None yet."] * 3
+
+
+def test_a_column_is_named_as_a_term_although_a_message_has_the_same_chinese():
+    with reader_reads(load_language(ROOT, "en")):
+        names = [for_user(translate_term(name)) for name in ("日期", "收入")]
+
+    assert names == ["Date", "Income"]
+
+
+@pytest.mark.parametrize(("cells", "words"), [(1, "has 1 cell,"), (12, "has 12 cells,")])
+def test_a_finding_chooses_the_plural_by_its_count(cells, words):
+    with reader_reads(load_language(ROOT, "en")):
+        finding = Finding.of("row-cells", Place("2026-02.csv"), cells=cells, columns=11)
+
+        assert words in for_user(finding.message)
+
+
+@pytest.mark.parametrize(
+    ("languages", "reader", "prefix"),
+    [
+        (("zh-Hans", "en"), "en", "en/"),
+        (("zh-Hans", "en"), None, ""),
+        (("en", "zh-Hans"), "en", ""),
+        (("en", "zh-Hans"), None, "zh-Hans/"),
+        ((), "en", ""),
+    ],
+)
+def test_a_link_opens_the_site_in_the_reader_s_language_if_the_site_has_it(languages, reader, prefix):
+    settings = replace(sample_config().settings, site_url="https://site.invalid/", languages=languages)
+
+    with reader_reads(reader and load_language(ROOT, reader)):
+        assert readers_link(settings, "willow/") == f"https://site.invalid/{prefix}willow/"
+        assert villagers_link(settings, "willow/") == "https://site.invalid/willow/"
+
+
+def test_a_template_chooses_the_plural_by_the_number():
+    environment = Environment(autoescape=True)
+    add_wording(environment)
+    template = environment.from_string(
+        '{# messages: English -#}{{ ngettext("{rows} row", "{rows} rows", rows).format(rows=rows) }}'
+    )
+
+    with reader_reads(load_language(ROOT, "en")):
+        assert [template.render(rows=rows) for rows in (1, 3)] == ["1 row", "3 rows"]
+
+
+@pytest.mark.soak
+def test_a_flagged_row_has_its_standard_values_translated_but_not_its_free_text(county, tmp_path):
+    path = county / "content" / QINGSHI / "finance/2026-10.csv"
+    path.write_bytes(ledger(OPENING, ROWS[1].replace("Canal", "工程建设")))
+    git(county, "add", "--all")
+    git(county, "commit", "--message=Add a ledger")
+    desk = Desk(county, tmp_path / "home")
+    auditor = in_english(desk.person("township", "qingxi"))
+    start_warm_up(desk.context).join()
+
+    addresses = set(re.findall(r'href="(/flags[^"#]*)#', auditor.get("/flags").html))
+    html = "".join(auditor.get(address).html for address in addresses)
+
+    assert "<dd>工程建设</dd>" in html
+    assert "<dd>维修养护</dd>" not in html

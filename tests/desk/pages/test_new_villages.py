@@ -1,0 +1,104 @@
+"""The administrator adds a village in the browser."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from generator.publish.push.push_rules import check_push
+from tests.support.counties import written
+from tests.support.desk.clerks import git, in_county, lean_git_county
+
+pytestmark = pytest.mark.slow
+
+YANGLIU = {"township": "qingxi", "name": "杨柳村委会", "code": "9999 0120 9000", "month": "2026-10"}
+FOLDER = "qingxi/yangliu"
+
+
+def with_settings(county: Path, name: str, lines: str) -> str:
+    """Commit more lines of a file of the settings, and return the commit."""
+    with (county / "site_config" / name).open("a", encoding="utf-8") as file:
+        file.write(lines)
+    git(county, "add", "site_config")
+    git(county, "commit", "--quiet", "--message=设置")
+    return git(county, "rev-parse", "main").strip()
+
+
+@pytest.mark.soak
+def test_a_new_village_passes_the_servers_rules_and_its_people_are_invited_at_once(desk, county):
+    start = with_settings(county, "people.yaml", "keepers: [{name: admin, role: 县管理员}]\n")
+    administrator = desk.person("administrator")
+
+    form = administrator.follow(administrator.post("/villages", YANGLIU))
+
+    assert "已新增杨柳村" in form.text and "要用区划代码作网址" in form.text
+    assert re.findall(r'value="([^"]+)" selected', form.html) == ["clerk", FOLDER]
+    assert git(county, "diff", "--name-status", start, "main").split() == [
+        *("A", f"content/{FOLDER}/publications.csv", "A", f"content/{FOLDER}/village.yaml")
+    ]
+    for role, goes_on in (("clerk", True), ("supervisor", False)):
+        page = administrator.post("/accounts", {"login": role, "role": role, "place": FOLDER})
+        assert ("接着邀请村务监督委员会" in page.text) is goes_on
+        assert desk.browser().accept(re.findall(r"/invitation/[\w-]+", page.html)[0]).status == 302
+    assert check_push(county, start, "main", "desk", is_desk=True) == []
+    assert git(county, "status", "--porcelain") == ""
+
+
+def test_a_new_village_keeps_off_the_address_of_a_page_of_the_county(desk, county):
+    written(county, "mkdocs.yml", "site_name: 村务公开\nplugins: [cunwu]\nnav: [yangliu.md]\n")
+    written(county, "docs/yangliu.md", "# 杨柳")
+    git(county, "add", "mkdocs.yml", "docs")
+    git(county, "commit", "--quiet", "--message=网页")
+
+    desk.person("administrator").post("/villages", YANGLIU)
+
+    assert "slug: qingxi-yangliu" in git(county, "show", "main")
+
+
+@pytest.mark.soak
+def test_a_village_owes_nothing_before_its_first_month(desk):
+    administrator = desk.person("administrator")
+    administrator.post("/villages", YANGLIU)
+    administrator.post("/villages", YANGLIU | {"name": "槐树村", "code": "999901210000", "month": "2026-09"})
+
+    new, older = (desk.person("clerk", f"qingxi/{slug}").get("/").text for slug in ("yangliu", "huaishu"))
+
+    assert "杨柳村 10 月的事" in new and "这个月没有要交的" in new and "逾期" not in new
+    owed = older.partition("该您办")[2]
+    assert "2026年9月" in owed and "2026年8月" not in owed
+
+
+@in_county(lean_git_county)
+def test_a_wrong_form_is_one_refusal_that_keeps_what_was_typed_and_changes_nothing(desk, county):
+    administrator = desk.person("administrator")
+    administrator.post("/villages", YANGLIU)
+    before = git(county, "rev-parse", "main")
+
+    for wrong, said in (
+        ({}, "区划代码 999901209000 已经是杨柳村的"),
+        ({"name": "槐树村", "township": "baiyun"}, "区划代码 999901209000 已经是杨柳村的"),
+        ({"code": "999901000000"}, "已经是清溪镇的"),
+        ({"code": "999901210000"}, "清溪镇已经有一个杨柳村"),
+        ({"name": "槐树村", "code": "888801210000"}, "不是本县的：本县的代码以 9999"),
+        ({"name": "河西镇", "code": "999903000000"}, "河西镇不是村或社区"),
+        ({"code": "99990121"}, "12 位数字"),
+        ({"name": "=槐树村"}, "请写村名"),
+        ({"township": ".."}, "请选择所属乡镇"),
+        ({"month": "2031-01"}, "从哪个月起"),
+    ):
+        page = administrator.post("/villages", YANGLIU | wrong)
+        (refusal,) = re.findall(r'role="alert">(.*?)<', page.html)
+        assert page.status == 422 and said in refusal
+        assert page.field("name") == (YANGLIU | wrong)["name"]
+    assert (git(county, "rev-parse", "main"), git(county, "status", "--porcelain")) == (before, "")
+
+
+def test_where_every_change_needs_a_reviewer_the_desk_adds_no_village_and_says_who_does(desk, county):
+    start = with_settings(county, "county.yaml", "sign_off: required\n")
+    administrator = desk.person("administrator")
+
+    for page in (administrator.get("/villages"), administrator.post("/villages", YANGLIU)):
+        assert "由县里的技术人员办理" in page.text and not page.has_field("code")
+    assert git(county, "rev-parse", "main").strip() == start

@@ -1,0 +1,139 @@
+"""Postings and reverts wait, and are signed, returned and withdrawn, as tables are."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from generator.core.config.permissions import load_rules
+from generator.core.git.git_log import list_commits
+from generator.core.git.repository import Repository
+from generator.publish.push.review_signatures import unsigned_changes
+from tests.support.cli import cunwu
+from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk
+from tests.support.desk.clerks import TARGET, TITLE, git, hand_in, in_county, lean_git_county, ledger, waiting
+
+pytestmark = pytest.mark.slow
+
+SIGNED = {"passphrase": PASSWORD}
+DAYS = {"posted_from": "2026-11-22", "posted_to": "2026-12-08", "place": "村口"}
+OPENING = "001,2026-11-01,,上月结转,村集体,银行,上月结转,,,614703.18,"
+PAYMENT = "002,2026-11-09,记-002,修水渠,村集体,银行,维修养护,,100.00,614603.18,"
+NOVEMBER, CORRECTED = (
+    ledger(OPENING, *rows, title=TITLE.replace("10月", "11月")) for rows in ((), (PAYMENT,))
+)
+
+
+class Village:
+    """A village whose October is approved, at the page ``october``."""
+
+    def __init__(self, desk: Desk) -> None:
+        self.desk, self.clerk, self.supervisor = desk, desk.person("clerk"), desk.person("supervisor")
+        self.october = self.approve(ledger())
+
+    def approve(self, sheet: bytes, **form: str) -> str:
+        """Return the page of a sheet once it is approved."""
+        self.desk.wait(minutes=3)
+        handed = hand_in(self.clerk, self.clerk.put_in("账.csv", sheet), **form)
+        return self.supervisor.post(handed.onward, SIGNED).onward
+
+    def post_both(self) -> str:
+        """Return the review page of one posting for October and for what its form offers."""
+        form = DAYS | {"with": self.clerk.get(self.october).field("with")}
+        return self.clerk.post(f"{self.october}/ask-posting", form).onward
+
+    def posted(self) -> list[str]:
+        """Return the periods that the register has with ``DAYS``."""
+        register = (self.desk.context.root / "content" / QINGSHI / "publications.csv").read_text("utf-8")
+        return re.findall(r"财务收支,([-\d]+),.*,2026-11-22,2026-12-08,村口,", register)
+
+
+@pytest.fixture
+def village(desk: Desk) -> Village:
+    return Village(desk)
+
+
+def test_two_months_are_posted_by_one_signature_which_the_server_accepts(village: Village, county: Path):
+    november = village.approve(NOVEMBER)
+    asked, before = village.post_both(), git(county, "rev-parse", "HEAD").strip()
+    assert village.clerk.post(f"{november}/ask-posting", DAYS).status == 409
+    assert village.supervisor.post(asked, {"passphrase": "wrong"}).status == 409
+    assert village.posted() == []
+
+    village.supervisor.follow(village.supervisor.post(asked, SIGNED))
+
+    assert village.posted() == ["2026-10", "2026-11"]
+    commits = list_commits(county, "HEAD", since=before)
+    assert (len(commits), list(unsigned_changes(Repository(county), commits, load_rules(county, "")))) == (
+        2,
+        [],
+    )
+
+
+@pytest.mark.soak
+def test_a_corrected_month_drops_out_of_a_posting_and_links_to_its_present_version(village: Village):
+    november = village.approve(NOVEMBER)
+    asked = village.post_both()
+
+    corrected = village.approve(CORRECTED, reason="漏了一笔")
+
+    assert "2026-11 这一张改过" in village.supervisor.get(asked).text
+    village.supervisor.post(asked, SIGNED)
+    assert village.posted() == ["2026-10"]
+    assert re.search(rf'href="{corrected}">\s*<span>看现在的这一份', village.clerk.get(november).html)
+
+
+def test_a_returned_revert_stays_on_the_board_with_its_reason_until_it_is_dismissed(
+    village: Village, county: Path
+):
+    clerk = village.clerk
+    asked = clerk.post(f"{village.october}/undo", {"reason": "交早了"}).onward
+
+    village.supervisor.post(asked, SIGNED | {"act": "return", "reason": "<b>账没有错"})
+
+    assert asked in clerk.get("/").html and "已退回：&lt;b&gt;账没有错" in clerk.get(asked).html
+    assert village.supervisor.post(asked, SIGNED).status == 409 and (county / TARGET).exists()
+    clerk.post(f"/done/{asked[-16:]}/dismiss", {})
+    assert asked not in clerk.get("/").html
+
+
+@pytest.mark.soak
+def test_a_posting_that_is_sent_twice_waits_once_and_can_be_withdrawn(village: Village):
+    for _click in range(2):
+        asked = village.clerk.post(f"{village.october}/ask-posting", DAYS).onward
+    assert waiting(village.supervisor) == asked
+
+    village.clerk.post(f"/done/{asked[-16:]}/undo", {"reason": "写错了"})
+
+    assert village.supervisor.post(asked, SIGNED).status == 409
+    assert village.clerk.get(village.october).has_field("posted_from")
+
+
+@in_county(lean_git_county)
+def test_only_the_village_s_supervisor_signs_and_a_request_opens_no_rows(village: Village, desk: Desk):
+    asked = village.clerk.post(f"{village.october}/ask-posting", DAYS).onward
+    neighbour = desk.person("supervisor", ZHUYUAN)
+
+    assert [one.post(asked, SIGNED).status for one in (neighbour, village.clerk)] == [403, 403]
+    assert (neighbour.get(asked).status, village.clerk.get(f"{asked}/rows").status) == (403, 404)
+
+
+@pytest.mark.soak
+def test_without_a_register_published_is_done_and_a_village_without_tables_is_not(
+    county: Path, tmp_path: Path
+):
+    settings = county / "site_config/county.yaml"
+    settings.write_text(f"{settings.read_text('utf-8')}register: optional\n", "utf-8")
+    assert cunwu("new-village", "qingxi", "xin", "新田村", "999901299000", cwd=county).returncode == 0
+    with (county / "content/qingxi/xin/village.yaml").open("a", encoding="utf-8") as file:
+        file.write('valid_from: "2026-10-01"\n')
+    git(county, "add", "--all")
+    git(county, "commit", "--quiet", "--message=设置")
+    village = Village(Desk(county, tmp_path / "home"))
+
+    board = village.desk.person("auditor", "qingxi").get("/?month=2026-10").text
+
+    assert re.search("1 个村这个月没有表.*办完了 ?1 个村.*青石村.*没有表 ?1 个村.*新田村", board)
+    assert "可以不登记" in village.clerk.get(village.october).text

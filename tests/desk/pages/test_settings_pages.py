@@ -1,0 +1,205 @@
+"""The administrator changes the county's settings in the browser."""
+
+from __future__ import annotations
+
+import re
+from html import unescape
+from pathlib import Path
+
+import pytest
+
+from generator.core.config.county_config import load_config
+from generator.core.config.desk_settings import PAGES
+from generator.core.values.schemes import slug_of
+from generator.desk.pages.views.choices import item_choices
+from generator.publish.push.push_rules import check_push
+from tests.support.desk.accounts import Person
+from tests.support.desk.clerks import Page, git
+
+pytestmark = pytest.mark.slow
+
+FILE, LEDGER = "site_config/county.yaml", "content/qingxi/qingshi/finance/2026-09.csv"
+
+
+@pytest.fixture
+def administrator(desk) -> Person:
+    return desk.person("administrator")
+
+
+def send(person: Person, page: Page | str, typed: dict[str, object]) -> Page:
+    """Send a page's form with the boxes that it shows, and those ``typed``."""
+    html = (person.get(f"/settings/{page}") if isinstance(page, str) else page).html
+    form: dict[str, list[str]] = {}
+    for name, value in re.findall(r'<input (?:type="hidden" )?name="([^"]+)" value="([^"]*)"', html):
+        form.setdefault(name, []).append(unescape(value))
+    return person.post(re.findall(r'action="(/settings[^"]*)"', html)[0], form | typed)
+
+
+def save(person: Person, page: Page | str, typed: dict[str, object]) -> str:
+    """Confirm a change, and return the text of its preview."""
+    preview = send(person, page, typed)
+    assert preview.status == 200, preview.text
+    confirmed = re.findall(r'name="confirmed" value="(.*?)"', preview.html)
+    assert send(person, preview, {"act": "save", "confirmed": confirmed}).status == 302
+    return preview.text
+
+
+def refusal(page: Page) -> str:
+    (sentence,) = re.findall(r'role="alert">(.*?)<', page.html)
+    assert page.status in (409, 422)
+    return str(sentence)
+
+
+def add_column(county: Path, heading: str, cell: str) -> None:
+    first, *rows = (county / LEDGER).read_text("utf-8").splitlines()
+    lines = (f"{first},{heading}\n", *(f"{row},{cell}\n" for row in rows))
+    (county / LEDGER).write_text("".join(lines), "utf-8")
+
+
+@pytest.mark.soak
+def test_every_page_commits_what_the_loader_reads_and_the_server_accepts(administrator, county):
+    start, before = git(county, "rev-parse", "main").strip(), (county / FILE).read_text("utf-8")
+    office = {"contactstitle": "县纪委", "contactsphone": "１２３８８", "contactshours": ""}
+
+    assert "原来 示范县 改成 青禾县" in save(administrator, "county", {"county.name": "青禾县"})
+    save(administrator, "contacts", office | {"asking.email": "nongjing@example.gov.cn"})
+    assert "原来 全部项目 改成 财务收支" in save(administrator, "items", {"items": "finance"})
+    save(administrator, "words", {"expense_wordsword": "修路", "expense_wordscategory": "工程建设"})
+    limit = save(administrator, "thresholds", {"thresholds.cash_limit": "1 元"})
+
+    config = load_config(county)
+    settings, words = config.settings, config.catalogue.versions["finance"][-1].suggested["expense"]
+    assert (settings.county_name, settings.contacts[0].phone, settings.items) == (
+        "青禾县",
+        "12388",
+        ("finance",),
+    )
+    assert [category for category in words if "修路" in words[category]] == ["工程建设"]
+    assert settings.thresholds["cash_limit"] == 1 and "2 张表上给村民看的提醒会变" in limit
+    assert re.findall("#.*", (county / FILE).read_text("utf-8")) == re.findall("#.*", before)
+    assert (git(county, "diff", "--name-only", start).split(), git(county, "status", "-s")) == ([FILE], "")
+    assert check_push(county, start, "main", "desk", is_desk=True) == []
+    for page in PAGES:
+        shown = administrator.get(f"/settings/{page}")
+        assert (shown.status, re.findall("[a-z_]{4,}", shown.text.replace("English", ""))) == (200, [])
+
+
+def test_bad_input_gets_one_sentence_and_stays_in_its_box(administrator, county):
+    before = (county / FILE).read_bytes()
+
+    for page, name, text, said in (
+        ("county", "county.name", '"><script>县', "尖括号"),
+        ("county", "county.name", "", "县的名称：必须填写"),
+        ("county", "title", "=SUM(A1)", "公式"),
+        ("county", "title", "长" * 300, "太长"),
+        ("county", "site_url", "javascript:alert(1)", "应当是网站的地址"),
+        ("contacts", "asking.email", "13812345678@example.com", "个人的电话"),
+        ("contacts", "asking.sms", "12345", "也要列在县里的办公电话里"),
+        ("contacts", "contactsphone", "打给老王", "座机号码"),
+        ("subsidies", "subsidies", "惠农补贴", "写明是哪一种"),
+        ("words", "income_wordsword", "光伏", "请填写「归到」"),
+        ("thresholds", "thresholds.cash_limit", "50,00", "用数字写"),
+        ("thresholds", "thresholds.cash_limit", "5.000元", "用数字写"),
+        ("thresholds", "thresholds.cash_limit", "-2万", "用数字写"),
+    ):
+        refused = send(administrator, page, {name: text, "act": "save"})
+        assert said in refusal(refused)
+        assert (refused.field(name), "<script>" in refused.html) == (text, False)
+    assert (county / FILE).read_bytes() == before
+
+
+def test_a_limit_is_typed_as_the_notice_writes_it(administrator):
+    typed = {"thresholds.large_expense": "2.5万元", "thresholds.cash_limit": "1,000元"}
+
+    preview = send(administrator, "thresholds", typed).text
+
+    assert re.findall(r"改成 (\S+) 元", preview) == ["25000", "1000"]
+
+
+def test_two_administrators_meet_only_in_the_same_box(desk, administrator, county):
+    other = desk.person("administrator", name="另一位")
+    form, preview = other.get("/settings"), send(other, "county", {"title": "乙的网站"})
+    save(administrator, "county", {"title": "甲的网站"})
+
+    save(other, form, {"county.name": "青禾县"})
+    refused = send(other, preview, {"act": "save"})
+
+    assert "别人刚改过" in refusal(refused) and "别人改成了：甲的网站" in refused.text
+    assert "原来 甲的网站 改成 乙的网站" in save(other, refused, {})
+    assert load_config(county).settings.county_name == "青禾县"
+
+
+def test_a_subsidy_shows_the_names_on_its_list_and_then_cannot_be_removed(administrator, county):
+    for path in list(county.glob("content*/qingxi/qingshi/subsidy/*--elderly.*")):
+        path.rename(path.with_name(path.name.replace("elderly", slug_of("龙舟训练补助", {}))))
+
+    preview = save(administrator, "subsidies", {"subsidies": ["龙舟训练补助", "舞狮补助"]})
+
+    assert "1 份只公开合计的名单，改后在公示期里显示姓名" in preview
+    assert "删去 舞狮补助" in save(administrator, "subsidies", {"subsidies": "龙舟训练补助"})
+    assert "已经有 1 份名单" in refusal(send(administrator, "subsidies", {"subsidies": "", "act": "save"}))
+
+
+@pytest.mark.soak
+def test_a_column_that_tables_have_stays_unshown(administrator, county):
+    add_column(county, "手续费", "1.50")
+
+    assert "改后能通过检查" in save(administrator, "words", {"unshown": "手续费"})
+    assert "不能照常公开" in refusal(send(administrator, "words", {"unshown": "", "act": "save"}))
+
+
+def test_a_mobile_number_that_a_table_quotes_stays_an_offices(administrator, county):
+    office = {"contactstitle": "值班室", "contactsphone": "13812345678", "contactshours": ""}
+    assert "确是公用的值班手机" in save(administrator, "contacts", office)
+    add_column(county, "咨询", "13812345678")
+
+    refused = send(administrator, "contacts", office | {"contactsphone": "12345", "act": "save"})
+
+    assert "青石村已有的表里写着原来的号码" in refusal(refused)
+
+
+def test_a_form_outlives_its_session(desk, administrator):
+    form = administrator.get("/settings")
+    desk.wait(days=40)
+
+    page = send(administrator, form, {"title": "新的网站"})
+
+    assert (page.status, "新的网站" in page.html) == (401, True)
+
+
+def test_the_auditor_sees_which_account_changed_what_and_git_does_not(desk, county):
+    administrator = desk.person("administrator", name="农经站二号")
+    save(administrator, "county", {"county.name": "青禾县"})
+    save(
+        administrator,
+        "contacts",
+        {"contactstitle": "值班室", "contactsphone": "13812345678", "contactshours": ""},
+    )
+
+    history = desk.person("auditor").get("/settings/history").text
+
+    assert "县的名称 2026-11-22 09:30 · 农经站二号 原来 示范县 改成 青禾县" in " ".join(history.split())
+    assert ("值班室" in history, "13812345678" in history) == (True, False)
+    assert "农经站二号" not in git(county, "log")
+
+
+@pytest.mark.parametrize("name", ["重度残疾人护理补贴", "春风补助"])
+def test_every_added_subsidy_needs_a_confirmation(administrator, county, name):
+    preview = send(administrator, "subsidies", {"subsidies": name})
+    assert f"领「{name}」的人，姓名会在公示期里登在网上" in preview.text
+
+    assert send(administrator, preview, {"act": "save"}).status == 422
+    assert name not in load_config(county).settings.words.subsidies
+    assert send(administrator, preview, {"act": "save", "confirmed": name}).status == 302
+    assert name in load_config(county).settings.words.subsidies
+
+
+def test_pickers_fold_the_items_that_the_county_has_not_chosen(desk, administrator):
+    save(administrator, "items", {"items": "subsidy"})
+
+    groups = item_choices(desk.context.whole_county())
+
+    assert [(group.choices[0].value, group.is_folded) for group in groups][:2] == [
+        ("subsidy", False),
+        ("finance", True),
+    ]

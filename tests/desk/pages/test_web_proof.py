@@ -1,0 +1,244 @@
+"""The desk says what is proved, asks for the passbook before it shows its sums, and tells the reviewer."""
+
+from __future__ import annotations
+
+import re
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+
+from generator.core.language.findings.import_findings import SHEETS
+from generator.core.values.finding import Finding, Place
+from tests.support.desk.clerks import (
+    EXPENSE,
+    INCOME,
+    OPENING,
+    TITLE,
+    Clerk,
+    Page,
+    enrolled,
+    git_county,
+    hand_in,
+    ledger,
+    reviewed,
+    waiting,
+    work_of,
+)
+from tests.support.desk.questions import ROWS, answer, give, put_in
+
+pytestmark = pytest.mark.slow
+
+# September closed with 612,903.18.
+CLOSING = "614,703.18"
+DOUBTED = (
+    "2026-10-05,,付路灯电费,村集体,银行,,330.00",
+    "2026-10-06,,修水渠,村集体,银行,,220.00",
+    "2026-10-06,,村道两项,村集体,银行,,550.00",
+    "2026-10-09,,收鱼塘承包费,村集体,银行,3000.00,",
+)
+
+
+def review_of(clerk: Clerk, page: Page) -> Page:
+    return clerk.follow(hand_in(clerk, page))
+
+
+@pytest.mark.soak
+def test_a_ledger_that_proves_itself_is_read_back_as_proved(clerk: Clerk):
+    page = clerk.put_in("账.csv", ledger())
+    assert "都对上了" in page.text
+    assert "已核对：与表上的结余相符" in page.text
+    assert f"本月结余 {CLOSING}" in page.text
+    assert "已核对：与表上的结余相符" in review_of(clerk, page).text
+
+
+def test_a_value_filled_in_by_rule_is_read_back_and_is_no_reminder(clerk: Clerk):
+    page = put_in(clerk, *ROWS, "2026-10-11,记-3,付老李,村集体,银行,,80.00")
+    read_back, _heading, findings = page.text.partition("错误 0 处")
+    assert "表里没有「类别」" in read_back
+    assert "有 2 笔的类别拿不准" in read_back
+    assert "表里没有" not in findings
+    assert re.search(r'class="open +unsure pinned">\s*<input[^>]*>\s*<select', page.html)
+
+
+def test_our_balance_is_nowhere_on_the_page_until_she_has_given_hers(clerk: Clerk):
+    page = put_in(clerk)
+    assert "这个月的月底，存折上的余额是多少元" in page.text
+    assert "都对上了" not in page.text
+    assert "这张表没有发现问题" not in page.text
+    for shown in (page, clerk.get(f"{work_of(page)}?row=4")):
+        assert "614703.18" not in shown.html.replace(",", "")
+    page = give(clerk, page, amount=CLOSING)
+    assert "都对上了" in page.text
+    assert "已核对：与存折或付款单上的数相符" in page.text
+    assert "614703.18" in page.text
+
+
+def test_the_marked_copy_holds_no_balance_of_ours_that_could_prove_it(clerk: Clerk):
+    copy = load_workbook(BytesIO(clerk.get(f"{work_of(put_in(clerk))}/marked/0").content))
+    assert "614703.18" not in {str(cell) for sheet in copy for row in sheet.values for cell in row}
+
+
+@pytest.mark.parametrize("declines", [True, False])
+def test_without_a_passbook_the_table_goes_to_the_reviewer_as_unproved(clerk: Clerk, declines: bool):
+    page = put_in(clerk)
+    if declines:
+        page = give(clerk, page, act="skip")
+        assert "有 1 张表未核对" in page.text
+        assert f"本月结余 {CLOSING}" in page.text
+    review = review_of(clerk, page).text
+    assert "未核对" in review
+    assert "已核对" not in review
+
+
+def test_a_difference_stops_the_table_until_it_has_a_reason_which_the_reviewer_sees(clerk: Clerk):
+    page = give(clerk, put_in(clerk), amount="614688.18")
+    assert "差 15.00 元，还不能交" in page.text
+    assert "没有可以提交的表" in clerk.get(f"{work_of(page)}/submit").text
+    page = give(clerk, page, amount="614688.18", reason="银行扣了手续费，下月入账")
+    assert "有 1 张表未核对" in page.text
+    review = review_of(clerk, page).text
+    assert "未核对：与存折或付款单上的数不同" in review
+    assert "相差 15.00：银行扣了手续费，下月入账" in review
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        {"amount": "不少"},
+        {"amount": "1.234"},
+        {"amount": "9" * 19},
+        {"amount": "1", "reason": "问 13912345678"},
+    ],
+)
+def test_a_figure_that_is_none_or_a_reason_with_a_telephone_is_not_stored(clerk: Clerk, form: dict[str, str]):
+    page = put_in(clerk)
+    refused = give(clerk, page, **form)
+    assert refused.status in (400, 422)
+    assert "13912345678" not in refused.html
+    assert not clerk.context.uploads.load(work_of(page)[-16:]).figures
+
+
+def test_a_list_without_a_total_is_held_against_the_payment_order(tmp_path: Path):
+    clerk = Clerk(git_county(tmp_path / "county"), tmp_path / "home")
+    rows = ("姓名,组,面积,标准,金额", "王小一,一组,2,100,200", "李小二,一组,3.5,100,350")
+    page = clerk.put_in("账.csv", "\n".join(("青石村2026年第四季度耕地地力保护补贴发放表", *rows)).encode())
+    assert "付款单上的总数是多少元" in page.text
+    assert "550.00" not in page.text
+    page = give(clerk, page, amount="550")
+    assert "都对上了" in page.text
+    assert "共 2 条，金额合计 550.00 元" in review_of(clerk, page).text
+
+
+def test_a_number_of_households_that_is_of_another_list_is_left_out_with_one_click(tmp_path: Path):
+    clerk = Clerk(git_county(tmp_path / "county"), tmp_path / "home")
+    rows = ("共3户", "姓名,组,面积,标准,金额", "王小一,一组,2,100,200", "李小二,一组,3.5,100,350")
+    page = clerk.put_in("账.csv", "\n".join(("青石村2026年第四季度耕地地力保护补贴发放表", *rows)).encode())
+    page = answer(clerk, page, "rows", answer=page.field("answer"))
+    page = clerk.get(f"{work_of(page)}?ask=1")  # past the question about the words of that row
+    assert "合计 2 户 550.00" in give(clerk, page, act="skip").text
+
+
+def test_a_figure_whose_account_is_gone_holds_nothing_back(clerk: Clerk):
+    page = give(clerk, put_in(clerk, "2026-10-01,,上月结转,村集体,银行,612903.18,", *ROWS), amount="1")
+    days = {"A3": "2026-11-01", "A4": "2026-11-05", "A5": "2026-11-09"}
+    page = clerk.mend(page, {"A1": TITLE.replace("10月", "11月"), **days})
+    assert "这个月的月底，存折上的余额是多少元" in page.text
+    assert hand_in(clerk, page).status == 302
+
+
+def test_our_own_balances_do_not_prove_a_table_that_is_taken_up_again(clerk: Clerk):
+    enrolled(clerk)
+    hand_in(clerk, put_in(clerk))
+    address = waiting(clerk)
+    reviewed(clerk, address, act="return", reason="请对存折")
+    page = clerk.follow(clerk.post(f"/submissions/{address[-16:]}/take-up"))
+    assert "未核对" in page.text
+    assert "已核对" not in page.text
+
+
+@pytest.mark.soak
+def test_a_doubtful_row_is_answered_with_one_click_and_the_answer_can_be_taken_back(clerk: Clerk):
+    page = put_in(clerk, *DOUBTED)
+    assert "有 1 个问题要答" in page.text
+    assert 'value="G5=合计"' in page.html
+    page = answer(clerk, page, "rows", answer="G5=合计")
+    assert "出账 2 笔 550.00" in give(clerk, page, act="skip").text
+    page = answer(clerk, clerk.get(work_of(page)), "rows", answer="G5=")
+    assert "有 1 个问题要答" in page.text
+
+
+def test_any_row_can_be_left_out_and_the_reviewer_is_informed_its_place_only(clerk: Clerk):
+    page = clerk.get(f"{work_of(put_in(clerk))}?row=4")
+    assert 'value="4=不收"' in page.html
+    page = answer(clerk, page, "rows", answer="4=不收")
+    assert "4 不收 2026-10-09" in page.text
+    review = review_of(clerk, page).text
+    assert "原表有 1 行，编制的人选了「不收」：第 4 行" in review
+    assert "修水渠" not in review
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("said", ["99=合计", "4=别的", "ZZ4=合计", "=合计"])
+def test_an_answer_about_no_row_of_the_sheet_is_refused(clerk: Clerk, said: str):
+    assert answer(clerk, put_in(clerk), "rows", answer=said).status in (400, 422)
+
+
+def test_one_choice_says_whose_debit_is_meant(clerk: Clerk):
+    rows = ("2026-10-05,甲项,村集体,银行,3000.00,", "2026-10-09,乙项,村集体,银行,,1200.00")
+    page = put_in(clerk, *rows, heading="日期,摘要,主体,账户,借方,贷方")
+    assert "有 1 个问题要答" in page.text
+    assert page.html.count(">银行的对账单</button>") == 1
+    form = {"heading.0": page.field("heading.0"), "heading.1": page.field("heading.1")}
+    page = answer(clerk, page, "words", **form, **{"column.0": "支出", "column.1": "收入"})
+    assert "进账 1 笔 1,200.00" in give(clerk, page, act="skip").text
+
+
+@pytest.mark.soak
+def test_whose_debit_is_meant_is_not_asked_again_next_month(clerk: Clerk):
+    enrolled(clerk)
+    heading = "日期,摘要,主体,账户,借方,贷方"
+    page = put_in(clerk, "2026-10-05,甲项,村集体,银行,3000.00,", heading=heading)
+    form = {"heading.0": "借方", "column.0": "支出", "heading.1": "贷方", "column.1": "收入"}
+    hand_in(clerk, answer(clerk, page, "words", **form))
+    reviewed(clerk, waiting(clerk))
+    november = (TITLE.replace("10月", "11月"), heading, "2026-11-05,丙项,村集体,银行,10.00,")
+    page = clerk.put_in("账.csv", "\n".join(november).encode())
+    assert "出账 1 笔 10.00" in give(clerk, page, act="skip").text
+
+
+def test_a_checked_total_is_marked_as_checked_and_every_cell_is_counted(clerk: Clerk):
+    page = put_in(clerk, *ROWS, ",,合计,,,3000.00,1200.00")
+    assert 'title="合计：与上面各行核对相符">小计/合计</a>' in page.html
+    assert ">不收</a>" not in page.html
+    assert "有内容的 23 格：12 格收进记录；11 格是标题" in page.text
+
+
+def test_answers_from_a_stale_page_show_what_the_other_clerk_answered(clerk: Clerk):
+    page = put_in(clerk)
+    give(clerk.beside(), page, amount=CLOSING)
+    stale = give(clerk, page, amount="5")
+    assert stale.status == 409
+    assert CLOSING in stale.text
+    assert "是一笔记录" in answer(clerk, page, "rows", answer="4=记录").text
+
+
+def test_no_hint_in_the_marked_copy_names_a_command():
+    for code, wording in SHEETS.items():
+        facts = re.findall(r"{(\w+)", wording.message + wording.hint)
+        finding = Finding.of(code, Place("账.csv"), **dict.fromkeys(facts, "甲"))
+        assert not any(word in finding.sheet_hint for word in ("--", "cunwu", "命令行")), code
+
+
+def test_the_clerk_is_told_that_a_statement_beside_her_ledger_is_not_submitted(clerk: Clerk):
+    statement = (
+        "青石村2026年10月银行流水\n日期,摘要,收入,支出\n2026-10-04,转账,3000,\n2026-10-10,转账,,1200\n"
+    )
+    files = [(BytesIO(statement.encode()), "流水.csv"), (BytesIO(ledger(OPENING, INCOME, EXPENSE)), "账.csv")]
+    page = clerk.follow(clerk.post("/works", {"files": files}))
+
+    last_page = clerk.get(f"{work_of(page)}/submit").text
+
+    assert "财务收支 3 行" in last_page
+    assert "只收账" in last_page

@@ -1,0 +1,290 @@
+"""The reconciliation page: her rows with their kinds, her totals beside ours, one question at a time."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from generator.core.language import PERMISSIONS, VERIFICATION, WORDING
+from generator.core.values.finding import Finding, Place
+from tests.support.desk.accounts import PASSWORD, ZHUYUAN, Desk
+from tests.support.desk.clerks import (
+    TARGET,
+    Clerk,
+    Page,
+    git,
+    hand_in,
+    in_county,
+    lean_git_county,
+    ledger,
+    waiting,
+    work_of,
+)
+from tests.support.desk.questions import ROWS, answer, give, put_in
+from tests.support.sample import lean_sample
+
+pytestmark = pytest.mark.slow
+
+# September closed with 612,903.18.
+OPENING = "2026-10-01,,上月结转,村集体,银行,612903.18,"
+CLOSING = ",,本月结余,,,614703.18,"
+UNSURE = ("2026-10-11,记-3,付老李,村集体,银行,,80.00", "2026-10-12,记-4,付杂项,村集体,银行,,20.00")
+ROAD = "2026-10-11,记-3,付三组道路硬化工程款,村集体,银行,,800.00"
+
+
+def kinds(page: Page) -> list[str]:
+    return re.findall(r'<td class="taken"><a[^>]*>([^<]*)', page.html)
+
+
+def filled_buttons(page: Page) -> list[str]:
+    return re.findall(r'class="main"[^>]*>([^<]*)', page.html)
+
+
+def total(expense: str = "1200.00") -> str:
+    return f",,本月合计,,,3000.00,{expense}"
+
+
+def on_card(clerk: Clerk, page: Page, route: str, *names: str, **form: str) -> Page:
+    """Answer the question that the page asks, with the hidden fields ``names`` of its form."""
+    return answer(clerk, page, route, **{name: page.field(name) for name in ("onward", *names)}, **form)
+
+
+def with_rent_confirmed(clerk: Clerk, *rows: str) -> Page:
+    """Upload ``rows``, and confirm the category that is guessed for the income in ``ROWS``."""
+    form = {"of.0": "类别", "spelling.0": ROWS[0].split(",")[2], "word.0": "发包收入"}
+    return answer(clerk, put_in(clerk, *rows), "words", **form)
+
+
+@pytest.fixture
+def with_projects(tmp_path: Path) -> Path:
+    root = lean_sample(tmp_path / "with-projects", "finance", "projects", "contracts", "tenders", "resources")
+    (root / ".gitignore").write_text("/content_private/\n/build/\n", encoding="utf-8")
+    git(root, "init", "--quiet", "--initial-branch=main")
+    git(root, "add", "--all")
+    git(root, "commit", "--quiet", "--message=开始")
+    return root
+
+
+def test_every_row_is_marked_and_every_tick_names_its_two_sources(clerk: Clerk):
+    page = with_rent_confirmed(clerk, OPENING, *ROWS, total(), CLOSING)
+
+    assert kinds(page) == ["标题", "表头", "上期结余", "一笔记录", "一笔记录", "小计/合计", "本期结余"]
+    assert "上月结余 612,903.18 第 3 行 612,903.18 上期账的结余 一样" in page.text
+    assert "进账 1 笔 3,000.00 第 6 行 3,000.00 各笔相加 一样" in page.text
+    assert "本月结余 614,703.18 第 7 行 614,703.18 上面三数加减 一样" in page.text
+    assert filled_buttons(page) == ["下一步：看看公开后的样子"]
+
+
+def test_a_wrong_total_stands_beside_ours_and_our_balance_only_beside_hers(clerk: Clerk):
+    page = put_in(clerk, OPENING, *ROWS, total("1100.00"))
+
+    assert "出账差 100.00 元，还不能交" in page.text
+    assert "出账 1 笔 1,100.00 第 6 行 1,200.00 各笔相加 不一样" in page.text
+    assert "614703.18" not in page.html.replace(",", "")
+    page = put_in(clerk, OPENING, *ROWS, total("1100.00"), ",,本月结余,,,614803.18,")
+    assert "本月结余 614,803.18 第 7 行 614,703.18 上面三数加减 不一样" in page.text
+
+
+def test_a_figure_that_the_sheet_does_not_state_gets_no_tick(clerk: Clerk):
+    assert "#i-tick" not in give(clerk, put_in(clerk), act="skip").html
+
+
+def test_a_picked_row_changes_its_kind_with_one_click_and_the_sums_follow(clerk: Clerk):
+    page = put_in(clerk, OPENING, *ROWS, "2026-10-11,记-3,修水泵,村集体,银行,,80.00", total())
+    assert 'value="6=不收"' in clerk.get(f"{work_of(page)}?pick=6").html
+
+    page = answer(clerk, page, "rows", answer="6=不收")
+
+    assert (kinds(page)[5], "都对上了" in page.text) == ("不收", True)
+
+
+@pytest.mark.parametrize(("word", "verdict"), [("合计", "都对上了"), ("记录", "出账差 100.00 元，还不能交")])
+def test_a_row_that_adds_up_those_above_it_and_is_the_difference_is_asked_about(
+    clerk: Clerk, word: str, verdict: str
+):
+    rows = (*UNSURE, "2026-10-12,,环境整治,村集体,银行,,100.00", "2026-10-20,记-5,电费,村集体,银行,,5.00")
+    page = put_in(clerk, OPENING, *ROWS, *rows, total("1305.00"))
+    assert "第 8 行是不是上面 2 笔的小计" in page.text
+    assert "80.00 ＋ 20.00 ＝ 100.00" in page.text
+
+    page = on_card(clerk, page, "rows", answer=f"8={word}")
+
+    assert (verdict in page.text, "是不是上面" in page.text) == (True, False)
+
+
+@pytest.mark.soak
+def test_unsure_categories_come_first_once_it_balances_and_are_asked_one_by_one(clerk: Clerk):
+    page = with_rent_confirmed(clerk, *ROWS, *UNSURE)
+    assert (filled_buttons(page), "算哪一类" in page.text) == (["对一下"], False)
+
+    page = give(clerk, page, amount="614603.18")
+    assert re.findall(r'id="r(\d+)"', page.html) == ["1", "2", "5", "6", "3", "4"]
+    assert re.findall(r"还有 2 处，这是第 1 处|「\w+」算哪一类", page.text) == [
+        "还有 2 处，这是第 1 处",
+        "「付老李」算哪一类",
+    ]
+    assert "「付杂项」算哪一类" in clerk.get(f"{work_of(page)}?ask=1").text
+
+    for category in ("公益事业", "其他支出"):
+        page = on_card(clerk, page, "words", "of.0", "spelling.0", **{"word.0": category})
+    assert re.findall(r'id="r(\d+)"', page.html) == ["1", "2", "3", "4", "5", "6"]
+    assert filled_buttons(page) == ["下一步：看看公开后的样子"]
+
+
+def test_words_in_a_title_are_confirmed_with_one_click(clerk: Clerk):
+    rows = (
+        "青石村2026年第四季度耕地地力保护补贴秋粮发放表",
+        "姓名,组,金额",
+        "王小一,一组,200",
+        "李小二,一组,350",
+    )
+    page = clerk.put_in("账.csv", "\n".join((*rows, "合计,,550")).encode())
+    assert (filled_buttons(page), "都对上了" in page.text) == (["是这张表"], False)
+
+    page = on_card(clerk, page, "words", "of.0", "spelling.0", "word.0")
+
+    assert "都对上了" in page.text
+    assert "「秋粮」：看过了" in page.text
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(("act", "is_linked"), [("yes", True), ("no", False), ("", False)])
+def test_a_payment_is_on_its_projects_page_only_if_she_says_so(
+    with_projects: Path, tmp_path: Path, act: str, is_linked: bool
+):
+    clerk = Clerk(with_projects, tmp_path / "home")
+    page = with_rent_confirmed(clerk, OPENING, *ROWS, ROAD, total("2000.00"))
+    assert "这一笔是项目「三组道路硬化」的吗" in page.text
+
+    page = on_card(clerk, page, "links", "link", act=act)
+
+    (table,) = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:])).tables
+    assert table.rows()[-1].get("关联") == ("项目 2026-02" if is_linked else None)
+    assert ("的吗" in page.text) == (not act)
+    if is_linked:
+        key = work_of(page)[-16:]
+        assert "付三组道路硬化工程款" in clerk.get(f"/preview/work/{key}/qingshi/projects/no-2026-02/").text
+
+
+def test_a_month_is_asked_about_its_three_largest_guesses_and_no_more(clerk: Clerk):
+    paid = {"付杂项": 20, "付老张": 900, "付老李": 80, "付老王": 500}
+    page = put_in(
+        clerk,
+        OPENING,
+        *(f"2026-10-11,,{text},村集体,银行,,{n}.00" for text, n in paid.items()),
+        ",,本月合计,,,,1500.00",
+    )
+    asked = []
+    for number in range(3):
+        asked += re.findall(r"「(\w+)」算哪一类", clerk.get(f"{work_of(page)}?ask={number}").text)
+
+    assert asked == ["付老张", "付老李", "付老王"]
+    assert "还有 3 处" in page.text
+
+
+@pytest.mark.soak
+def test_a_published_payment_is_linked_by_uploading_its_sheet_again(with_projects: Path, tmp_path: Path):
+    clerk = Clerk(with_projects, tmp_path / "home")
+    rows = (OPENING, *ROWS, ROAD, total("2000.00"))
+    (table,) = clerk.context.read(clerk.context.uploads.load(work_of(put_in(clerk, *rows))[-16:])).tables
+    (with_projects / TARGET).write_bytes(table.target.content)
+
+    page = on_card(clerk, put_in(clerk, *rows), "links", "link", act="yes")
+
+    assert "改 1 行 要换掉已有的内容" in page.text
+
+
+def test_a_correction_keeps_a_published_link_until_it_is_taken_back(with_projects: Path, tmp_path: Path):
+    clerk = Clerk(with_projects, tmp_path / "home")
+    rows = (OPENING, *ROWS, ROAD, total("2000.00"))
+    linked = on_card(clerk, with_rent_confirmed(clerk, *rows), "links", "link", act="yes")
+    (table,) = clerk.context.read(clerk.context.uploads.load(work_of(linked)[-16:])).tables
+    (with_projects / TARGET).write_bytes(table.target.content)
+
+    page = put_in(clerk, *rows)
+
+    assert ("与已公开的相同" in page.text, "的吗" in page.text) == (True, False)
+    taken_back = answer(clerk, page, "links", link=page.field("link"), act=page.field("act"))
+    assert "改 1 行 要换掉已有的内容" in taken_back.text
+
+
+def test_a_contract_is_offered_unless_the_summary_cites_it_already(with_projects: Path, tmp_path: Path):
+    clerk = Clerk(with_projects, tmp_path / "home")
+
+    def page_of(summary: str) -> Page:
+        return put_in(clerk, OPENING, ROWS[0].replace("收鱼塘承包费", summary), ROWS[1], total())
+
+    assert "这一笔是合同「二组鱼塘」的吗" in page_of("收二组鱼塘承包费").text
+    cited = page_of("收二组鱼塘承包费（合同 2024-03）")
+    assert "的吗" not in cited.text
+    assert answer(clerk, cited, "links", link="4.0 合同 2025-02", act="yes").status == 422
+
+
+@pytest.mark.soak
+def test_the_clerk_of_one_village_hands_in_a_sheet_without_its_name_unasked(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    sheet = ledger(title="2026年10月财务收支公开表")
+    assert "看不出这是哪个村的表" in desk.person("township", "qingxi").put_in("账.csv", sheet).text
+
+    page = clerk.put_in("账.csv", sheet)
+    assert filled_buttons(page) == ["下一步：看看公开后的样子"]
+    assert " required" not in clerk.get(f"{work_of(page)}/submit").html
+    hand_in(clerk, page)
+    supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
+
+    assert (county / TARGET).is_file()
+
+
+@in_county(lean_git_county)
+def test_another_villages_sheet_is_refused_with_one_way_out_and_none_of_its_balances(desk: Desk):
+    page = put_in(desk.person("clerk", ZHUYUAN))
+
+    assert "这是青石村的表，不归这里交" in page.text
+    assert filled_buttons(page) == ["丢弃，重新来"]
+    assert (page.has_field("village"), "614703" in page.html.replace(",", "")) == (False, False)
+
+
+def test_no_finding_that_the_desk_can_show_speaks_of_an_option_a_command_or_a_settings_file():
+    # These are about pushes, published sites and the repository's folders, never about an upload.
+    elsewhere = {*VERIFICATION, *PERMISSIONS, "folder-not-village", "row-unmerged"}
+    elsewhere |= {"folder-not-township", "item-unknown", "frictionless-table", "period-unknown"}
+    wrong = []
+    for code in WORDING.keys() - elsewhere:
+        facts = re.findall(r"{(\w+)", WORDING[code].message + WORDING[code].hint)
+        finding = Finding.of(code, Place("账.csv"), **dict.fromkeys(facts, "甲"))
+        if re.search(
+            r"--[a-z]|cunwu|命令|git|yaml|schemas|校验值|\dQ\d", finding.message + finding.desk_hint
+        ):
+            wrong.append(code)
+
+    assert wrong == []
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(
+    ("amounts", "links"),
+    [
+        (("700.00", "60.00"), [True, None]),
+        (("700.00",), [True]),
+        (("50.00", "700.00"), [None, True]),
+        (("770.00", "50.00"), [True, None]),
+        (("50.00",), [None]),
+        (("770.00", "60.00"), [None, None]),
+    ],
+)
+def test_of_two_payments_with_one_day_and_summary_the_linked_one_keeps_its_link(
+    with_projects: Path, tmp_path: Path, amounts: tuple[str, ...], links: list[bool | None]
+):
+    clerk = Clerk(with_projects, tmp_path / "home")
+
+    def read(*paid: str):
+        rows = (re.sub(r"\d+\.00", amount, ROAD, count=1) for amount in paid)
+        page = put_in(clerk, OPENING, *ROWS, *rows)
+        return clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:])).report.placed[0]
+
+    first = read("700.00", "50.00").target.content.decode()
+    (with_projects / TARGET).write_text(first.replace("硬化工程款", "硬化工程款（项目 2026-02）", 1), "utf-8")
+
+    assert [offer.is_accepted for offer in read(*amounts).links] == links

@@ -1,0 +1,348 @@
+"""Handing in, reviewing, taking back: with real git, real keys, and two clerks at one period."""
+
+from __future__ import annotations
+
+import re
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+
+from generator.audit.build_step.county_audit import AUDIT_STEP
+from generator.desk.submission_service import SubmissionStatus
+from generator.publish.builder.build_county import BuildPaths, run_build
+from tests.support.desk.clerks import (
+    EXPENSE,
+    INCOME,
+    OPENING,
+    TARGET,
+    Clerk,
+    enrolled,
+    git,
+    hand_in,
+    in_county,
+    lean_git_county,
+    ledger,
+    reviewed,
+    waiting,
+    work_of,
+)
+from tests.support.sample import AS_OF
+
+pytestmark = pytest.mark.slow
+
+DISPLAY = {"posted_from": "2026-10-15", "posted_to": "2026-11-05", "place": "村委会公开栏"}
+PAGE = "qingshi/finance/2026-10/"
+
+
+def test_a_submission_waits_and_the_clerk_s_files_are_gone(clerk: Clerk, county: Path):
+    page = hand_in(clerk, clerk.put_in("账.csv", ledger()), **DISPLAY)
+
+    home = clerk.follow(page)
+    assert "已提交，等第二个人审核：青石村 财务收支 2026-10" in home.text
+    assert "报账员编制" in home.text
+    assert list((clerk.context.home / "works").iterdir()) == []
+    assert not (county / TARGET).exists()
+    assert git(county, "status", "--porcelain") == ""
+
+
+def test_from_the_sheet_to_the_public_page(clerk: Clerk, county: Path):
+    hand_in(clerk, clerk.put_in("账.csv", ledger()), **DISPLAY)
+    enrolled(clerk)
+    address = waiting(clerk)
+    assert "3 行明细" in clerk.get(address).text
+    shown = plain(clerk.get(f"/preview/submission/{address[-16:]}/{PAGE}").html)
+    assert "614,703.18" in shown
+    assert "2026年10月15日至2026年11月5日张贴（村委会公开栏）" in shown
+
+    landed = clerk.follow(reviewed(clerk, address))
+
+    assert "审核通过，已写进公开的记录" in landed.text
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
+    built = plain((county / "site" / PAGE / "index.html").read_text(encoding="utf-8"))
+    assert "614,703.18" in built
+    assert "村务监督委员会" in built
+    assert "2026年10月15日至2026年11月5日张贴（村委会公开栏）" in built
+
+
+def plain(html: str) -> str:
+    """Return the words of a page in one piece: lines may break between them, not in them."""
+    return re.sub(r"<[^>]*>|\s", "", html)
+
+
+@pytest.mark.soak
+def test_the_preview_is_the_published_page_less_what_only_the_signing_can_tell(clerk: Clerk, county: Path):
+    page = clerk.put_in("账.csv", ledger())
+    form = {"version": page.field("version"), "role": "报账员", "act": "look", **DISPLAY}
+    clerk.follow(clerk.post(f"{work_of(page)}/submit", form))
+    base = f"/preview/work/{work_of(page)[-16:]}/"
+    addresses = (PAGE, "qingshi/", "qingshi/finance/", "qingshi/calendar/", "qingshi/finance/2026-09/")
+    seen = {address: clerk.get(base + address).content.decode() for address in addresses}
+
+    hand_in(clerk, clerk.get(work_of(page)), **DISPLAY)
+    enrolled(clerk)
+    reviewed(clerk, waiting(clerk))
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
+
+    for address, html in seen.items():
+        built = (county / "site" / address / "index.html").read_text(encoding="utf-8")
+        # A preview installs no worker.
+        assert settled(html) == settled(re.sub(' data-worker="[^"]*"', "", built)), address
+
+
+def settled(html: str) -> str:
+    """Return a page without what only the signing can tell: commit, reviewer, and what hashes them."""
+    html = re.sub(r"尚未入库|\b[0-9a-f]{7,12}\b(?=</code>)", "COMMIT", html)
+    html = re.sub(r"\b[0-9a-f]{64}\b", "DIGEST", html)
+    html = re.sub(r"报账员编制</span> <span>.*?审核</span>", "REVIEWED", html)
+    return re.sub(r"（?2026年11月22日）?", "", html)
+
+
+@pytest.mark.soak
+@in_county(lean_git_county)
+def test_every_file_of_a_preview_is_there_and_other_villages_are_distinguished(clerk: Clerk):
+    page = clerk.put_in("账.csv", ledger())
+    base = f"/preview/work/{work_of(page)[-16:]}/"
+    html = clerk.get(base + PAGE).html
+
+    depth = base + PAGE
+    for link in re.findall(r'(?:href|src)="((?:\.\./)+assets/[^"#]+)"', html):
+        up = link.count("../")
+        target = "/".join([*depth.rstrip("/").split("/")[:-up], link.replace("../", "")])
+        assert clerk.get(target).status == 200, link
+    assert "预览里只有这几个村" in clerk.get(base + "zhuyuan/").text
+    framed = clerk.client.get(base, headers={"Host": clerk.host, "Sec-Fetch-Dest": "iframe"})
+    assert "预览里只有这几个村" in framed.text
+
+
+def test_a_role_is_asked_for_and_a_display_that_ends_before_it_begins_is_refused(clerk: Clerk):
+    page = clerk.put_in("账.csv", ledger())
+    nobody = hand_in(clerk, page, role="")
+    backwards = hand_in(clerk, page, posted_from="2026-11-05", posted_to="2026-10-05")
+    no_day = hand_in(clerk, page, posted_from="十月五日")
+
+    assert (nobody.status, backwards.status, no_day.status) == (422, 422, 422)
+    assert "请写是谁编制的" in nobody.text
+    assert "张贴的最后一天在第一天前面" in backwards.text
+    assert "日期请写成" in no_day.text
+
+
+def test_a_correction_asks_why_and_shows_what_changes(clerk: Clerk, county: Path):
+    old = (county / "content/qingxi/qingshi/finance/2026-09.csv").read_text(encoding="utf-8")
+    sheet = old.replace("9 月垃圾清运费", "九月垃圾清运费")
+    page = clerk.put_in("青石村2026年9月财务收支.csv", sheet.encode("utf-8"))
+    assert "要换掉已有的内容" in page.text
+    assert "改 1 行" in page.text
+
+    silent = hand_in(clerk, page)
+    assert silent.status == 422
+    assert "要写为什么更正" in silent.text
+
+    clerk.follow(hand_in(clerk, page, reason="摘要写错了字"))
+    told = clerk.get(waiting(clerk)).text
+    assert "更正原因：摘要写错了字" in told
+    assert "摘要： 9 月垃圾清运费 → 九月垃圾清运费" in told
+
+
+def test_a_sheet_that_changes_nothing_is_not_handed_in(clerk: Clerk, county: Path):
+    content = (county / "content/qingxi/qingshi/finance/2026-09.csv").read_bytes()
+    page = clerk.put_in("青石村2026年9月财务收支.csv", content)
+
+    assert "与已公开的相同，不用再交" in page.text
+    assert "和已经公开的相同，不用再交" in clerk.get(f"{work_of(page)}/submit").text
+    assert clerk.post(f"{work_of(page)}/submit", {"version": "1", "role": "报账员"}).status == 422
+
+
+def test_the_second_clerk_is_shown_the_difference_and_nothing_is_lost(clerk: Clerk):
+    other = clerk.beside()
+    first, second = clerk.put_in("账.csv", ledger()), other.put_in("乙.csv", other_ledger())
+    clerk.follow(hand_in(clerk, first))
+
+    clash = hand_in(other, second)
+
+    assert clash.status == 409
+    assert "这一期已经有一份" in clash.text
+    assert "摘要： 修水渠 → 修灌溉水渠" in clash.text
+    assert "两份都不会丢" in clash.text
+    assert (
+        len([one for one in clerk.context.office.submissions() if one.state is SubmissionStatus.WAITING]) == 1
+    )
+    assert "乙.csv" in other.get("/").text
+
+
+def other_ledger() -> bytes:
+    return ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修灌溉水渠"))
+
+
+@pytest.mark.soak
+def test_the_second_clerk_may_go_over_it_and_both_are_kept(clerk: Clerk):
+    other = clerk.beside()
+    first, second = clerk.put_in("账.csv", ledger()), other.put_in("乙.csv", other_ledger())
+    clerk.follow(hand_in(clerk, first))
+    clash = hand_in(other, second)
+
+    form = {"version": clash.field("version"), "over": clash.field("over"), "role": "报账员"}
+    other.follow(other.post(f"{work_of(second)}/submit", form))
+
+    states = sorted(one.state.value for one in clerk.context.office.submissions())
+    assert states == ["stale", "waiting"]
+
+
+@pytest.mark.soak
+def test_the_second_clerk_may_leave_it_to_the_first_and_keeps_the_own_sheet(clerk: Clerk):
+    other = clerk.beside()
+    first, second = clerk.put_in("账.csv", ledger()), other.put_in("乙.csv", other_ledger())
+    clerk.follow(hand_in(clerk, first))
+    clash = hand_in(other, second)
+
+    form = {"version": clash.field("version"), "paths": clash.field("paths")}
+    home = other.follow(other.post(f"{work_of(second)}/give-up", form))
+
+    assert "没有别的要交了" in home.text
+    assert "乙.csv" in home.text
+
+
+def test_a_list_of_persons_tells_the_reviewer_who_is_gone_and_never_enters_the_public_history(
+    clerk: Clerk, county: Path
+):
+    path = county / "content_private/qingxi/qingshi/subsidy/2026Q3--elderly.csv"
+    lines = path.read_text(encoding="utf-8").splitlines()
+    name = lines[1].split(",")[2]
+    sheet = "\n".join((*lines[:-1], ""))
+    page = clerk.put_in("青石村2026年第三季度高龄津贴.csv", sheet.encode(), item="subsidy", slug="elderly")
+    assert "少 1 行" in page.text
+
+    clerk.follow(hand_in(clerk, page, reason="多列了一户"))
+
+    told = clerk.get(waiting(clerk))
+    assert name not in told.html
+    assert lines[-1].split(",")[2] in told.text
+    assert lines[-1].split(",")[2] not in git(county, "log", "--all", "--patch")
+
+
+def published(clerk: Clerk, **form: str) -> str:
+    """Publish a month and return the address of what may still be done about it."""
+    clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger()), **form))
+    enrolled(clerk)
+    address = waiting(clerk)
+    clerk.follow(reviewed(clerk, address))
+    return f"/done/{address[-16:]}"
+
+
+def test_finished_work_is_sent_to_the_far_side_or_carried_there(clerk: Clerk, county: Path, tmp_path: Path):
+    alone = clerk.post("/send")
+    assert alone.status == 409
+
+    clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
+    page = clerk.follow(clerk.post("/bundles"))
+    name = re.search(r'href="(/bundles/[^"]+)"', page.html)
+    assert name is not None
+    bundle = clerk.get(name[1])
+    assert bundle.content.startswith(b"# v")
+
+    town = tmp_path / "town"
+    git(tmp_path, "clone", "--quiet", str(county), str(town))
+    git(town, "remote", "remove", "origin")
+    (town / "content_private").mkdir(exist_ok=True)
+    far = Clerk(town, tmp_path / "far")
+    far.follow(far.post("/receive", {"bundle": (BytesIO(bundle.content), "来.bundle")}))
+    assert "青石村 财务收支 2026-10" in far.get("/review").text
+
+
+def test_a_carried_file_that_is_no_bundle_is_refused(clerk: Clerk):
+    page = clerk.post("/receive", {"bundle": (BytesIO(b"not a bundle"), "来.bundle")})
+    none = clerk.post("/receive")
+
+    assert page.status == 409
+    assert none.status == 422
+    assert "没有办成" in page.text
+
+
+@pytest.mark.soak
+@in_county(lean_git_county)
+def test_a_table_that_cannot_be_handed_in_stays_when_the_rest_is(clerk: Clerk):
+    bad = ledger(OPENING, INCOME.replace("3000.00", "三千"), title="竹园村2026年10月财务收支公开表")
+    files = [(BytesIO(ledger()), "甲.csv"), (BytesIO(bad), "乙.csv")]
+    page = clerk.follow(clerk.post("/works", {"files": files}))
+
+    home = clerk.follow(hand_in(clerk, page))
+
+    assert "其余的还在这里" in home.text
+    assert "甲.csv 等 2 个文件" in home.text
+
+
+def test_without_git_sheets_are_checked_all_the_same(tmp_path: Path, county: Path):
+    (county / ".git").rename(tmp_path / "elsewhere")
+    clerk = Clerk(county, tmp_path / "home2")
+
+    assert "还不能提交" in clerk.get("/").text
+    assert "都对上了" in clerk.put_in("账.csv", ledger()).text
+
+
+@in_county(lean_git_county)
+def test_each_village_s_committee_signs_its_own_part_of_what_was_handed_in_together(clerk: Clerk):
+    other = ledger(title="竹园村2026年10月财务收支公开表")
+    page = clerk.follow(
+        clerk.post("/works", {"files": [(BytesIO(ledger()), "甲.csv"), (BytesIO(other), "乙.csv")]})
+    )
+
+    told = clerk.follow(hand_in(clerk, page)).text
+
+    assert "青石村 财务收支 2026-10、竹园村 财务收支 2026-10" in told
+    assert "原表留给审核和查账的人看，最多留 30 天" in told
+    parts = [one.titles for one in clerk.context.office.submissions()]
+    assert sorted(parts) == [("竹园村 财务收支 2026-10",), ("青石村 财务收支 2026-10",)]
+
+
+def test_a_name_is_not_taken_for_a_role_and_the_form_keeps_what_was_written(clerk: Clerk):
+    page = hand_in(clerk, clerk.put_in("账.csv", ledger()), role="田桂英", place="村委会公开栏")
+
+    assert page.status == 409
+    assert "这里写身份（例如报账员），不写姓名" in page.text
+    assert page.field("place") == "村委会公开栏"
+    assert clerk.context.office.submissions() == []
+
+
+@pytest.mark.soak
+def test_an_unpublished_submission_says_why_until_it_is(clerk: Clerk, county: Path, tmp_path: Path):
+    far = tmp_path / "far.git"
+    git(tmp_path, "clone", "--quiet", "--bare", str(county), str(far))
+    git(county, "remote", "add", "origin", str(far))
+    published(clerk)
+    assert "有 1 份审核通过了，还没有送出" in clerk.get("/done").text
+    hook = far / "hooks/post-receive"
+    said = "没有发布，网站保持原样：有不该公开的个人信息"
+    hook.write_text(f"#!/bin/sh\necho '{said}\ncunwu-status: not-published' >&2\nexit 1\n", encoding="utf-8")
+    hook.chmod(0o755)
+
+    sent = clerk.follow(clerk.post("/send")).text
+
+    assert f"县里没有发布，网站保持原样。县里说：{said}" in sent
+    assert "县里没有发布" in clerk.get("/").text
+    assert "县里没有发布" in clerk.follow(clerk.post("/send")).text
+    hook.unlink()
+    git(county, "commit", "--quiet", "--allow-empty", "--message=再送")
+    assert "县里没有发布" not in clerk.follow(clerk.post("/send")).text
+
+
+@pytest.mark.soak
+def test_a_nil_declaration_is_ticked_signed_and_entered(county: Path, tmp_path: Path):
+    settings = county / "site_config/county.yaml"
+    text = settings.read_text(encoding="utf-8")
+    settings.write_text(re.sub(r"(?m)^as_of:.*$", 'as_of: "2026-12-18"', text), encoding="utf-8")
+    git(county, "commit", "--quiet", "--all", "--message=年底")
+    clerk = Clerk(county, tmp_path / "home")
+    page = clerk.get("/nil?village=qingshi")
+    assert "2026年10月 财务收支" in page.text
+    form = {"village": "qingshi", "period": ["finance/2026-10"], "role": "报账员"}
+
+    assert clerk.post("/nil", form | {"period": []}).status == 422
+    clerk.follow(clerk.post("/nil", form))
+
+    assert 'value="finance/2026-10"' not in clerk.get("/nil?village=qingshi").html
+    enrolled(clerk)
+    assert "本期无：没有要公开的内容" in clerk.get(waiting(clerk)).text
+    clerk.follow(reviewed(clerk, waiting(clerk)))
+    register = (county / "content/qingxi/qingshi/publications.csv").read_text(encoding="utf-8")
+    assert register.splitlines()[-1].startswith("财务收支,2026-10,1,本期无,报账员,村务监督委员会,2026-11-22,")
+    assert not (county / TARGET).exists()

@@ -1,0 +1,277 @@
+"""Links and natures are offered; only what the clerk confirms is written, and a correction keeps the rest."""
+
+from __future__ import annotations
+
+import json
+import re
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from generator.core.config.county_config import load_config
+from generator.core.values.column_mapping import ColumnMapping
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_results import ImportedTable
+from generator.importer.import_tables import import_tables
+from tests.support.cli import cunwu
+from tests.support.new_counties import init_county
+
+pytestmark = pytest.mark.slow
+
+CONTRACTS = "合同号,主体,标的,承包方,年租金\n" + "".join(
+    f"2026-0{n},村集体,村口{n}号门面,{party},9600.00\n"
+    for n, party in enumerate(("农资店", "小吃店", "理发店", "快递点"), 1)
+)
+ROAD = "项目号,主体,项目,预算,资金来源,进度\n2026-01,村集体,三组道路硬化,90000.00,自筹,施工中\n"
+MINUTES = """议题: 出行的事
+类别: 公益事业
+会议日: "2026-06-26"
+公布日: "2026-06-29"
+主持: 村委会主任
+决议: 同意。
+表决:
+  - {会议: 村民代表会议, 日期: "2026-06-26", 应到: "42", 实到: "39", 同意: "36", 反对: "2", 弃权: "1"}
+"""
+RENT = "收村口1号门面租金,800,"
+
+
+@pytest.fixture
+def root(tmp_path: Path) -> Path:
+    root = tmp_path / "county"
+    init_county(root, "--code", "999900", "--name", "安和县", "--township", "柳河镇=999901000000")
+    with (root / "site_config/county.yaml").open("a", encoding="utf-8") as settings:
+        settings.write('thresholds: {large_expense: "5000"}\n')
+    township = next(root.glob("content/*/township.yaml")).parent
+    cunwu("new-village", township.name, "xi", "溪口村", "999901201000", "--root", root)
+    (township / "xi/contracts").mkdir()
+    (township / "xi/contracts/2026.csv").write_text(CONTRACTS, "utf-8")
+    return root
+
+
+def hand_in(
+    root: Path,
+    month: int,
+    *rows: str,
+    said: tuple[str, str, str] | None = None,
+    more: str = "",
+    links: dict[tuple[str, str, str], bool] | None = None,
+) -> ImportedTable:
+    opening = ["2026-07-01,期初余额,90000," + "," * more.count(",")] if month == 7 else []
+    lines = [
+        f"溪口村村集体2026年{month}月银行存款日记账",
+        f"日期,摘要,收入,支出{more}",
+        *opening,
+        *(f"2026-{month:02}-10,{row}" for row in rows),
+    ]
+    options = ImportOptions(
+        confirmed=ColumnMapping(values={said[:2]: said[2]} if said else {}), replaces=True, links=links
+    )
+    (table,) = import_tables(
+        [("账.csv", "\n".join(lines).encode())], load_config(root), options, date(2026, 10, 20)
+    ).placed
+    assert table.is_sound, [one.finding.message for one in table.findings]
+    return table
+
+
+def cells(table: ImportedTable, column: str) -> list[str]:
+    return [record.cells[column] for record in table.draft.records if not record.is_opening]
+
+
+def facts(table: ImportedTable, code: str, name: str) -> list[object]:
+    return [one.finding.facts[name] for one in table.findings if one.finding.code == code]
+
+
+@pytest.mark.soak
+def test_the_three_largest_guesses_are_offered_and_none_is_written(root: Path):
+    table = hand_in(root, 7, *(f"收村口{n}号门面租金,{n}10," for n in range(1, 5)))
+
+    assert facts(table, "sheet-link-likely", "value") == ["合同 2026-02", "合同 2026-03", "合同 2026-04"]
+    assert "关联" not in table.target.content.decode()
+
+
+@pytest.mark.parametrize(("answer", "cell"), [("合同 2026-01", "合同 2026-01"), ("无", "")])
+def test_an_answer_holds_next_month_but_not_for_the_shop_next_door(root: Path, answer: str, cell: str):
+    hand_in(root, 7, RENT, said=("关联", "收村口1号门面租金", answer))
+
+    table = hand_in(root, 8, RENT, RENT.replace("1", "2"))
+
+    assert cells(table, "关联") == [cell, ""]
+    assert facts(table, "sheet-link-likely", "value") == ["合同 2026-02"]
+
+
+def test_a_correction_takes_no_answer_that_was_given_since(root: Path):
+    rows = (RENT, "收光伏收益,4120.66,")
+    hand_in(root, 7, *rows, "复印费,,146")
+    hand_in(root, 8, *rows, said=("类别", "收光伏收益", "投资收益"))
+    hand_in(root, 9, *rows, said=("关联", "收村口1号门面租金", "合同 2026-01"))
+
+    table = hand_in(root, 7, *rows, "复印费,,164")
+
+    assert len(table.target.difference.changed) == 1
+    assert facts(table, "sheet-category-unsure", "value") == []
+
+
+def test_a_corrected_row_keeps_its_link_without_a_word_about_receipts(root: Path):
+    hand_in(root, 7, RENT, said=("关联", "收村口1号门面租金", "合同 2026-01"))
+
+    table = hand_in(root, 7, RENT.replace("800", "880"))
+
+    assert cells(table, "关联") == ["合同 2026-01"]
+    assert [one for one in table.findings if "receipt" in one.finding.code] == []
+
+
+@pytest.mark.parametrize(("answer", "cell"), [("", "合同 2026-01"), ("无", "")])
+def test_an_empty_cell_takes_no_published_link_back_but_an_answer_does(root: Path, answer: str, cell: str):
+    hand_in(root, 7, RENT, said=("关联", "收村口1号门面租金", "合同 2026-01"))
+
+    table = hand_in(
+        root, 7, f"{RENT},", more=",关联", said=("关联", "收村口1号门面租金", answer) if answer else None
+    )
+
+    assert cells(table, "关联") == [cell]
+
+
+def test_under_a_schema_without_the_column_the_summary_cites_the_contract(root: Path):
+    schema = root / "schemas/finance.yaml"
+    schema.write_text(re.sub(r"\n    role: (link|meeting)", "", schema.read_text("utf-8")), "utf-8")
+
+    table = hand_in(root, 7, RENT, links={("账.csv", "账", "4.0 合同 2026-01"): True})
+
+    assert cells(table, "摘要") == ["收村口1号门面租金（合同 2026-01）"]
+
+
+def test_words_only_propose_a_loan(root: Path):
+    table = hand_in(root, 7, "向农商行借款,50000,", "归还修路借款,,10000", "付修路借款利息,,210")
+
+    assert cells(table, "类别") == ["未分类", "未分类", "利息"]
+    assert facts(table, "sheet-category-unsure", "value") == ["未分类", "未分类"]
+
+
+def test_the_sheet_s_own_account_states_a_loan(root: Path):
+    table = hand_in(root, 7, "农商行,50000,,短期借款", "农商行,,10000,短期借款", more=",对方科目")
+
+    assert [record.meaning("类别") for record in table.draft.records[-2:]] == ["借入款", "归还借款"]
+
+
+def test_a_dividend_that_is_received_is_a_return_on_investment(root: Path):
+    table = hand_in(root, 7, "茶厂,900,,分红", "各户,,600,分红", more=",类别")
+
+    assert [one.meaning("类别") for one in table.draft.records if not one.is_opening] == ["投资收益", "分红"]
+
+
+@pytest.mark.parametrize(
+    ("remark", "meeting", "asked"), [("", "", []), ("两箱", "", ["备注"]), ("两箱", "2026-06-01", [])]
+)
+def test_a_large_payment_is_asked_for_a_remark_only_in_a_book_with_remarks(
+    root: Path, remark: str, meeting: str, asked: list[str]
+):
+    table = hand_in(root, 7, f"修路工程款,,38400,,{meeting}", f"打印纸,,90,{remark},", more=",备注,决议")
+
+    assert facts(table, "required-when", "column") == asked
+
+
+@pytest.mark.parametrize(("link", "asked"), [("", ["支出"]), ("凭证 2026-07 记-1", [])])
+def test_a_negative_entry_that_names_its_voucher_needs_no_words(root: Path, link: str, asked: list[str]):
+    table = hand_in(
+        root, 7, "打印纸,,90,记-1,", "电费,,70,记-2,", f"打印纸,,-20,记-3,{link}", more=",凭证号,关联"
+    )
+
+    assert facts(table, "reversal-untold", "column") == asked
+
+
+@pytest.mark.soak
+def test_waiving_the_remark_changes_nothing_that_the_log_holds_of_the_month(root: Path):
+    hand_in(root, 7, "修路工程款,,38400")
+    schema = root / "schemas/finance.yaml"
+
+    def built() -> tuple[str, bool]:
+        cunwu("build", "--root", root, "--as-of", "2026-10-20", "--workers", "1")
+        shown = next(root.glob("**/xi/shown.json"))
+        page = (shown.parent / "finance/2026-07/index.html").read_text("utf-8")
+        return json.loads(shown.read_bytes())["records"]["finance/2026-07.csv"], "需要说明" in page
+
+    aspects, is_asked = built()
+    schema.write_text(schema.read_text("utf-8").replace("if_used: 备注", ""), "utf-8")
+
+    assert (is_asked, built()) == (False, (aspects, True))
+
+
+def test_a_fixed_deposit_gets_no_category_and_its_interest_is_earned(root: Path):
+    table = hand_in(root, 7, "转定期,,30000", "定期到期,10000,", "定期存款利息,150,")
+
+    assert cells(table, "类别") == ["未分类", "未分类", "利息"]
+
+
+def test_each_guessed_category_is_listed(root: Path):
+    table = hand_in(root, 7, "卖废品,40,", "复印费,,146", "付老李,,80")
+
+    assert facts(table, "sheet-category-guessed", "value") == ["经营收入", "办公费"]
+
+
+def test_a_fixed_deposit_that_is_published_as_a_transfer_stays_one(root: Path):
+    hand_in(root, 7, "转定期,,30000,内部转账", more=",类别")
+
+    assert cells(hand_in(root, 7, "转定期,,30000"), "类别") == ["内部转账"]
+
+
+def test_the_meeting_that_was_picked_with_a_project_holds_for_its_next_payment(root: Path):
+    village = next(root.glob("content/*/xi"))
+    for name, text in {"projects/2026.csv": ROAD, "meeting/2026-06-26.yaml": MINUTES}.items():
+        (village / name).parent.mkdir()
+        (village / name).write_text(text, "utf-8")
+    both = {("账.csv", "账", f"4.0 {name}"): True for name in ("项目 2026-01", "决议 2026-06-26")}
+
+    months = (
+        hand_in(root, 7, "付三组道路硬化款,,20000", links=both),
+        hand_in(root, 8, "付三组道路硬化款,,10000"),
+        hand_in(root, 9, "付工程尾款,,9000", said=("关联", "付工程尾款", "项目 2026-01")),
+    )
+
+    assert [cells(one, "关联") + cells(one, "决议") for one in months] == [["项目 2026-01", "2026-06-26"]] * 3
+
+
+@pytest.mark.parametrize(
+    ("row", "category"),
+    [
+        ("付第二笔进度款,,9000,,项目 2026-01", "工程建设"),
+        ("付修路尾款,,9000,,项目 2026-01", "工程建设"),
+        ("付修路尾款,,9000,维修养护,项目 2026-01", "维修养护"),
+        ("付修路借款利息,,900,,项目 2026-01", "利息"),
+        ("收茶园流转费,9000,,,合同 2026-01", "租赁收入"),
+    ],
+)
+def test_a_link_decides_a_category_that_nobody_stated(root: Path, row: str, category: str):
+    add_road_and_lease(root)
+
+    table = hand_in(root, 7, row, more=",类别,关联")
+
+    assert (cells(table, "类别"), facts(table, "sheet-category-unsure", "value")) == ([category], [])
+
+
+def test_a_link_leaves_a_published_category(root: Path):
+    add_road_and_lease(root)
+    hand_in(root, 7, "付修路尾款,,9000")
+
+    table = hand_in(root, 7, "付修路尾款,,9000", said=("关联", "付修路尾款", "项目 2026-01"))
+
+    assert cells(table, "关联") + cells(table, "类别") == ["项目 2026-01", "维修养护"]
+
+
+def test_the_project_of_last_month_is_proposed_for_other_words_but_not_written(root: Path):
+    add_road_and_lease(root)
+    hand_in(root, 7, "付首期款,,9000", said=("关联", "付首期款", "项目 2026-01"))
+
+    table = hand_in(root, 8, "付尾款,,8000")
+
+    assert [one.name for one in table.links[0].choices if one.is_remembered] == ["项目 2026-01"]
+    assert cells(table, "关联") == [""]
+
+
+def add_road_and_lease(root: Path) -> None:
+    village = next(root.glob("content/*/xi"))
+    (village / "projects").mkdir()
+    (village / "projects/2026.csv").write_text(f"{ROAD}2026-02,村集体,凉亭,7000.00,自筹,施工中\n", "utf-8")
+    (village / "contracts/2026.csv").write_text(
+        "合同号,主体,标的,承包方,年租金,合同类型\n2026-01,村集体,后山茶园,茶厂,9000.00,租赁\n", "utf-8"
+    )

@@ -1,0 +1,133 @@
+"""A trial balance opens and proves the ledger that is imported with it, and gives nothing else."""
+
+from __future__ import annotations
+
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from generator.core.config.county_config import load_config
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_results import ImportReport
+from generator.importer.import_tables import import_tables
+from generator.importer.reports.import_report import report_facts, report_lines
+from tests.support.importer.outcomes import errors, put
+from tests.support.pages.drawing import SmallCounty
+from tests.support.readers.committing import committed, errors_of
+
+# The sample's bank account closes September with 130396.47.
+REGISTER = """石桥村村集体2026年10月凭证序时簿
+日期,凭证号,摘要,科目名称,借方,贷方
+2026-10-09,记-1,收堰塘承包费,银行存款,600,
+,,,经营收入,,600
+"""
+TITLE = "石桥村2026年10月科目余额表\n"
+HEADER = "科目编码,科目名称,期初余额,,本期发生额,,期末余额,\n,,借方,贷方,借方,贷方,借方,贷方\n"
+BANK = "102,银行存款,130396.47,,600,,130996.47,\n"
+DEBTOR = "11301,内部往来-覃某庚,7531,,,,7531,\n"
+
+
+def imported(trial: str, ledger: str = REGISTER) -> ImportReport:
+    return put(("余额.csv", (TITLE + trial).encode()), ("凭证.csv", ledger.encode()))
+
+
+def stated_balances(report: ImportReport) -> list[tuple[str, str]]:
+    records = (record for table in report.placed for record in table.draft.records)
+    return [(record.cells["账户"], record.cells["结余"]) for record in records if record.has_balance]
+
+
+@pytest.mark.parametrize(
+    "trial",
+    [
+        HEADER + BANK + DEBTOR,
+        HEADER + BANK + "10201,基本户,130000,,600,,130600,\n10202,专户,396.47,,,,396.47,\n",
+        HEADER + "10201,银行存款-基本户,130000,,600,,130600,\n10202,银行存款-专户,396.47,,,,396.47,\n",
+        "科目,方向,期初余额,借方,贷方,方向,期末余额\n银行存款,借,130396.47,600,,借,130996.47\n",
+        "科目名称,年初余额,期初余额,本期借方,本期贷方,期末余额\n银行存款,1,130396.47,600,,130996.47\n",
+    ],
+)
+def test_a_trial_balance_gives_a_register_its_opening_and_its_closing(trial: str):
+    report = imported(trial)
+
+    assert errors(report) == []
+    assert stated_balances(report) == [("银行", "130396.47"), ("银行", "130996.47")]
+
+
+def test_cash_that_did_not_move_gets_its_opening():
+    report = imported(HEADER + "101,库存现金,80,,,,80,\n" + BANK)
+
+    assert ("现金", "80.00") in stated_balances(report)
+
+
+def test_a_quarters_trial_balance_shows_that_a_month_without_vouchers_was_idle():
+    december = "2026-12-09,记-1,付电费,管理费用,100,\n,,,银行存款,,100\n"
+    files = {"余额.csv": TITLE + HEADER + BANK.replace("130996", "130896"), "凭证.csv": REGISTER + december}
+
+    report = put(*((name, text.replace("年10月", "年第四季度").encode()) for name, text in files.items()))
+
+    assert errors(report) == []
+    assert [table.draft.records[-1].cells["结余"] for table in report.placed] == [
+        "130996.47",
+        "130996.47",
+        "130896.47",
+    ]
+
+
+def test_a_closing_that_the_entries_do_not_reach_stops_the_ledger_at_its_cell():
+    report = imported(HEADER + BANK.replace("130996.47", "130896.47"))
+
+    assert [(file, one.cell) for file, one in report.all_findings() if one.finding.is_error] == [
+        ("余额.csv", "G4")
+    ]
+    assert not report.placed[0].is_sound
+
+
+def test_a_journal_with_its_own_opening_is_compared_with_the_trial_balance():
+    journal = (
+        "石桥村村集体2026年10月银行存款日记账\n日期,摘要,收入,支出,结余\n2026-10-09,收承包费,600,,130996.47\n"
+    )
+
+    assert errors(imported(HEADER + BANK, journal)) == []
+    assert errors(imported(HEADER + BANK.replace("130396", "130300"), journal)) == [
+        "C4:sheet-opening-differs"
+    ]
+
+
+def test_a_balance_that_is_not_a_number_stops_the_ledger():
+    assert errors(imported(HEADER + BANK.replace("130396.47", "见附表"))) == ["C4:sheet-amount"]
+
+
+def test_nothing_else_in_a_trial_balance_is_stored_or_printed():
+    report = imported(HEADER + BANK + DEBTOR)
+    output = [
+        report_facts(report),
+        list(report_lines(report, is_dry=True)),
+        report.placed[0].file_content().decode(),
+    ]
+
+    assert "覃某庚" not in str(output)
+    assert "7531" not in str(output)
+
+
+def test_a_trial_balance_alone_gets_one_error():
+    assert errors(put(("余额.csv", (TITLE + HEADER + BANK).encode()))) == [":trial-balance-unused"]
+
+
+@pytest.mark.parametrize("folder", ["finance", "finance_summary"])
+def test_a_committed_trial_balance_gets_one_error(folder: str):
+    record = committed(TITLE + HEADER + BANK, f"content/dong/xi/{folder}/2026-10.csv")
+
+    assert errors_of(record) == [(2, "trial-balance-unused")]
+
+
+def test_a_proved_closing_is_stored_although_it_could_be_computed(tmp_path: Path):
+    county = SmallCounty(tmp_path)
+    september = "2026-09-01,银行,上月结转,,130000\n2026-09-09,银行,利息,396.47,\n"
+    county.put("finance/2026-09.csv", "日期,账户,摘要,收入,结余\n" + september)
+    texts = {"余额.csv": TITLE + HEADER + BANK, "凭证.csv": REGISTER}
+    files = [(name, text.replace("石桥村", "柳河村").encode()) for name, text in texts.items()]
+
+    report = import_tables(files, load_config(county.root), ImportOptions(), date(2026, 11, 20))
+
+    assert "130996.47" in report.placed[0].target.path.read_text("utf-8")

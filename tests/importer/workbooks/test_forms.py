@@ -1,0 +1,145 @@
+"""Forms: the same ledger is read in whatever form a program saved it, and what is no table is named."""
+
+from __future__ import annotations
+
+import io
+import zipfile
+from collections.abc import Callable
+
+import pytest
+
+from generator.importer.workbooks.open_file import open_workbook
+from tests.support.importer.making import ENTRIES, HEADING, LEDGER, TITLE, repacked, text, xls, xlsx, zipped
+from tests.support.importer.reading import read
+
+TABLE = [TITLE, HEADING, *ENTRIES]
+PLACE = "qingshi/finance/2026-03"
+STRICT = {
+    b"http://schemas.openxmlformats.org/spreadsheetml/2006/main": (
+        b"http://purl.oclc.org/ooxml/spreadsheetml/main"
+    ),
+    b"http://schemas.openxmlformats.org/officeDocument/2006/relationships": (
+        b"http://purl.oclc.org/ooxml/officeDocument/relationships"
+    ),
+}
+
+
+def renamed(name_of: Callable[[str], str], words: dict[bytes, bytes] | None = None) -> bytes:
+    """Return the ledger with its parts under other names, and with ``words`` exchanged in them."""
+    with zipfile.ZipFile(io.BytesIO(xlsx(TABLE))) as archive:
+        parts = {name: archive.read(name) for name in archive.namelist()}
+    for old, new in (words or {}).items():
+        parts = {name: part.replace(old, new) for name, part in parts.items()}
+    return zipped({name_of(name): part for name, part in parts.items()})
+
+
+def numbered() -> bytes:
+    """Return the ledger as Office 365 sometimes names its parts."""
+    words = {
+        b"workbook.xml": b"workbook2.xml",
+        b"styles.xml": b"styles2.xml",
+        b"sharedStrings.xml": b"sharedStrings2.xml",
+    }
+
+    def name_of(name: str) -> str:
+        for old, new in words.items():
+            name = name.replace(old.decode(), new.decode())
+        return name
+
+    return renamed(name_of, words)
+
+
+def streamed() -> bytes:
+    """Return the ledger as a program writes it that cannot go back: sizes stand behind each part."""
+
+    class Pipe(io.BytesIO):
+        def seekable(self) -> bool:
+            return False
+
+        def tell(self) -> int:
+            raise OSError
+
+    pipe = Pipe()
+    with (
+        zipfile.ZipFile(io.BytesIO(xlsx(TABLE))) as archive,
+        zipfile.ZipFile(pipe, "w", zipfile.ZIP_STORED) as copy,
+    ):
+        for name in archive.namelist():
+            copy.writestr(name, archive.read(name))
+    return pipe.getvalue()
+
+
+def strict() -> bytes:
+    def exchanged(_name: str, part: bytes) -> bytes:
+        for old, new in STRICT.items():
+            part = part.replace(old, new)
+        return part
+
+    return repacked(xlsx(TABLE), exchanged)
+
+
+FORMS: dict[str, tuple[str, Callable[[], bytes]]] = {
+    "backslashes in the names of its parts": ("账.xlsx", lambda: renamed(lambda n: n.replace("/", "\\"))),
+    "parts with numbers": ("账.xlsx", numbered),
+    "sizes behind the parts, nothing packed": ("账.xlsx", streamed),
+    "strict Open XML": ("账.xlsx", strict),
+    "a suffix in capitals": ("账.XLSX", lambda: xlsx(TABLE)),
+    "the end mark of DOS": ("账.CSV", lambda: text(TABLE, encoding="gb18030") + b"\x1a"),
+}
+
+
+@pytest.mark.parametrize("name", FORMS)
+def test_the_ledger_is_read_whatever_the_form_of_its_file(name: str):
+    file, make = FORMS[name]
+
+    found = read(make(), file)
+
+    assert found.tables == {PLACE: list(LEDGER)}
+    assert found.findings == []
+
+
+def test_chinese_that_was_kept_as_western_letters_is_put_right_and_reported():
+    scrambled = [
+        [cell.encode("gbk").decode("latin-1") if isinstance(cell, str) else cell for cell in row]
+        for row in TABLE
+    ]
+
+    found = read(xls(scrambled), "账.xls")
+
+    assert found.tables == {PLACE: list(LEDGER)}
+    assert found.findings == [":sheet-unscrambled"]
+
+
+NAMED: dict[str, tuple[str, bytes, str]] = {
+    "the mark of an open workbook": ("~$账.xlsx", b"\x05Clerk" + b" " * 160, "记号"),
+    "an XML table of 2003": (
+        "账.xls",
+        b'<?xml version="1.0"?><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet"/>',
+        "Excel 2003",
+    ),
+    "a web page in one file": (
+        "账.xls",
+        b"MIME-Version: 1.0\r\nContent-Type: multipart/related; boundary=x\r\n",
+        "MHTML",
+    ),
+    "a workbook of before 1997": ("账.xls", b"\x09\x00\x04\x00\x02\x00\x10\x00", "Excel 97 以前"),
+    "an OFD": ("账.ofd", zipped({"OFD.xml": b"<OFD/>"}), "OFD"),
+    "a text document of LibreOffice": (
+        "账.odt",
+        zipped({"mimetype": b"application/vnd.oasis.opendocument.text", "content.xml": b"<a/>"}),
+        "ODF",
+    ),
+}
+
+
+@pytest.mark.parametrize("name", NAMED)
+def test_a_file_that_is_no_table_is_called_by_its_name(name: str):
+    file, content, word = NAMED[name]
+
+    _workbook, [finding] = open_workbook(content, file)
+
+    assert word in finding.finding.message
+
+
+def test_the_mark_of_an_open_workbook_has_words_of_its_own():
+    assert read(b"\x05Clerk", "~$账.xlsx").findings == [":sheet-open-mark"]

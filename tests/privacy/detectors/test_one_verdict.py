@@ -1,0 +1,188 @@
+"""A new text gets one verdict, whatever carries it and whichever guard reads it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from generator.commands.leak_report import find_leaks, report_lines
+from generator.core.git.hooks.install_hooks import install_hooks
+from generator.desk.submissions.privacy_check import submitted_leaks
+from generator.desk.submissions.record_roots import RecordRoots
+from generator.privacy.detectors.detect_personal_data import detect
+from generator.privacy.detectors.masking import masked_text
+from generator.privacy.leaks import Leak
+from generator.privacy.printed_paths import without_personal_paths
+from generator.publish.review.check_request import has_leaks
+from tests.support.cli import cunwu
+from tests.support.counties import AS_OF, county_at, lean
+from tests.support.git.repositories import Repo, without_hooks
+from tests.support.privacy.text_carriers import CARRIERS
+from tests.support.privacy.verdicts import PASSED, REFUSED, WARNED, Judged, judged_texts
+from tests.support.soak import with_soak
+
+pytestmark = pytest.mark.slow
+
+SEED = 7
+TEXTS = judged_texts()
+EXPECTED = {one.text: one.verdict for one in TEXTS}
+FURTHER_CARRIERS = (
+    "json",
+    "yaml",
+    "mapping",
+    "wrapped markdown",
+    "plain text",
+    "page",
+    "folder name",
+    "sheet name",
+)
+
+
+def verdict_of(leaks: Iterable[Leak]) -> str:
+    errors = [leak.is_error for leak in leaks]
+    if any(errors):
+        return REFUSED
+    return WARNED if errors else PASSED
+
+
+@pytest.fixture
+def repo(tmp_path: Path) -> Repo:
+    """Return a county whose main branch is on a server, at ``hub.git`` beside it."""
+    repo = Repo(lean(county_at(tmp_path / "county")))
+    # No page links to the tables that carry the texts.
+    allowance = "{file: docs/**, kind: unread-file, reason: Samples, role: Administrator}"
+    repo.write("site_config/privacy_allow.yaml", f"allow:\n  - {allowance}\n")
+    repo.commit("Start")
+    repo.git("clone", "--quiet", "--bare", ".", tmp_path / "hub.git")
+    repo.git("remote", "add", "origin", tmp_path / "hub.git")
+    repo.git("fetch", "--quiet", "origin")
+    repo.git("branch", "--quiet", "--set-upstream-to", "origin/main")
+    return repo
+
+
+def carried(carrier: str, number: int, text: str) -> tuple[str, bytes]:
+    name, content = CARRIERS[carrier](text)
+    return f"docs/{number}/{name}", content.encode() if isinstance(content, str) else content
+
+
+def test_each_text_gets_its_verdict():
+    verdicts = {}
+    for one in TEXTS:
+        hits = detect(one.text)
+        is_refused = any(hit.is_error or hit.mask for hit in hits)
+        verdicts[one.text] = REFUSED if is_refused else WARNED if hits else PASSED
+
+    assert verdicts == EXPECTED
+
+
+def test_a_masked_text_has_none_of_its_personal_values_and_passes():
+    for one in (one for one in TEXTS if one.verdict == REFUSED):
+        masked = masked_text(one.text)
+
+        assert [value for value in one.values if value in masked] == []
+        assert detect(masked) == [], masked
+
+
+@pytest.mark.parametrize("carrier", with_soak(CARRIERS, *FURTHER_CARRIERS))
+def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_file(repo: Repo, carrier: str):
+    texts = [one for one in TEXTS if "/" not in one.text or "name" not in carrier]
+    Random(SEED).shuffle(texts)
+    files = dict(carried(carrier, number, one.text) for number, one in enumerate(texts))
+
+    def verdicts(leaks: list[Leak]) -> dict[str, str]:
+        printed = without_personal_paths("\n".join(report_lines(leaks)))
+        refused = [one for one in texts if one.verdict == REFUSED]
+        others = " ".join(one.text for one in texts if one.verdict != REFUSED)
+        assert [v for one in refused for v in one.values if v in printed and v not in others] == []
+        by_number: dict[str, list[Leak]] = {}
+        for leak in leaks:
+            by_number.setdefault(leak.file.split("/")[1], []).append(leak)
+        return {one.text: verdict_of(by_number.get(str(n), ())) for n, one in enumerate(texts)}
+
+    expected = {one.text: one.verdict for one in texts}
+    assert verdicts(submitted_leaks(RecordRoots(repo.root), files, "Records", AS_OF)) == expected
+    for path, content in files.items():
+        repo.write(path, content)
+    repo.git("add", "--all")
+    assert verdicts(find_leaks(repo.root, staged=True)[0]) == expected
+    tip = repo.commit("Records")
+    assert verdicts(find_leaks(repo.root, pushed=f"origin/main..{tip}")[0]) == expected
+
+
+@pytest.mark.parametrize(
+    "form", with_soak(["{}", "Correct October\n\nCorrection-Reason: {}"], "{}"), ids=["subject", "reason"]
+)
+def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_message(
+    repo: Repo, tmp_path: Path, form: str
+):
+    draft = tmp_path / "message"
+    roots = RecordRoots(repo.root)
+    commits = {}
+    for one in TEXTS:
+        message = form.format(one.text)
+        draft.write_text(message, encoding="utf-8")
+        assert verdict_of(submitted_leaks(roots, {}, message, AS_OF)) == one.verdict, one.text
+        assert verdict_of(find_leaks(repo.root, message=draft)[0]) == one.verdict, one.text
+        repo.git("commit", "--quiet", "--allow-empty", "--file", draft)
+        commits[one.text] = repo.git("rev-parse", "HEAD")
+
+    leaks, _tally = find_leaks(repo.root, pushed=f"origin/main..{repo.git('rev-parse', 'HEAD')}")
+
+    def at(commit: str) -> list[Leak]:
+        return [leak for leak in leaks if commit.startswith(re.split("[:;]", leak.where or "")[1])]
+
+    assert {text: verdict_of(at(commit)) for text, commit in commits.items()} == EXPECTED
+
+
+def commit_hook(repo: Repo) -> bool:
+    repo.git("reset", "--quiet", "--soft", "origin/main")
+    install_hooks(repo.root, is_server=False, force=False)
+    return repo.attempt("commit", "--message", "Records").returncode == 0
+
+
+def push_hook(repo: Repo) -> bool:
+    install_hooks(repo.root, is_server=False, force=False)
+    return repo.attempt("push").returncode == 0
+
+
+def sync(repo: Repo) -> bool:
+    with without_hooks(repo.root / ".git"):
+        return cunwu("sync", cwd=repo.root).returncode == 0
+
+
+def server(repo: Repo) -> bool:
+    install_hooks(repo.root.with_name("hub.git"), is_server=True, force=False)
+    return repo.attempt("push").returncode == 0
+
+
+def request(repo: Repo) -> bool:
+    return not has_leaks(repo.root, f"origin/main..{repo.git('rev-parse', 'HEAD')}", AS_OF)
+
+
+def drawn(verdict: str, guard: str) -> tuple[str, Judged]:
+    random = Random(f"{SEED} {verdict} {guard}")
+    texts = [one for one in TEXTS if one.verdict == verdict and "/" not in one.text]
+    return random.choice(list(CARRIERS)), random.choice(texts)
+
+
+@pytest.mark.parametrize("guard", [commit_hook, push_hook, sync, server, request])
+@pytest.mark.parametrize("verdict", [REFUSED, PASSED])
+def test_each_guard_acts_on_the_verdict(repo: Repo, guard: Callable[[Repo], bool], verdict: str):
+    carrier, one = drawn(verdict, guard.__name__)
+    repo.write(*carried(carrier, 0, one.text))
+    repo.commit("Records")
+
+    assert guard(repo) == (verdict == PASSED), (carrier, one.text)
+
+
+def test_the_desk_refuses_a_ledger_that_is_a_list_of_people(repo: Repo):
+    rows = "".join(f"2026-10-08,{name},450\n" for name in ("Edith Crowther", "Harold Pym", "Ann Lee"))
+    files = {"content/dong/xi/finance/2026-10.csv": f"date,description,expense\n{rows}".encode()}
+
+    leaks = submitted_leaks(RecordRoots(repo.root), files, "Records", AS_OF)
+
+    assert [(leak.kind, leak.is_error) for leak in leaks] == [("person-list", True)]

@@ -1,0 +1,64 @@
+"""Which files of the set-up make every village's site anew."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from generator.core.system import file_stats
+from generator.publish.builder import digests
+from generator.publish.builder.digests import config_digest
+from tests.support.sample import ROOT, lean_sample
+
+
+@pytest.mark.parametrize(
+    ("name", "rebuilds"),
+    [("people.yaml", False), ("allowed_signers", False), ("county.yaml", True), ("theme/people.yaml", True)],
+)
+def test_a_new_reviewer_rebuilds_no_village_and_any_other_setting_does(
+    tmp_path: Path, name: str, rebuilds: bool
+):
+    (tmp_path / "site_config/theme").mkdir(parents=True)
+    before = config_digest(tmp_path)
+
+    (tmp_path / "site_config" / name).write_text("# 改了\n", encoding="utf-8")
+
+    assert (config_digest(tmp_path) != before) is rebuilds
+
+
+@pytest.mark.soak
+@pytest.mark.slow
+def test_a_process_whose_code_has_changed_on_disk_builds_no_more(tmp_path: Path):
+    county, program = lean_sample(tmp_path / "county", "finance"), tmp_path / "program"
+    shutil.copytree(ROOT / "generator", program / "generator")
+    shutil.copytree(ROOT / "docs", program / "docs")
+    code = f"""
+import datetime, generator.api as api
+county, day = api.open_county({str(county)!r}), datetime.date(2026, 10, 20)
+county.build(day)
+open("generator/api.py", "a").write("# changed")
+county.build(day)
+"""
+
+    done = subprocess.run(
+        [sys.executable, "-c", code], cwd=program, capture_output=True, text=True, check=False
+    )
+
+    assert (county / "site/index.html").is_file()
+    assert "重新启动" in done.stderr.splitlines()[-1]
+
+
+@pytest.mark.parametrize("too_young", [0, 10**12])
+def test_a_changed_template_of_the_program_changes_the_digest(tmp_path: Path, monkeypatch, too_young: int):
+    monkeypatch.setattr(file_stats, "RACY_NS", too_young)
+    monkeypatch.setattr(digests, "ENGINE", tmp_path)
+    (tmp_path / "page.j2").write_text("one", "utf-8")
+    before = config_digest(tmp_path)
+
+    (tmp_path / "page.j2").write_text("another", "utf-8")
+
+    assert config_digest(tmp_path) != before

@@ -1,0 +1,120 @@
+"""The worklist in a build: on the audit site, up to date, and nowhere that is public."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import sqlite3
+import zlib
+from contextlib import closing, suppress
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from generator.core.system.cache_database import open_database
+from generator.publish.builder.config_cache import load_county
+from generator.publish.builder.flag_cache import FlagCache
+from tests.support.build.light import build
+from tests.support.counties import written
+from tests.support.flags.paid_twice import LEDGER, LOG, RECEIPT, planted_flag, small_county
+from tests.support.sample import AS_OF, tree
+
+pytestmark = pytest.mark.slow
+
+ANSWER, PAYEE = "两台挖机各干了一天", "合成机械租赁部"
+
+
+def front(root: Path) -> str:
+    return (root / "site-audit/index.html").read_text("utf-8")
+
+
+def kept_by_pipelines(root: Path) -> bytes:
+    """Return the public site, of which releases and mirrors are copies, and the build's cache, unpacked."""
+    contents = [*tree(root / "site").values(), *tree(root / "build/state").values()]
+    with closing(sqlite3.connect(root / "build/state/cache.sqlite")) as cache:
+        for (value,) in cache.execute("SELECT value FROM entries"):
+            for packed in (value, value.partition(b"\n")[2]):
+                with suppress(zlib.error):
+                    contents.append(zlib.decompress(packed))
+    return b"".join(contents)
+
+
+def test_the_audit_site_follows_answers_days_and_rows_and_the_public_side_knows_nothing(tmp_path: Path):
+    root = small_county(tmp_path / "county")
+    parties = f"序号,日期,摘要,金额,对方\n002,2026-10-11,付挖机台班费,4387.00,{PAYEE}\n"
+    written(root, "content_private/qingxi/qingshi/finance/2026-10.parties.csv", parties)
+    flag = planted_flag(root)
+    build(root)
+    public, page = tree(root / "site"), front(root)
+
+    message = flag.message.replace("2026-10-11", "2026年10月11日")
+    assert page.index("还没问清") < page.index(message) < page.index("没列出来，不等于没问题")
+    assert "逾期未公开" in page and "逾期未公开" in (root / "site-audit/timeliness.html").read_text("utf-8")
+    assert f'href="flags/village-qingshi.html#{flag.id}-1"' in page
+    assert (root / f"site-audit/flags/receipts/qingshi/{RECEIPT}.jpg").is_file()
+
+    log = f"编号,步骤,日期,经办,内容,校验值\n{flag.id},询问,2026-10-17,审计,,{flag.digest}\n"
+    written(root, LOG, log + f"{flag.id},答复,2026-10-19,村里,{ANSWER},{flag.digest}\n")
+    assert build(root).built == 0
+    assert ANSWER in front(root) and "问了 3 天" in front(root)
+    assert tree(root / "site") == public
+    secrets = (flag.id, flag.name, flag.message, ANSWER, PAYEE, "village-qingshi")
+    kept = kept_by_pipelines(root)
+    assert [secret for secret in secrets if secret.encode() in kept] == []
+
+    build(root, as_of=AS_OF + timedelta(days=1))
+    assert "问了 4 天" in front(root)
+
+    # As on a code host, which keeps only the build's cache.
+    shutil.rmtree(root / "build/flags")
+    (root / LEDGER).unlink()
+    build(root, as_of=AS_OF + timedelta(days=1))
+    assert "其中 1 件是以前问过" in front(root)
+    assert re.search("没有列出、还没有办结的</h2>\n<p[^>]*><a[^>]*>青石村", front(root))
+    assert f"#{flag.id}-1".encode() not in b"".join(tree(root / "site-audit").values())
+
+
+@pytest.mark.soak
+def test_a_villages_page_shows_the_notes_that_its_cached_summary_only_counts(tmp_path: Path):
+    root = small_county(tmp_path / "county")
+    build(root)
+    config, county = load_county(root)
+    with open_database(root / "build/flags/cache.sqlite") as database:
+        cache = FlagCache(database, AS_OF, config, county.villages)
+        notes = cache.load("qingshi").found.not_compared
+        counted = cache.load_summary("qingshi").found.not_compared
+    page = (root / "site-audit/flags/village-qingshi.html").read_text("utf-8")
+
+    assert {(note.name, note.reason) for note in counted} == {(note.name, "") for note in notes}
+    assert notes
+    assert all((note.lacks or note.reason) in page for note in notes)
+
+
+@pytest.mark.soak
+def test_the_english_edition_comes_and_goes_with_the_setting_and_has_no_broken_link(tmp_path: Path):
+    root = small_county(tmp_path / "county")
+    settings = root / "site_config/county.yaml"
+    chinese_settings = settings.read_text("utf-8")
+    settings.write_text(f"{chinese_settings}\nlanguage: en\n", "utf-8")
+    build(root)
+    pages = {path: path.read_text("utf-8") for path in (root / "site-audit/en").rglob("*.html")}
+    village = pages[root / "site-audit/en/flags/village-qingshi.html"]
+    targets = {
+        path.parent / link
+        for path, page in pages.items()
+        for link in re.findall(r'(?:href|src)="([^"#:]+)["#]', page)
+    }
+
+    assert re.search(r'href="(\./)?en/" hreflang="en"', front(root))
+    assert 'href="../../flags/village-qingshi.html" hreflang="zh-Hans"' in village
+    assert f"{RECEIPT}.jpg" in village
+    assert "October 2026, line" in village
+    assert [path for path, page in pages.items() if re.search("2026年|没有", page)] == []
+    assert [target for target in targets if not target.exists()] == []
+    assert not (root / "site/en").exists()
+
+    settings.write_text(chinese_settings, "utf-8")
+    build(root)
+    assert [path for path in tree(root / "site-audit") if path.startswith("en/")] == []
+    assert "hreflang" not in front(root)

@@ -1,0 +1,305 @@
+"""While the newest commits are refused, lists still expire, and nothing else changes."""
+
+from __future__ import annotations
+
+import os
+import shutil
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+from unittest.mock import patch
+
+import pytest
+from PIL import Image
+
+from generator.core.git.remote.receipt_refs import RECEIPTS
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.publication_log import read_log
+from generator.publish.deploy.deploy_job import PROBLEMS_NOTE
+from generator.publish.site_size import HOST_LIMITS
+from generator.render.data import load_village
+from tests.support.git.repositories import Repo
+from tests.support.once import as_first_made
+from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
+from tests.support.publish.shown_county import LIST, PERSONS, REGISTER
+
+pytestmark = pytest.mark.slow
+
+ROADS = {"staged": ("CI", "CUNWU_STAGED"), "gitea": ("CI",), "server": ("CUNWU_RECEIVED",)}
+EARLIER, LATER = (f"qingshi/subsidy/{quarter}--elderly/index.html" for quarter in ("2026Q2", "2026Q1"))
+LEDGER, PAGE = f"{NEIGHBOUR}/finance/2026-08.csv", "zhuyuan/finance/2026-08/index.html"
+STILL_ONLINE = "期满的名单还在网上，没能撤下"
+FAULTS = {
+    "number": lambda county: county.edit(LEDGER, "修剪竹林", "修剪竹林1391234" + "5670"),
+    "settings": lambda county: county.append(COUNTY, "title: [\n"),
+    "no-settings": lambda county: (county.root / COUNTY).unlink(),
+    "schema": lambda county: county.write("schemas/finance.yaml", "fields: [\n"),
+    "log": lambda county: county.append(LOG, "误写\n"),
+}
+
+
+class Host(HookedServer):
+    """One list is on display until 2026-10-05, one until 2026-10-25; a ledger has a receipt."""
+
+    def send(self) -> None:
+        self.commit()
+        self.git("push", "--quiet", "--force", "origin", "main")
+
+    def deploy(self, road: str, day: int, code: int, branch: str = "main") -> str:
+        """Publish on that day of October, from a new clone."""
+        for folder in (self.work.parent, *[self.www] * (road == "staged")):
+            shutil.rmtree(folder, ignore_errors=True)
+        self.git("clone", "--quiet", "--no-local", "--branch", branch, str(self.store), str(self.work))
+        variables = dict.fromkeys(ROADS[road], "1") | {"CUNWU_PRIVATE": str(self.folder / "private")}
+        with (
+            patch("generator.commands.common_options.datetime", wraps=datetime) as clock,
+            patch("generator.commands.server.publish.datetime", clock),
+        ):
+            clock.now.return_value = datetime(2026, 10, day, tzinfo=UTC)
+            with patch.dict(os.environ, variables):
+                done = self.on_server("deploy", self.www)
+            told = done.stdout + done.stderr
+            assert done.returncode == code, told
+            if code == 0 or "只撤下了" in told:
+                self.verify()
+        return told
+
+    def verify(self) -> None:
+        # Under the first settings, since the newest may be unreadable.
+        self.git("restore", "--source", "sound", "--", COUNTY)
+        (self.root / "schemas/finance.yaml").unlink(missing_ok=True)
+        super().verify()
+        self.follow()
+
+    def shows(self) -> tuple[bool, bool, bool]:
+        has_receipt = any(self.www.glob("current/qingshi/receipts/*/*.jpg"))
+        return LISTED[0] in self.page(EARLIER), LISTED[0] in self.page(LATER), has_receipt
+
+    def is_uncorrected(self) -> bool:
+        pages = (self.page(f"{slug}/corrections/index.html") for slug in ("qingshi", "zhuyuan"))
+        return all("暂无更正" in page for page in pages)
+
+
+def purge_listed_name(county: Host) -> None:
+    lists = Repo(county.folder / "private")
+    # A purge runs in a clone, which has no receipts.
+    lists.git("update-ref", "-d", lists.git("for-each-ref", "--format=%(refname)", RECEIPTS).strip())
+    (county.folder / "name").write_text(f"{LISTED[0]}\n", "utf-8")
+    why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", county.key, "--yes")
+    county.run("privacy", "purge", "--root", lists.root, "--value-from", county.folder / "name", *why)
+    county.run("privacy", "seal")
+
+
+def _make(folder: Path) -> None:
+    county, lists = Host(folder), Repo(folder / "private")
+    county.make()
+    county.edit(LEDGER, "修剪竹林", "赵德柱修剪竹林")
+    county.write(LIST.replace("Q2", "Q1"), PERSONS)
+    county.append(REGISTER, POSTED_LIST.replace("Q2", "Q1").replace("10-05", "10-25"))
+    county.run("privacy", "seal")
+    Image.new("RGB", (600, 400), "white").save(folder / "receipt.jpg")
+    row = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", "002")
+    county.run("attach", folder / "receipt.jpg", *row, "--caption", "收据", "--looked-at")
+    (receipt,) = (county.root / "receipts").rglob("*.jpg")
+    blob = lists.git("hash-object", "-w", str(receipt)).strip()
+    lists.git("update-ref", f"{RECEIPTS}{receipt.parent.name}/{receipt.name}", blob)
+    (county.root / "content_private").rename(lists.root / "content")
+    lists.commit("名单")
+    county.edit(COUNTY, "content_private", "../private/content")
+    county.edit(COUNTY, 'as_of: "2026-09-25"\n', "")
+    Repo(county.store, bare=True)
+    county.git("remote", "add", "origin", str(county.store))
+    county.send()
+    county.git("tag", "sound")
+    county.deploy("staged", 1, 0)
+    assert county.shows() == (True, True, True)
+
+
+@pytest.fixture
+def county(tmp_path_factory: pytest.TempPathFactory) -> Host:
+    return Host(as_first_made(tmp_path_factory, _make))
+
+
+@pytest.mark.parametrize(
+    ("road", "fault"),
+    [
+        ("staged", "number"),
+        ("server", "settings"),
+        *(pytest.param("staged", fault, marks=pytest.mark.soak) for fault in list(FAULTS)[1:]),
+        pytest.param("gitea", "number", marks=pytest.mark.soak),
+    ],
+)
+def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: Host, road, fault):
+    FAULTS[fault](county)
+    county.edit(LEDGER, "修剪", "砍伐")
+    county.send()
+
+    county.deploy(road, 6, int(road != "staged"))
+
+    assert county.shows() == (False, True, True) and "修剪" in county.page(PAGE)
+    assert county.is_uncorrected() and county.page(LOG) == (county.root / LOG).read_text("utf-8")
+    if road == "staged":
+        assert (county.work / PROBLEMS_NOTE).is_file() and not (county.work / "site").exists()
+
+    county.git("restore", "--source", "sound", "--", ".", f":!{LOG}")
+    county.send()
+    county.deploy(road, 7, 0)
+    assert county.shows() == (False, True, True) and county.is_uncorrected()
+
+
+@pytest.mark.soak
+def test_a_site_beyond_the_county_s_limit_is_refused_before_it_is_logged(county: Host):
+    # In three languages, the site has more than 1 MB.
+    county.append(COUNTY, "size_limit_mb: 1\nlanguages: [zh-Hans, zh-Hant, en]\n")
+    county.send()
+
+    assert "超过了上限 1 MB" in county.deploy("staged", 2, 1)
+    assert (county.work / LOG).read_bytes().count(b"\n") == 1
+    assert not (county.www / "current").exists()
+
+
+def test_a_run_that_is_refused_after_its_build_leaves_no_list_for_the_cache(county: Host):
+    county.append(COUNTY, "size_limit_mb: 1\nlanguages: [zh-Hans, zh-Hant, en]\n")
+    county.send()
+
+    assert "site-too-large" in county.deploy("gitea", 2, 1)
+    assert not (county.work / "site" / EARLIER).exists()
+
+
+@pytest.fixture
+def full_host(county: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make even the site that ``county`` has already published too large."""
+    monkeypatch.setenv("CUNWU_PAGES", "github")
+    monkeypatch.setitem(HOST_LIMITS, "github", replace(HOST_LIMITS["github"], megabytes=0))
+
+
+@pytest.mark.usefixtures("full_host")
+def test_an_erasure_is_published_on_a_site_that_is_beyond_its_host_s_limit(county: Host):
+    purge_listed_name(county)
+    county.send()
+
+    county.deploy("staged", 2, 0)
+
+    assert county.shows()[:2] == (False, False)
+
+
+@pytest.mark.usefixtures("full_host")
+def test_a_list_expires_on_a_site_that_is_beyond_its_host_s_limit(county: Host):
+    county.edit(LEDGER, "修剪", "砍伐")
+    county.send()
+
+    county.deploy("staged", 6, 0)
+
+    assert county.shows() == (False, True, True)
+    assert "砍伐" not in county.page(PAGE)
+    assert (county.work / PROBLEMS_NOTE).is_file()
+
+
+@pytest.mark.soak
+def test_a_run_that_reaches_the_lists_but_not_the_receipts_is_red(county: Host, monkeypatch):
+    # Only from the county's clone, where receipts are fetched, does the address lead nowhere.
+    detour = county.folder / "detour"
+    detour.write_text(f'[url "{county.folder}/nowhere"]\ninsteadOf = {county.folder}/private\n', "utf-8")
+    settings = county.folder / "gitconfig"
+    settings.write_text(f'[includeIf "gitdir:{county.work}/"]\npath = {detour}\n', "utf-8")
+    monkeypatch.setenv("GIT_CONFIG_GLOBAL", str(settings))
+
+    assert "取不到名单的仓库" in county.deploy("staged", 2, 1)
+
+
+@pytest.mark.soak
+def test_a_code_host_deploys_from_the_first_expiry_on(county: Host):
+    FAULTS["number"](county)
+    county.send()
+
+    assert "期满" not in county.deploy("staged", 5, 1)
+    county.deploy("staged", 6, 0)
+    county.deploy("staged", 6, 0)
+    assert county.page(LOG).count("\n") == 2
+    county.deploy("staged", 26, 0)
+    assert county.shows() == (False, False, True) and county.is_uncorrected()
+
+
+def test_a_list_whose_correction_is_refused_stays_as_it_was(county: Host):
+    lists, rows = Repo(county.folder / "private"), PERSONS.replace("2.00,月,50.00,100", "4.00,月,50.00,200")
+    lists.write("content/qingxi/qingshi/subsidy/2026Q1--elderly.csv", rows.encode())
+    county.run("privacy", "seal")
+    lists.commit("改")
+    FAULTS["number"](county)
+    county.send()
+
+    county.deploy("staged", 6, 0)
+
+    assert county.shows() == (False, True, True) and county.is_uncorrected()
+    assert "200.00" not in county.page(LATER)
+
+
+@pytest.mark.parametrize("road", ["staged", pytest.param("gitea", marks=pytest.mark.soak)])
+def test_what_was_erased_meanwhile_is_not_published_again(county: Host, road):
+    assert "赵德柱" in county.page(PAGE)
+    (receipt,) = (county.root / "receipts").rglob("*.jpg")
+    county.run("attach", "--erase", receipt.stem, "--reason", "有个人信息")
+    county.commit()
+    (county.folder / "name").write_text("赵德柱\n", "utf-8")
+    why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", county.key, "--yes")
+    county.run("privacy", "purge", "--value-from", county.folder / "name", *why)
+    FAULTS["number"](county)
+    county.send()
+
+    county.deploy(road, 6, int(road != "staged"))
+
+    assert county.shows() == (False, road == "staged", False) and "赵德柱" not in county.page(PAGE)
+    assert "purge" in [entry.kind for entry in read_log((county.root / LOG).read_bytes())[0]]
+
+
+@pytest.mark.soak
+def test_a_name_that_was_purged_from_the_lists_is_not_published_again(county: Host):
+    purge_listed_name(county)
+    FAULTS["number"](county)
+    county.send()
+
+    county.deploy("staged", 6, 0)
+
+    assert county.shows()[:2] == (False, False)
+
+
+@pytest.mark.soak
+def test_a_record_that_crashes_the_build_keeps_no_list_on_a_code_host(county: Host, monkeypatch):
+    def crash(village, config, *rest, sound=load_village.village_data):
+        assert "砍伐" not in (config.root / LEDGER).read_text("utf-8")
+        return sound(village, config, *rest)
+
+    monkeypatch.setattr(load_village, "village_data", crash)
+    county.edit(LEDGER, "修剪", "砍伐")
+    county.send()
+
+    assert "流水线到这里停下" in county.deploy("staged", 6, 0)
+    assert county.shows() == (False, True, True) and county.page(LOG).count("\n") == 2
+
+
+@pytest.mark.parametrize("is_refused", [True, False])
+def test_a_run_that_cannot_push_its_log_says_that_the_list_is_still_online(county: Host, is_refused):
+    if is_refused:
+        FAULTS["number"](county)
+        county.send()
+    county.git("--git-dir", str(county.store), "config", "receive.maxInputSize", "1")
+
+    assert STILL_ONLINE in county.deploy("staged", 6, 1)
+
+
+@pytest.mark.parametrize(("road", "code"), [("staged", 0), ("gitea", 1)])
+def test_a_run_on_a_draft_removes_expired_lists_and_logs_that_on_the_main_branch(
+    county: Host, road: str, code: int
+):
+    county.deploy(road, 1, 0)
+    county.edit(LEDGER, "修剪竹林", "草稿")
+    county.commit()
+    county.git("push", "--quiet", "origin", "HEAD:refs/heads/draft")
+
+    county.deploy(road, 6, code, "draft")
+
+    assert county.shows()[:2] == (False, True)
+    assert "草稿" not in county.page(PAGE)
+    assert county.git("show", f"origin/main:{LOG}").strip() == county.page(LOG).strip()
+    assert Repo(county.work).git("rev-parse", "draft") == county.git("rev-parse", "origin/draft").strip()
+    county.deploy(road, 7, 0)

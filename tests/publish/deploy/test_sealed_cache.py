@@ -1,0 +1,495 @@
+"""Whatever was pushed before, and whatever became of the cache, the site equals a build from nothing."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+import shutil
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from random import Random
+from unittest.mock import patch
+
+import pytest
+from PIL import Image
+
+from generator.core.config.county_config import load_config
+from generator.core.system.cache_database import open_database
+from generator.core.system.packed_text import pack_text, unpack_text
+from generator.core.values.manifest import Manifest, read_manifest
+from generator.core.values.publication_log import NAME as LOG
+from generator.privacy.scan import scan_folder
+from generator.publish.builder.built_sites import BuiltSites
+from generator.publish.builder.config_cache import cached_config
+from generator.publish.deploy.village_packs import Pack, Packer
+from generator.read.folders.find_files import walk_county
+from generator.read.registers.receipt_store import ReceiptFolder
+from tests.support.build.compiled import with_compiled_templates
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo
+from tests.support.once import as_first_made
+from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, HookedServer
+from tests.support.publish.shown_county import AUGUST, HEAD, LEDGER, LIST, VILLAGE
+
+pytestmark = pytest.mark.slow
+
+CACHE = ("site", "build/state")
+PAGE, PART = "qingshi/finance/2026-08/index.html", "qingshi/manifest.json"
+OTHER = f"{NEIGHBOUR}/finance/2026-08.csv"
+SITES = {"qingxi", "qingshi", "zhuyuan"}
+MOBILE = "1391234" + "5670"
+
+
+class Server(HookedServer):
+    """Publishes from one clone into one target, by a clock that the test sets."""
+
+    now = datetime(2026, 9, 25, 4, tzinfo=UTC)
+    variables: tuple[str, ...] = ("CUNWU_RECEIVED",)
+
+    def begin(self) -> None:
+        """Publish three times; the cache of the first, from before a correction, stays in old/."""
+        self.make()
+        self.edit(COUNTY, 'as_of: "2026-09-25"\n', "")
+        self.edit(COUNTY, "content_private", "../private/content")
+        self.edit(COUNTY, "receipts: receipts\n", "")
+        for top in (self.folder, self.work.parent):
+            shutil.copytree(self.root / "content_private", top / "private/content")
+        shutil.rmtree(self.root / "content_private")
+        Repo(self.store, bare=True)
+        self.git("remote", "add", "origin", str(self.store))
+        self.send()
+        self.deploy()
+        for name in CACHE:
+            shutil.copytree(self.work / name, self.folder / "old" / name)
+        for file, old, new in ((AUGUST, "维修水渠", "维修东渠"), (OTHER, "修剪竹林", "修剪东林")):
+            self.edit(file, old, new)
+            self.send()
+            self.deploy()
+
+    def send(self) -> None:
+        self.commit()
+        self.git("push", "--quiet", "origin", "main")
+        self.check_out()
+
+    def check_out(self) -> None:
+        if not self.work.exists():
+            self.git("clone", "--quiet", str(self.store), str(self.work))
+        self.git("-C", str(self.work), "pull", "--quiet", "origin", "main")
+
+    @contextmanager
+    def clock(self) -> Iterator[None]:
+        with (
+            patch("generator.commands.common_options.datetime", wraps=datetime) as clock,
+            patch("generator.commands.server.publish.datetime", clock),
+        ):
+            clock.now.return_value = self.now
+            yield
+
+    def deploy(self, code: int = 0, **variables: str) -> str:
+        with self.clock(), patch.dict(os.environ, dict.fromkeys(self.variables, "1") | variables):
+            done = self.on_server("deploy", self.www)
+        assert done.returncode == code, done.stdout + done.stderr
+        return done.stdout + done.stderr
+
+    def must_publish_as_from_nothing(self) -> None:
+        clean = self.work.with_name("clean")
+        shutil.rmtree(clean, ignore_errors=True)
+        self.git("clone", "--quiet", str(self.store), str(clean))
+        with_compiled_templates(clean)
+        with self.clock():
+            cunwu("build", "--workers", "1", cwd=clean)
+        self.deploy()
+        assert pages(self.www / "current") == pages(clean / "site") != {}
+
+
+class Pipeline(Server):
+    """Publishes from a new clone with a copy of the cache, into an empty target."""
+
+    variables = ("CI", "CUNWU_STAGED")
+
+    def check_out(self) -> None:
+        former = self.work.rename(self.folder / "former") if self.work.exists() else None
+        super().check_out()
+        if former:
+            for name in CACHE:
+                # A refused run deletes site/.
+                if (former / name).exists():
+                    shutil.copytree(former / name, self.work / name, copy_function=shutil.copyfile)
+            shutil.rmtree(former)
+            shutil.rmtree(self.www)
+
+
+def pages(site: Path) -> dict[str, str]:
+    """Return the SHA-256 of each file, less what publishing adds and the manifest, which names a commit."""
+    files = (Path(top, name) for top, _folders, names in os.walk(site, followlinks=True) for name in names)
+    return {
+        path: hashlib.sha256(file.read_bytes()).hexdigest()
+        for file in files
+        if not re.match(r"\.|disclosure-log|manifest\.json|.*\.(gz|br)$", path := str(file.relative_to(site)))
+    }
+
+
+def _begin_server(folder: Path) -> None:
+    Server(folder).begin()
+
+
+def _begin_pipeline(folder: Path) -> None:
+    Pipeline(folder).begin()
+
+
+@pytest.fixture
+def pipeline(tmp_path_factory: pytest.TempPathFactory) -> Pipeline:
+    return Pipeline(as_first_made(tmp_path_factory, _begin_pipeline))
+
+
+_ROADS = {"pipeline": (Pipeline, _begin_pipeline), "server": (Server, _begin_server)}
+
+
+@pytest.fixture(params=_ROADS)
+def road(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Server:
+    kind, begin = _ROADS[request.param]
+    return kind(as_first_made(tmp_path_factory, begin))
+
+
+def take_step(road: Server, step: str, chance: Random) -> None:
+    village, amount = chance.choice((VILLAGE, NEIGHBOUR)), chance.randrange(100, 900)
+    ledgers = sorted((road.root / village).glob("finance/*.csv"))
+    if step == "next day":
+        road.now += timedelta(days=chance.choice((1, 1, 11)))
+    elif step == "setting":
+        settings = (road.root / COUNTY).read_text("utf-8")
+        road.write(COUNTY, re.sub("title: .*", f"title: 村务公开{amount}", settings))
+    elif step == "correction" or not ledgers:
+        road.write(f"{village}/finance/2026-08.csv", LEDGER.replace("1000.00", f"{amount}.00"))
+    elif step == "new record":
+        row = f"001,2026-09-03,记-001,清理水沟,村委会,银行,维修养护,,{amount}.00,,\n"
+        road.write(f"{village}/finance/2026-09.csv", HEAD + row)
+    elif step == "deletion":
+        ledgers[-1].unlink()
+    else:
+        road.write(f"{village}/finance/2026-08.csv", LEDGER.replace("1000.00", f"{amount}.0o"))
+
+
+@pytest.mark.parametrize(
+    ("road", "seed", "rounds"),
+    [
+        ("pipeline", 1, 1),
+        *(pytest.param(name, seed, 4, marks=pytest.mark.soak) for name in _ROADS for seed in (2, 3, 4)),
+    ],
+    indirect=["road"],
+)
+def test_after_each_of_a_series_of_pushes_the_site_equals_a_build_from_nothing(road, seed, rounds):
+    chance = Random(seed)
+    steps = ["new record", "correction", "deletion", "broken table", "setting", "next day"] * rounds
+    for step in chance.sample(steps, len(steps)):
+        print(step)
+        take_step(road, step, chance)
+        road.send()
+        road.must_publish_as_from_nothing()
+
+
+def rewrite(file: Path, old: str, new: str) -> None:
+    """Replace a text by one of the same length, and keep the file's time."""
+    stat, text = file.stat(), file.read_text("utf-8")
+    assert old in text
+    file.write_text(text.replace(old, new), "utf-8")
+    os.utime(file, ns=(stat.st_atime_ns, stat.st_mtime_ns))
+
+
+@contextmanager
+def recorded_sites(work: Path) -> Iterator[BuiltSites]:
+    with open_database(work / "build/state/cache.sqlite") as cache:
+        yield BuiltSites(cache)
+
+
+def vouch_for_village(work: Path) -> None:
+    part = work / "site" / PART
+    root, stats = read_manifest(part.read_bytes()).root, (part.stat().st_size, part.stat().st_mtime_ns)
+    with recorded_sites(work) as sites:
+        sites.save({"qingshi": replace(sites.get("qingshi"), root=root, stats={PART: stats})})
+
+
+def page_with_its_manifest(work: Path, _old: Path) -> None:
+    site = work / "site"
+    rewrite(site / PAGE, "维修东渠", "维修西渠")
+    manifest = read_manifest((site / PART).read_bytes())
+    files = manifest.files | {PAGE: pages(site)[PAGE]}
+    (site / PART).write_bytes(Manifest(files, facts=manifest.facts).content())
+    vouch_for_village(work)
+
+
+def old_village_under_a_fresh_fingerprint(work: Path, old: Path) -> None:
+    shutil.copytree(old / "site/qingshi", work / "site/qingshi", dirs_exist_ok=True)
+    vouch_for_village(work)
+
+
+def edited_summary(work: Path, _old: Path) -> None:
+    with recorded_sites(work) as sites:
+        text = unpack_text(sites.get("qingshi").summary)
+        assert "2026-08" in text
+        summary = pack_text(text.replace("2026-08", "2026-07"))
+        sites.save({"qingshi": replace(sites.get("qingshi"), summary=summary)})
+
+
+def edited_archive(work: Path, old: Path) -> None:
+    if (archive := work / "build/state/sealed.zip").exists():
+        shutil.unpack_archive(archive, archive.parent)
+    edited_summary(work, old)
+    shutil.move(
+        shutil.make_archive(str(old / "new"), "zip", work / "build/state"), work / "build/state/sealed.zip"
+    )
+
+
+def edited_configuration(work: Path, _old: Path) -> None:
+    with open_database(work / "build/state/cache.sqlite") as cache:
+        cached_config(work, cache, 2**62)
+        [(key, pickled)] = cache.items("config")
+        cache.put("config", key, pickled.replace("示范县".encode(), "别的县".encode()))
+
+
+def truncated_files(work: Path, _old: Path) -> None:
+    for name in ("qingshi/search/titles.json", "qingxi/manifest.json", "index.html"):
+        os.truncate(work / "site" / name, 20)
+
+
+def truncated_state(work: Path, _old: Path) -> None:
+    for file in filter(Path.is_file, (work / "build/state").rglob("*")):
+        os.truncate(file, file.stat().st_size // 2)
+
+
+def missing_and_extra_files(work: Path, _old: Path) -> None:
+    (work / "site/qingshi/index.html").unlink()
+    for file in (
+        *(work / "build/state").glob("packs/*"),
+        work / "site/qingshi/a.html",
+        work / "site/a.html",
+    ):
+        file.write_text("多出来的文件", "utf-8")
+
+
+def linked_files(work: Path, old: Path) -> None:
+    (work / "site" / PAGE).unlink()
+    (work / "site" / PAGE).symlink_to(old / "site" / PAGE)
+    shutil.rmtree(work / "site/qingshi/search")
+    (work / "site/qingshi/search").symlink_to(old / "site/qingshi/search")
+
+
+def pages_of_another_run(work: Path, old: Path) -> None:
+    shutil.copytree(old / "site", work / "site", dirs_exist_ok=True)
+
+
+def state_of_another_run(work: Path, old: Path) -> None:
+    shutil.copytree(old / "build/state", work / "build/state", dirs_exist_ok=True)
+
+
+_FURTHER = (
+    old_village_under_a_fresh_fingerprint,
+    edited_summary,
+    edited_configuration,
+    truncated_state,
+    missing_and_extra_files,
+    linked_files,
+    pages_of_another_run,
+    state_of_another_run,
+)
+
+
+@pytest.mark.parametrize(
+    "spoil",
+    [
+        *(page_with_its_manifest, edited_archive, truncated_files),
+        *(pytest.param(spoil, marks=pytest.mark.soak) for spoil in _FURTHER),
+    ],
+)
+def test_a_spoiled_cache_changes_nothing_that_is_published(road, spoil: Callable[[Path, Path], None]):
+    road.edit(OTHER, "1000.00", "900.00")
+    road.send()
+    if isinstance(road, Pipeline):
+        # Loose pages are read before packed ones, so a pipeline meets the same damage as a server.
+        for cache in (road.work, road.folder / "old"):
+            assert Packer(load_config(road.work), cache / "site").unpack(pack_in(cache, road.work))
+
+    spoil(road.work, road.folder / "old")
+
+    road.must_publish_as_from_nothing()
+
+
+def pack_in(cache: Path, work: Path) -> Pack:
+    """Return the pack of the village that has the list, with all the files of its manifest."""
+    (village,) = (one for one in walk_county(load_config(work)).villages if one.slug == "qingshi")
+    manifest = read_manifest((cache / "site" / PART).read_bytes())
+    return Pack(village, cache / "build/state/packs" / manifest.root, manifest.files)
+
+
+def pack_altered_with_its_key(work: Path, old: Path) -> None:
+    pack = pack_in(work, work)
+    packer = Packer(load_config(work), old / "unpacked")
+    packer.unpack(pack)
+    rewrite(packer.site / PAGE, "维修东渠", "维修西渠")
+    packer.pack(pack)
+
+
+def packs_that_are_stale_truncated_or_folders(work: Path, old: Path) -> None:
+    stale = pack_in(work, work).path
+    truncated, folder = sorted(set(stale.parent.iterdir()) - {stale})
+    shutil.copyfile(pack_in(old, work).path, stale)
+    os.truncate(truncated, 200)
+    folder.unlink()
+    folder.mkdir()
+
+
+@pytest.mark.parametrize("spoil", [pack_altered_with_its_key, packs_that_are_stale_truncated_or_folders])
+def test_a_spoiled_pack_changes_nothing_that_is_published_and_is_replaced(pipeline, tmp_path, spoil):
+    pipeline.check_out()
+    spoil(pipeline.work, pipeline.folder / "old")
+
+    pipeline.must_publish_as_from_nothing()
+
+    assert Packer(load_config(pipeline.work), tmp_path).unpack(pack_in(pipeline.work, pipeline.work))
+
+
+def test_a_file_that_was_added_to_a_pack_is_not_unpacked(pipeline, tmp_path):
+    pack = pack_in(pipeline.work, pipeline.work)
+    config = load_config(pipeline.work)
+    Packer(config, pipeline.www / "current").pack(replace(pack, files={"index.html": "", **pack.files}))
+
+    assert Packer(config, tmp_path).unpack(pack)
+    assert pages(tmp_path) == pack.files
+
+
+def test_a_pack_stays_closed_without_the_village_s_lists(pipeline, tmp_path):
+    shutil.rmtree(pipeline.work.parent / "private/content/qingxi")
+
+    assert not Packer(load_config(pipeline.work), tmp_path).unpack(pack_in(pipeline.work, pipeline.work))
+    assert pages(tmp_path) == {}
+
+
+@pytest.mark.soak
+def test_a_second_language_is_packed_and_a_receipt_is_cached_beside_the_pack(pipeline, tmp_path):
+    pipeline.append(COUNTY, "languages: [zh-Hans, en]\nreceipts: ../private/receipts\n")
+    Image.new("RGB", (600, 400), "white").save(tmp_path / "photo.jpg")
+    row = ("--village", "青石村", "--item", "财务收支", "--period", "2026-08", "--row", "002")
+    pipeline.run("attach", tmp_path / "photo.jpg", *row, "--looked-at")
+    shutil.copytree(pipeline.folder / "private/receipts", pipeline.work.parent / "private/receipts")
+    pipeline.send()
+    pipeline.deploy()
+    pipeline.edit(OTHER, "1000.00", "900.00")
+    pipeline.send()
+
+    pipeline.must_publish_as_from_nothing()
+
+    (receipt,) = (path for path in pages(pipeline.www / "current") if "/receipts/" in path)
+    assert {path for path in pages(pipeline.work / "site") if "qingshi/" in path} == {PART, receipt}
+    Packer(load_config(pipeline.work), tmp_path).unpack(pack_in(pipeline.work, pipeline.work))
+    assert pages(tmp_path).keys() & {f"en/{PAGE}", receipt} == {f"en/{PAGE}"}
+
+
+@pytest.mark.soak
+def test_a_runner_that_serves_the_site_packs_the_lists_alone(pipeline):
+    pipeline.variables = ("CI",)
+    pipeline.edit(AUGUST, "1000.00", "900.00")
+    pipeline.send()
+    pipeline.deploy()
+    packed = pack_in(pipeline.work, pipeline.work).files.keys() - pages(pipeline.work / "site").keys()
+    pipeline.edit(OTHER, "1000.00", "900.00")
+    pipeline.send()
+
+    assert packed and all("subsidy" in path for path in packed)
+    assert work_done(pipeline)[1] == {"zhuyuan"}
+    assert LISTED[0] in pipeline.page("qingshi/subsidy/2026Q2--elderly/index.html")
+
+
+def test_a_preview_that_starts_from_the_cache_has_every_page_of_the_changed_village(pipeline):
+    published = {path for path in pages(pipeline.www / "current") if path.startswith("zhuyuan/")}
+    pipeline.edit(OTHER, "修剪东林", "修剪西林")
+    pipeline.send()
+    shutil.rmtree(pipeline.work.parent / "private/content/qingxi")
+
+    with pipeline.clock():
+        done = cunwu("build", "--preview", "HEAD~1...HEAD", cwd=pipeline.work)
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert published | {"index.html"} <= pages(pipeline.work / "site").keys()
+    assert "修剪西林" in (pipeline.work / "site/zhuyuan/finance/2026-08/index.html").read_text("utf-8")
+
+
+def work_done(road: Server, **variables: str) -> tuple[int, set[str], bool]:
+    """Publish; return how many sites were rendered, which were scanned, and whether all was verified."""
+    notes, scan = road.folder / "scanned", scan_folder.scan_output
+    notes.write_text("", "utf-8")
+
+    def noting(folder: Path, **options):
+        with notes.open("a", encoding="utf-8") as file:  # workers are other processes
+            file.write("".join(f"{path.partition('/')[0]}\n" for path in options["only"]))
+        return scan(folder, **options)
+
+    with patch.object(scan_folder, "scan_output", noting):
+        said = road.deploy(**variables)
+    rendered = sum(map(int, re.findall(r"生成 (\d+) 个网站", said)))
+    return rendered, SITES & set(notes.read_text("utf-8").split()), "全部相符" in said
+
+
+def test_a_changed_row_renders_and_scans_its_village_alone_also_after_a_quiet_night(pipeline):
+    log = pipeline.page(LOG)
+    pipeline.check_out()
+    assert work_done(pipeline, GITHUB_EVENT_NAME="schedule")[1:] == (SITES, True)
+    assert pipeline.page(LOG) == log
+    pipeline.now += timedelta(days=1)
+    pipeline.edit(OTHER, "1000.00", "900.00")
+    pipeline.send()
+
+    assert work_done(pipeline) == (1, {"zhuyuan"}, False)
+    assert LISTED[0] in pipeline.page("qingshi/subsidy/2026Q2--elderly/index.html")
+
+
+def test_a_new_office_telephone_scans_its_village_alone_and_a_withdrawn_one_every_village(road):
+    settings = (road.root / NEIGHBOUR / "village.yaml").read_text("utf-8").replace("contacts: []\n", "")
+    scanned = []
+    for phone in ("000-87650001", "000-87650002"):
+        road.write(
+            f"{NEIGHBOUR}/village.yaml", f'{settings}contacts: [{{title: 村委会, phone: "{phone}"}}]\n'
+        )
+        road.send()
+        scanned.append(work_done(road)[1])
+
+    assert scanned == [{"zhuyuan"}, SITES]
+
+
+def test_a_receipt_that_is_fetched_again_is_no_change_but_a_repaired_one_is(tmp_path):
+    first, second, name = ReceiptFolder(tmp_path / "a"), ReceiptFolder(tmp_path / "b"), "ab/ab.jpg"
+    first.put(name, b"picture")
+    time.sleep(0.02)
+    second.put(name, b"picture")
+    assert first.stat_text(name) == second.stat_text(name)
+
+    second.put(name, b"picture")
+    assert first.stat_text(name) != second.stat_text(name)
+
+
+def test_no_cached_file_shows_a_listed_name(pipeline):
+    files = [file for name in CACHE for file in (pipeline.work / name).rglob("*") if file.is_file()]
+
+    assert any(file.parent.name == "packs" for file in files)
+    assert not [file for file in files if LISTED[0].encode() in file.read_bytes()]
+
+
+def test_personal_data_stops_a_pipeline_only_while_a_file_holds_it(pipeline):
+    for text, code in ((f"电话 {MOBILE}\n", 1), ("电话\n", 0)):
+        pipeline.write("README.md", text)
+        pipeline.send()
+        pipeline.deploy(code)
+
+
+def test_a_village_that_is_withheld_is_not_quoted_from_the_cache(pipeline):
+    listed = pipeline.work.parent / LIST.replace("content_private", "private/content")
+    listed.write_text(listed.read_text("utf-8").replace("150.00,", f"150.00,{MOBILE}"), "utf-8")
+    pipeline.check_out()
+
+    pipeline.must_publish_as_from_nothing()
+
+    assert not (pipeline.www / "current" / PAGE).exists()

@@ -1,0 +1,312 @@
+"""Every publication, rollback and night updates the noted copies, and none holds up the main site."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import socket
+import subprocess
+from datetime import UTC, datetime
+from pathlib import Path
+from unittest.mock import patch
+
+import pytest
+
+from generator.admin.health.mirror_health import examine_mirrors
+from generator.admin.health.server_health import Health, _last_night
+from generator.core.git.remote import copy_to_branch
+from generator.core.system.console import Console
+from generator.publish.mirrors.known_mirrors import NOTE, KnownMirror, known_mirrors, note_mirror
+from generator.publish.mirrors.update_mirrors import update_mirrors
+from generator.publish.storage.release_folders import files_below
+from tests.support.cli import cunwu
+from tests.support.once import as_first_made
+from tests.support.publish.buckets import Store, release_files
+from tests.support.publish.hooked_server import COUNTY, LISTED
+from tests.support.publish.listed_county import county_with_list
+from tests.support.publish.machines import ssh_server
+from tests.support.publish.shown_county import ShownCounty
+from tests.support.web_answers import answering
+
+pytestmark = pytest.mark.slow
+
+SECRET = "made-up-secret"
+BRANCH = KnownMirror(branch="pages")
+
+
+def _make(folder: Path) -> None:
+    county_with_list(folder).commit()
+
+
+@pytest.fixture
+def county(tmp_path_factory: pytest.TempPathFactory) -> ShownCounty:
+    """A county whose first release has no list, and whose second shows one."""
+    return ShownCounty(as_first_made(tmp_path_factory, _make))
+
+
+def bucket_of(store: Store, endpoint: str = "") -> KnownMirror:
+    return KnownMirror(bucket=f"s3://{store.name}", endpoint=endpoint or store.service)
+
+
+def update(county: ShownCounty, *named: KnownMirror) -> list[str]:
+    """Update the copies, and return the warnings."""
+    warnings: list[str] = []
+    update_mirrors(county.root, county.www, named, Console(print, warnings.append))
+    return warnings
+
+
+def deploy(county: ShownCounty, **variables: str) -> subprocess.CompletedProcess[str]:
+    county.commit()
+    with patch.dict(os.environ, variables):
+        return cunwu("deploy", county.www, cwd=county.root)
+
+
+def branch_has_names(county: ShownCounty) -> bool:
+    return bool(county.git("log", "--format=%h", "-S", LISTED[0], "pages"))
+
+
+def drop_keys(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delenv("AWS_ACCESS_KEY_ID")
+    monkeypatch.delenv("AWS_SECRET_ACCESS_KEY")
+
+
+def test_the_night_takes_an_expired_list_out_of_every_copy(county, store, tmp_path, monkeypatch):
+    with ssh_server(tmp_path / "ssh") as (who, ssh):
+        machine = KnownMirror(machine=f"{who}:{tmp_path}/far", ssh=ssh)
+        assert update(county, bucket_of(store), machine, KnownMirror(branch="pages", forgets=True)) == []
+        assert store.has_text(LISTED[0]) and branch_has_names(county)
+        county.run("copies", county.www, "--store-keys", f"s3://{store.name}")
+        drop_keys(monkeypatch)
+        county.edit(COUNTY, "2026-09-25", "2026-10-06")
+
+        night = deploy(county, CUNWU_NIGHT="1")
+
+        assert night.returncode == 0, night.stderr
+        assert [reading.state for reading in examine_mirrors(county.root)] == [Health.GOOD] * 3
+    assert not store.has_text(LISTED[0]) and not branch_has_names(county)
+    assert store.site() == release_files(county.www) == release_files(tmp_path / "far")
+
+
+@pytest.mark.soak
+def test_a_refused_commit_with_broken_settings_does_not_stop_a_copy(county, store):
+    note_mirror(county.www, bucket_of(store), 1)
+    county.append(COUNTY, "title: [\n")
+
+    done = deploy(county)
+
+    assert "cunwu-status: not-published" in done.stdout
+    assert store.site() == release_files(county.www)
+
+
+def test_a_refused_bucket_is_not_noted(county, store):
+    store.client.put_object(Bucket=store.name, Key="budget.xlsx", Body=b"theirs")
+
+    (warning,) = update(county, bucket_of(store))
+
+    assert "budget.xlsx" in warning and not known_mirrors(county.www)
+
+
+def test_a_bucket_that_began_to_keep_versions_loses_expired_lists_and_gets_no_new_ones(county, store):
+    update(county, bucket_of(store))
+    store.client.put_bucket_versioning(Bucket=store.name, VersioningConfiguration={"Status": "Enabled"})
+    county.edit(COUNTY, "2026-09-25", "2026-10-06")
+
+    expired = deploy(county, CUNWU_NIGHT="1")
+
+    assert expired.returncode == 1 and "旧版本" in expired.stderr
+    assert store.site() == release_files(county.www) and not store.has_text(LISTED[0])
+    county.edit(COUNTY, "2026-10-06", "2026-09-25")
+    deploy(county)
+    assert any(LISTED[0].encode() in content for content in release_files(county.www).values())
+    assert not store.has_text(LISTED[0])
+
+
+def test_a_branch_that_held_a_list_before_the_note_knew_of_forgetting_loses_it(county):
+    update(county, KnownMirror(branch="pages", forgets=True))
+    (county.www / NOTE).write_text('{"line": 2, "mirror": {"branch": "pages"}}\n', "utf-8")
+
+    county.run("rollback", county.www)
+
+    assert not branch_has_names(county)
+
+
+def test_any_other_branch_gets_the_site_without_its_lists(county):
+    county.run("rollback", county.www)
+    update(county, BRANCH)
+
+    notices = county.publish()
+
+    held = county.git("ls-tree", "-r", "--name-only", "pages").split("\n")
+    missing = set(files_below(county.www / "current")) - set(held)
+    assert "--forget" in notices and not branch_has_names(county)
+    assert missing and all("subsidy" in path for path in missing)
+    assert county.git("rev-list", "--count", "pages") == "2"
+
+
+@pytest.mark.soak
+def test_forget_is_remembered(county):
+    county.run("rollback", county.www)
+    update(county, KnownMirror(branch="pages", forgets=True))
+
+    county.publish("--branch", "pages")
+
+    assert branch_has_names(county) and county.git("rev-list", "--count", "pages") == "1"
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(("night", "code"), [("0", 0), ("1", 1)])
+def test_a_copy_that_fails_is_named_and_stops_neither_the_site_nor_the_next_copy(county, store, night, code):
+    note_mirror(county.www, KnownMirror(bucket="s3://gone", endpoint=store.service), 2)
+    update(county, KnownMirror(branch="pages", forgets=True))
+    county.edit(COUNTY, "2026-09-25", "2026-10-06")
+
+    done = deploy(county, CUNWU_NIGHT=night)
+
+    assert (done.returncode, done.stdout.splitlines()[-1]) == (code, "cunwu-status: unverified")
+    assert done.stderr.count("没有这个存储桶") == 1 and "--forget s3://gone" in done.stderr
+    assert not branch_has_names(county)
+
+
+@pytest.mark.soak
+def test_a_deleted_branch_or_folder_is_reported_and_not_made_again(county, tmp_path):
+    with ssh_server(tmp_path / "ssh") as (who, ssh):
+        update(county, BRANCH, KnownMirror(machine=f"{who}:{tmp_path}/far", ssh=ssh))
+        county.git("branch", "--delete", "--force", "pages")
+        shutil.rmtree(tmp_path / "far")
+
+        branch, machine = update(county)
+
+    assert "分支没有了" in branch and "网站没有了" in machine
+    assert not county.git("branch", "--list", "pages") and not (tmp_path / "far").exists()
+
+
+@pytest.mark.soak
+def test_the_next_run_finishes_a_first_upload_that_failed_halfway(county, store, failing):
+    front = failing(lambda method, path, count: 403 if count == 30 else 0)
+
+    (warning,) = update(county, bucket_of(store, front.address))
+
+    assert store.name in warning and 0 < len(store.site()) < len(release_files(county.www))
+    assert update(county) == []
+    assert store.site() == release_files(county.www)
+
+
+def test_a_mistyped_bucket_is_not_noted(county, store):
+    update(county, KnownMirror(bucket="s3://mistyped", endpoint=store.service))
+
+    assert known_mirrors(county.www) == {}
+
+
+@pytest.mark.parametrize(("status", "code"), [(403, "SignatureDoesNotMatch"), (400, "ExpiredToken")])
+def test_bad_keys_get_a_message_without_them_and_are_not_stored(county, store, monkeypatch, status, code):
+    def refuse(request) -> None:
+        request.send_response(status)
+        request.end_headers()
+        request.wfile.write(f"<Error><Code>{code}</Code><Message>{SECRET}</Message></Error>".encode())
+
+    monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", SECRET)
+    with answering(refuse) as address:
+        note_mirror(county.www, bucket_of(store, address), 2)
+        done = cunwu("copies", county.www, "--store-keys", f"s3://{store.name}", cwd=county.root)
+
+    assert done.returncode == 3 and "请检查密钥" in done.stderr and SECRET not in done.stderr
+    assert "没有存下密钥" in county.run("copies", county.www)
+
+
+def test_missing_keys_are_not_fetched_from_a_metadata_service(county, store, failing, monkeypatch):
+    stand_in = failing(lambda method, path, count: 404)
+    monkeypatch.setenv("AWS_CONTAINER_CREDENTIALS_FULL_URI", stand_in.address)
+    drop_keys(monkeypatch)
+
+    (warning,) = update(county, bucket_of(store))
+
+    assert "没有密钥" in warning and stand_in.asked == []
+
+
+def test_upgrade_and_doctor_name_a_bucket_without_stored_keys(county, store, monkeypatch):
+    note_mirror(county.www, bucket_of(store), 2)
+    drop_keys(monkeypatch)
+    advice = f"--store-keys s3://{store.name}"
+
+    readings = json.loads(cunwu("doctor", "--format", "json", cwd=county.root).stdout)["readings"]
+
+    assert [reading["state"] for reading in readings if advice in reading["told"]] == ["bad"]
+    assert advice in county.run("upgrade")
+
+
+def test_forgetting_a_copy_deletes_its_note_and_its_private_keys(county, store, monkeypatch):
+    monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", SECRET)
+    note_mirror(county.www, bucket_of(store), 2)
+    county.run("copies", county.www, "--store-keys", f"s3://{store.name}")
+    keys = county.root / ".git/cunwu-buckets/keys.json"
+    assert SECRET in keys.read_text() and keys.stat().st_mode & 0o077 == 0
+
+    county.run("copies", county.www, "--forget", f"s3://{store.name}")
+
+    assert SECRET not in keys.read_text() and known_mirrors(county.www) == {}
+
+
+def test_a_token_in_the_address_of_a_remote_is_not_printed(county):
+    with answering(lambda request: request.send_error(404)) as address:
+        remote = address.replace("://", f"://{SECRET}@")
+        note_mirror(county.www, KnownMirror(branch="pages", remote=remote), 2)
+
+        (warning,) = update(county)
+        listing = county.run("copies", county.www)
+
+    assert "连不上" in warning and "连不上" in listing
+    assert SECRET not in warning + listing
+
+
+@pytest.mark.soak
+def test_a_remote_that_never_answers_does_not_stop_the_next_copy(county, monkeypatch):
+    monkeypatch.setattr(copy_to_branch, "_PROBE_SECONDS", 1)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        hanging = KnownMirror(branch="pages", remote=f"git://127.0.0.1:{silent.getsockname()[1]}/site")
+
+        (warning,) = update(county, hanging, KnownMirror(branch="pages", forgets=True))
+
+    assert "没有回应" in warning and branch_has_names(county)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(("step", "timeouts"), [(":", 1), ("echo working", 0)])
+def test_a_slow_push_is_given_up_only_if_it_is_silent(county, tmp_path, monkeypatch, step, timeouts):
+    monkeypatch.setattr(copy_to_branch, "_SILENT_SECONDS", 3)
+    county.git("init", "--bare", str(tmp_path / "far"))
+    hook = tmp_path / "far/hooks/pre-receive"
+    hook.write_text(f"#!/bin/sh\nfor second in 1 2 3 4 5 6; do {step}; sleep 1; done\n", "utf-8")
+    hook.chmod(0o755)
+
+    warnings = update(county, KnownMirror(branch="pages", remote=str(tmp_path / "far"), forgets=True))
+
+    assert ["没有回应" in warning for warning in warnings] == [True] * timeouts
+
+
+def test_the_doctor_reports_a_failed_copy_of_an_unchanged_site_until_it_is_updated(county):
+    update(county, KnownMirror(branch="pages", forgets=True))
+    county.git("branch", "--move", "pages", "away")
+    update(county)
+    assert [reading.state for reading in examine_mirrors(county.root)] == [Health.BAD]
+
+    county.git("branch", "--move", "away", "pages")
+    update(county)
+    assert [reading.state for reading in examine_mirrors(county.root)] == [Health.GOOD]
+
+
+@pytest.mark.parametrize(("status", "words"), [("unverified", "已经发布"), ("not-published", "没有发布成")])
+def test_the_doctor_tells_a_failed_copy_from_a_night_that_did_not_publish(tmp_path, status, words):
+    (tmp_path / "cunwu-night.txt").write_text(f"cunwu-status: {status}\n", "utf-8")
+
+    reading = _last_night(tmp_path, datetime.now(UTC))
+
+    assert reading.state is Health.BAD and words in reading.message
+
+
+def test_copies_says_when_it_runs_in_a_clone_that_does_not_publish(county, tmp_path):
+    note_mirror(county.www, BRANCH, 2)
+    county.git("clone", ".", str(tmp_path / "other"))
+
+    assert "发布用的仓库" in county.run("copies", county.www, "--root", tmp_path / "other")
+    assert "发布用的仓库" not in county.run("copies", county.www)

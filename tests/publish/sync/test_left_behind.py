@@ -1,0 +1,116 @@
+"""A sync calls itself done only when nothing stays behind, and the doctor asks only for what should exist."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from generator.core.config.settings import load_settings
+from generator.publish.sync.left_behind import left_behind
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo
+from tests.support.publish.backed_up import running_server
+from tests.support.publish.office import LISTED, Office, append, commit, git
+from tests.support.publish.shown_county import AUGUST, LIST, SETTINGS
+
+
+@pytest.fixture
+def clone(tmp_path: Path) -> Repo:
+    made = Repo(tmp_path / "county")
+    append(made.root / "site_config/county.yaml", SETTINGS)
+    append(made.root / ".gitignore", "/content_private/\n*-09.csv\n~$*\n")
+    append(made.root / AUGUST, "账")
+    made.git("config", "status.showUntrackedFiles", "no")
+    made.commit()
+    return made
+
+
+def told(clone: Repo) -> str:
+    return "".join(left_behind(clone.root, load_settings(clone.root, needs_private=False), "origin"))
+
+
+@pytest.mark.parametrize(
+    "file",
+    [
+        *("site_config/erased_receipts.txt", "site_config/theme/main.html", "schemas/own.yaml", ".gitignore"),
+        *("disclosure-log.jsonl", AUGUST, AUGUST.replace("-08", "-09"), LIST),
+    ],
+)
+def test_a_file_of_the_county_that_is_not_committed_is_left_behind(clone: Repo, file: str):
+    append(clone.root / file, "\n")
+
+    assert "没有送出" in told(clone)
+
+
+@pytest.mark.parametrize("file", ["名单.xlsx", "content/qingxi/~$账.csv"])
+def test_a_file_that_is_not_the_county_s_is_not_missed(clone: Repo, file: str):
+    append(clone.root / file, "\n")
+
+    assert told(clone) == ""
+
+
+def test_a_submission_that_the_remote_lacks_is_left_behind(clone: Repo):
+    waiting = clone.git("commit-tree", "-p", "HEAD", "-m", "待审核", "HEAD^{tree}").strip()
+    clone.git("branch", "desk/qingshi", waiting)
+    assert "等待审核" in told(clone)
+
+    clone.git("update-ref", "refs/remotes/origin/desk/qingshi", waiting)
+
+    assert told(clone) == ""
+
+
+@pytest.mark.soak
+def test_an_erasure_is_in_step_once_it_is_committed_and_the_doctor_does_not_ask_for_its_receipt(tmp_path):
+    office = Office(tmp_path)
+    stored = office.attach()
+    commit(office.root)
+    office.run("sync")
+    office.run("attach", "--erase", stored.stem)
+
+    early = cunwu("sync", cwd=office.root)
+    commit(office.root)
+
+    assert early.returncode == 1 and "site_config" in early.stderr and "已同步" not in early.stdout
+    assert "已同步" in office.run("sync")
+    assert "好  记录里写的票据，除了清除了的，一张不缺" in cunwu("doctor", office.store).stdout
+
+
+@pytest.mark.soak
+def test_a_damaged_receipt_that_cannot_be_sent_is_reported(tmp_path):
+    office = Office(tmp_path)
+    office.attach().write_bytes(b"damaged")
+    commit(office.root)
+
+    done = cunwu("sync", cwd=office.root)
+
+    assert done.returncode == 1 and "损坏了，没有送出" in done.stderr
+
+
+@pytest.mark.soak
+def test_the_doctor_of_a_restored_server_names_the_backup_that_it_came_from(tmp_path_factory):
+    server = running_server(tmp_path_factory)
+    server.destroy()
+    assert server.restore("--log", server.kept).returncode == 0
+
+    said = cunwu("doctor", server.store).stdout
+
+    assert "最近一次备份：" in said and "还没有备份过" not in said
+
+
+@pytest.mark.soak
+def test_a_server_that_was_sent_no_lists_works_and_they_may_be_cloned_there_by_hand(tmp_path):
+    office = Office(tmp_path)
+    work = tmp_path / "srv/county-work"
+    commit(office.root)
+    git(office.root, "push", "--no-verify", "--set-upstream", "origin", "main")
+    office.run("server-config", "nginx", "--root", work / "county", "--site", office.www)
+    office.run("backup", office.store, "--to", tmp_path / "disk")
+    git(office.root, "pull", "--rebase")
+    office.post_list()
+    commit(office.root)
+
+    git(tmp_path, "clone", office.lists, work / "county-private")
+    git(office.root, "push", "--no-verify")
+
+    assert "向某甲" in office.page(LISTED)

@@ -1,0 +1,443 @@
+"""Whatever changes what a published record shows is a correction, by whichever road; nothing else is."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from PIL import Image
+
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.publication_log import read_log
+from generator.publish.verify.verify_folder import reader_of
+from generator.publish.verify.verify_site import verify_shown
+from tests.support.copies import copy_whole
+from tests.support.publish.shown_county import (
+    AUGUST,
+    HEAD,
+    LINE,
+    LIST,
+    PERSONS,
+    REGISTER,
+    VILLAGE,
+    ShownCounty,
+)
+
+pytestmark = pytest.mark.slow
+
+SCHEMA, SETTINGS = "schemas/finance.yaml", "site_config/county.yaml"
+TEMPLATE, EXTENDS = "site_config/theme/items/finance.html.j2", '{% extends "layouts/ledger.html.j2" %}\n'
+MONTH, QUARTER = "2026年8月 财务收支", "2026年第二季度 高龄津贴"
+POSTED_LIST = LINE.replace("财务收支,2026-08", "补贴发放,2026Q2--elderly")
+
+
+@pytest.fixture(scope="module")
+def first(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("shown")
+    ShownCounty(folder).begin()
+    return folder
+
+
+@pytest.fixture
+def county(first: Path, tmp_path: Path) -> ShownCounty:
+    copy_whole(first, tmp_path / "copy")
+    return ShownCounty(tmp_path / "copy")
+
+
+def test_a_template_that_hides_the_rows_is_reported_everywhere_with_their_amount(county: ShownCounty):
+    county.write(TEMPLATE, EXTENDS + "{% block body %}{% endblock %}\n")
+    county.publish()
+
+    assert county.told() == [(MONTH, "外观改了", "1000.00")]
+    for page in (county.served("corrections/index.html"), county.audit()):
+        assert "本县的模板没有照原样显示这一份的内容" in page
+    county.run("verify", county.www / "current")
+
+
+def test_a_schema_that_changes_the_unit_is_reported_with_the_difference(county: ShownCounty):
+    county.edit(SCHEMA, "unit: 元", "unit: 万元")
+    county.publish()
+
+    # The opening of 50,000 and the payment of 1,000 each grow by 9,999 times their amount.
+    assert county.told() == [(MONTH, "规则改了", "509949000.00")]
+    assert "支出合计：1,000.00 元 → 10,000,000.00 元" in county.served("finance/2026-08/index.html")
+
+
+def test_every_unit_of_money_that_a_table_may_state_is_counted(county: ShownCounty):
+    county.write(SCHEMA, (county.root / SCHEMA).read_text("utf-8").replace("unit: 元", "unit: 百元"))
+    county.publish()
+    county.edit(AUGUST, "1000.00", "1002.00")
+
+    assert county.told() == [(MONTH, "规则改了", "5049000.00"), (MONTH, "改动", "200.00")]
+
+
+def add_column(county: ShownCounty, heading: str, cell: str = "") -> None:
+    """Add a column to August, with ``cell`` in its last row."""
+    first, opening, payment = (county.root / AUGUST).read_text("utf-8").splitlines()
+    county.write(AUGUST, f"{first},{heading}\n{opening},\n{payment},{cell}\n")
+
+
+def changes_of_rules(county: ShownCounty) -> list[str]:
+    return [title for title, kind, _money in county.told() if kind == "规则改了"]
+
+
+@pytest.mark.soak
+def test_a_receipt_that_is_published_with_a_new_setting_is_not_a_change_of_the_rules(county: ShownCounty):
+    picture = county.root.parent / "invoice.png"
+    Image.new("RGB", (600, 400), "white").save(picture)
+    target = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", "002")
+    county.run("attach", picture, *target, "--looked-at")
+    county.append("mkdocs.yml", "copyright: 示范县\n")
+    county.commit()
+    assert changes_of_rules(county) == []
+
+    county.publish()
+
+    assert changes_of_rules(county) == []
+    assert "规则改了" not in county.served("corrections/index.html")
+
+
+@pytest.mark.soak
+def test_a_warning_that_moves_in_a_converted_file_is_not_a_change_of_the_rules(county: ShownCounty):
+    september = f"{VILLAGE}/finance/2026-09"
+    county.write(f"{september}.csv", "日期,摘要,类别,支出\n2026-09-02,修路,租赁收入,60\n")
+    county.publish()
+    (county.root / f"{september}.csv").unlink()
+    county.write(
+        f"{september}.yaml", "# 九月\n\n\n- {日期: 2026-09-02, 摘要: 修路, 类别: 租赁收入, 支出: 60}\n"
+    )
+    county.append("mkdocs.yml", "copyright: 示范县\n")
+    county.publish()
+
+    assert changes_of_rules(county) == []
+
+
+def test_a_filled_column_is_not_blamed_on_a_schema_s_change_that_the_page_does_not_show(county: ShownCounty):
+    add_column(county, "所属期", "2026Q3")
+    county.edit(SCHEMA, "role: meeting", "role: meeting\n    unit: 次")
+    county.publish()
+
+    assert changes_of_rules(county) == []
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [("title: 财务收支", "title: 收支明细"), ("    role: link\n", "")],
+    ids=["title", "optional column"],
+)
+def test_a_schema_that_changes_together_with_the_file_is_reported(county: ShownCounty, old: str, new: str):
+    add_column(county, "关联")
+    county.publish()
+    add_column(county, "所属期", "2026Q3")
+    county.edit(SCHEMA, old, new)
+    county.edit(REGISTER, "财务收支", "finance")
+    county.publish()
+
+    assert len(changes_of_rules(county)) == 1
+
+
+def test_a_version_that_an_error_stops_is_no_correction(
+    county: ShownCounty,
+):
+    september = f"{VILLAGE}/finance/2026-09.csv"
+    county.edit(AUGUST, "1000.00", "7000.0o")
+    county.write(september, f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,4o,\n")
+    county.publish()
+    county.edit(AUGUST, "7000.0o", "1200.00")
+    county.edit(september, "4o", "")
+    county.publish()
+
+    assert county.told() == [(MONTH, "改动", "200.00")]
+    assert "7000" not in county.served("corrections/index.html")
+    county.run("verify", county.www / "current")
+
+
+def test_a_posting_that_is_dated_back_is_reported_with_both_days(county: ShownCounty):
+    county.edit(REGISTER, "2026-09-18,2026-09-20", "2026-09-08,2026-09-10")
+    county.publish()
+
+    (found,) = county.corrections()
+    assert (found["kind"], found["changes"][-1]) == ("登记改了", "张贴日：2026-09-20 → 2026-09-10")
+
+
+def test_a_change_that_reaches_every_page_is_reported_once_for_the_village(county: ShownCounty):
+    county.write("site_config/theme/assets/own.css", ".rows { display: none }")
+    county.edit("mkdocs.yml", "- assets/cunwu.css", "- assets/cunwu.css\n  - assets/own.css")
+    county.edit(SETTINGS, "title: 示范县村务公开", "title: 示范县公开栏")
+    county.edit(f"{VILLAGE}/village.yaml", "青石村", "白石村")
+    county.publish()
+
+    assert {found[:2] for found in county.told()} == {
+        ("网站的外观", "外观改了"),
+        ("网站的设置", "规则改了"),
+        ("村的基本情况", "规则改了"),
+    }
+
+
+@pytest.mark.soak
+def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: ShownCounty):
+    county.edit("schemas/vocabulary/finance.yaml", "aliases: [附注,", "aliases: [附注, 说明栏,")
+    county.edit(SCHEMA, "primaryKey:", "  - {name: 经手, type: string, optional: true}\nprimaryKey:")
+    county.write(TEMPLATE, EXTENDS + "{# 还没有改什么 #}\n")
+    county.write("site_config/theme/assets/unused.css", ".rows { display: none }")
+    county.append("mkdocs.yml", "# 一句说明\n")
+    county.edit(SETTINGS, "2026-09-25", "2026-12-01")
+    county.write(
+        f"{VILLAGE}/finance/2026-09.csv", f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,49000.00,\n"
+    )
+    county.append(
+        REGISTER, LINE.replace("2026-08", "2026-09").replace("-09-18,2026-09-20", "-10-01,2026-10-02")
+    )
+    county.publish()
+
+    assert county.told() == []
+
+
+def test_a_corrected_table_is_one_correction_and_a_short_line_however_many_months_follow(county: ShownCounty):
+    for month in ("2026-09", "2026-10", "2026-11", "2026-12", "2027-01", "2027-02", "2027-03", "2027-04"):
+        county.write(
+            f"{VILLAGE}/finance/{month}.csv", f"{HEAD}001,{month}-01,,结转,村委会,银行,上月结转,,,,\n"
+        )
+    county.edit(SETTINGS, "2026-09-25", "2027-05-05")
+    county.publish()
+    county.edit(AUGUST, "1000.00", "9000.00")
+    county.publish()
+
+    assert "41,000.00" in county.served("finance/2027-04/index.html")
+    assert county.told() == [(MONTH, "改动", "8000.00")]
+    assert len(county.last_line()) <= 1_000
+
+
+def test_a_list_is_corrected_with_its_amount_and_no_name_and_expires_without_a_correction(
+    county: ShownCounty,
+):
+    county.write(LIST, PERSONS)
+    county.append(REGISTER, POSTED_LIST)
+    county.run("privacy", "seal")
+    county.publish()
+    county.edit(LIST, "牟某壬,2.00,月,50.00,100.00", "向某甲,3.00,月,50.00,150.00")
+    county.append(REGISTER, POSTED_LIST.replace(",1,公开,", ",2,更正,").replace("\n", "月数记错\n"))
+    county.run("privacy", "seal")
+    county.publish()
+    corrected = county.told()
+    county.edit(SETTINGS, "2026-09-25", "2026-12-01")
+    county.run("privacy", "expire")
+    county.publish()
+
+    assert corrected[0] == (QUARTER, "改动", "50.00")
+    assert county.told() == corrected
+    assert "某" not in county.served("corrections/index.html") + json.dumps(
+        county.corrections(), ensure_ascii=False
+    )
+
+
+@pytest.mark.soak
+def test_a_list_without_a_commitment_is_corrected_too(county: ShownCounty):
+    county.write(LIST, PERSONS)
+    county.append(REGISTER, POSTED_LIST)
+    county.publish()
+    county.edit(LIST, "2.00,月,50.00,100.00", "4.00,月,50.00,200.00")
+    county.publish()
+
+    assert county.told() == [(QUARTER, "改动", "100.00")]
+
+
+def test_a_receipt_that_leaves_the_store_is_reported(county: ShownCounty):
+    Image.new("RGB", (600, 400), "white").save(county.root.parent / "receipt.jpg")
+    row = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", "002")
+    county.run("attach", county.root.parent / "receipt.jpg", *row, "--caption", "收据", "--looked-at")
+    county.publish()
+    for picture in (county.root / "receipts").rglob("*.jpg"):
+        picture.unlink()
+    county.publish()
+
+    assert ["显示不出的票据：0 张 → 1 张"] in [found["changes"] for found in county.corrections()]
+
+
+def test_a_rollback_of_a_look_is_reported_and_verifies(county: ShownCounty):
+    county.write(TEMPLATE, EXTENDS + "{% block body %}{% endblock %}\n")
+    county.publish()
+    county.run("rollback", county.www)
+
+    assert sorted(kind for _title, kind, _money in county.told()) == ["外观改了", "退回到以前公开的"]
+    county.run("verify", county.www / "current")
+
+
+def test_a_log_that_leaves_out_what_was_shown_does_not_verify(first: Path):
+    county = ShownCounty(first)
+    (entry,) = read_log((county.root / LOG).read_bytes())[0]
+    read = reader_of((county.www / "current").resolve())
+
+    assert list(verify_shown(read, [entry])) == []
+    assert {finding.code for finding in verify_shown(read, [replace(entry, shown={})])} == {
+        "shown-not-logged"
+    }
+
+
+def test_a_name_that_a_clerk_has_masked_stands_in_no_correction(county: ShownCounty):
+    county.edit(AUGUST, "维修水渠", "付张建国修渠")
+    county.publish()
+    county.edit(AUGUST, "付张建国修渠", "付张某某修渠")
+    county.publish()
+
+    served = b"".join(path.read_bytes() for path in (county.www / "current" / "qingshi").rglob("*.*"))
+    assert len(county.told()) == 2
+    assert "建国".encode() not in served
+    assert "建国" not in json.dumps(county.corrections(), ensure_ascii=False) + county.audit()
+
+
+def test_a_correction_puts_no_name_beside_an_illness_of_another_version_or_of_its_reason(county: ShownCounty):
+    county.edit(AUGUST, "维修水渠", "慰问赵德柱")
+    county.append(REGISTER, LINE.replace("1,公开", "2,更正").replace("\n", "此人患尿毒症\n"))
+    county.publish()
+    assert "尿毒症" not in county.served("finance/2026-08/index.html") + county.served(
+        "corrections/index.html"
+    )
+
+    county.edit(AUGUST, "慰问赵德柱", "慰问癌症病人")
+    county.publish()
+
+    pages = county.served("finance/2026-08/index.html") + county.served("corrections/index.html")
+    assert "赵德柱" not in pages + county.audit() + str(county.corrections())
+
+
+def test_a_renaming_that_is_rolled_back_is_by_no_commit(county: ShownCounty):
+    county.git("mv", AUGUST, AUGUST.replace("-08", "-08--bank"))
+    county.publish()
+
+    county.run("rollback", county.www)
+
+    back = [one for one in county.corrections() if one["kind"] == "退回到以前公开的"]
+    assert [one["commit"] for one in back if one["title"].startswith("2026年8月")][:1] == [""]
+    assert [one["kind"] for one in county.corrections() if one["is_published"]].count("换了期次或名称") == 1
+
+
+@pytest.mark.soak
+def test_a_schema_that_drops_a_month_does_not_drop_its_corrections(county: ShownCounty):
+    county.edit(AUGUST, "1000.00", "9000.00")
+    county.publish()
+    county.append(SCHEMA, '  valid_from: "2026-10-01"\n')
+    county.commit()
+
+    assert county.told() == [(MONTH, "改动", "8000.00")]
+
+
+def test_rows_in_another_order_and_a_withdrawn_nothing_to_report_are_reported(county: ShownCounty):
+    rows = [f"00{n},2026-08-05,,电费{n},村委会,银行,水电费,,{n}0.00,,\n" for n in (3, 4)]
+    nil = LINE.replace("2026-08,1,公开", "2026-09,1,本期无")
+    county.append(AUGUST, "".join(rows))
+    county.append(REGISTER, nil)
+    county.publish()
+    county.edit(AUGUST, "".join(rows), "".join(reversed(rows)))
+    county.edit(REGISTER, nil, "")
+    county.publish()
+
+    changes = [found["changes"] for found in county.corrections()]
+    assert sorted(changes[1:]) == [["原来登记的「本期无」撤下了"], ["各行的先后变了"]]
+
+
+def test_one_change_of_the_rules_is_one_entry_of_the_printed_report(county: ShownCounty):
+    county.write(f"{VILLAGE}/finance/2026-09.csv", f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,,\n")
+    county.publish()
+    county.edit(SCHEMA, "layout: ledger", "layout: register")
+    county.publish()
+
+    report = county.run("diff", "--corrections", "2026-01-01", "2099-12-31")
+    assert report.count("（规则改了）") == 1
+    assert "同样的改动共 2 处，涉及 1 个村" in report
+    assert "2 处金额不明" in report
+
+
+def test_a_village_that_is_dropped_loses_each_record_once(county: ShownCounty):
+    shutil.rmtree(county.root / VILLAGE)
+    county.publish("--drop", "qingshi")
+
+    assert county.told() == [(f"qingxi/qingshi {MONTH}", "整份撤下", "1000.00")]
+
+
+def test_a_month_that_a_schema_takes_off_the_site_is_reported_with_its_amount(county: ShownCounty):
+    county.append(SCHEMA, '  valid_from: "2026-10-01"\n')
+    county.publish("--drop", "qingshi")
+
+    assert county.told() == [(MONTH, "整份撤下", "1000.00")]
+    assert "网站上不再有这一份" in county.served("corrections/index.html")
+    county.run("verify", county.www / "current")
+
+
+@pytest.mark.soak
+def test_a_log_of_an_older_program_goes_on_without_a_correction(county: ShownCounty):
+    (entry,) = read_log((county.root / LOG).read_bytes())[0]
+    for folder in (county.root, county.www / "current"):
+        (folder / LOG).write_bytes(replace(entry, shown={}).line() + b"\n")
+    county.publish()
+    assert county.told() == []
+
+    county.edit(REGISTER, "村委会公开栏", "村口")
+    county.publish()
+    assert county.told() == [(MONTH, "登记改了", "0.00")]
+    county.run("verify", county.www / "current")
+
+
+UNPOSTED = "财务收支,2026-08,2,更正,报账员,村务监督委员会,2026-09-25,,,,抄错了\n"
+
+
+def test_a_line_of_correction_may_get_its_posting_and_go_with_a_revert_but_not_change(county: ShownCounty):
+    county.edit(AUGUST, "1000.00", "1200.00")
+    county.append(REGISTER, UNPOSTED)
+    county.publish()
+    county.edit(REGISTER, ",,,,抄错了", ",2026-09-25,2026-10-09,村口,抄错了")
+    county.publish()
+    assert [kind for _title, kind, _money in county.told()] == ["改动"]
+
+    def kinds_after(*edits: tuple[str, str, str]) -> list[str]:
+        for edit in edits:
+            county.edit(*edit)
+        county.run("build", "--workers", "1")
+        page = (county.root / "site/qingshi/corrections/index.html").read_text("utf-8")
+        kinds = sorted(re.findall('<p class="band">.*?<b>(.*?)</b>', page))
+        county.git("checkout", "--quiet", "--", AUGUST, REGISTER)
+        return kinds
+
+    money = "金额有改动"
+    register = "登记改了"
+    gone = (REGISTER, UNPOSTED.replace(",,,,", ",2026-09-25,2026-10-09,村口,"), "")
+    assert kinds_after(gone, (AUGUST, "1200.00", "1000.00")) == [money, money]
+    assert kinds_after(gone, (AUGUST, "1200.00", "1100.00")) == [register, money, money]
+    assert kinds_after(gone) == [register, money]
+    assert kinds_after((REGISTER, "2026-10-09,村口", "2026-10-19,村口")) == [register, money]
+
+
+@pytest.mark.soak
+def test_a_revert_and_the_next_correction_in_one_publication_raise_no_alarm(county: ShownCounty):
+    county.edit(AUGUST, "1000.00", "1200.00")
+    county.append(REGISTER, UNPOSTED)
+    county.publish()
+    county.edit(AUGUST, "1200.00", "1000.00")
+    county.edit(REGISTER, UNPOSTED, "")
+    county.commit("--message", "更正原因: 撤回")
+    county.edit(AUGUST, "1000.00", "1100.00")
+    county.append(REGISTER, UNPOSTED.replace("抄错了", "漏了票"))
+    county.commit("--message", "更正原因: 漏了票")
+    county.publish()
+
+    assert county.told() == [(MONTH, "改动", "200.00"), (MONTH, "改动", "100.00")]
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(("first_day", "kinds"), [("2026-09-25", []), ("2026-09-10", ["登记改了"])])
+def test_a_posting_that_is_filled_in_later_is_reported_only_if_it_is_dated_back(
+    county: ShownCounty, first_day: str, kinds: list[str]
+):
+    county.write(
+        f"{VILLAGE}/finance/2026-09.csv", f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,49000.00,\n"
+    )
+    county.append(REGISTER, "财务收支,2026-09,1,公开,报账员,村务监督委员会,2026-09-09,,,,\n")
+    county.publish()
+    county.edit(REGISTER, "2026-09-09,,,,", f"2026-09-09,{first_day},2026-10-20,村口,")
+    county.publish()
+
+    assert [kind for _title, kind, _money in county.told()] == kinds

@@ -1,0 +1,68 @@
+"""An English register means the same as a Chinese one, and stays English when it is edited."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator.admin.county.template_files import shipped_catalogue
+from generator.core.config.catalogue.schemas import Catalogue
+from generator.read.editing.register_file import edited_register
+from generator.read.registers.english_register import empty_register
+from generator.read.registers.publications_file import kept_register, read_register
+from generator.read.tables.table_reader import TableReader
+
+CHINESE_ROW = "财务收支,2026-09,1,公开,未登记,未登记,,2026-10-04,2026-10-18,仅网上公示,\n".encode()
+ENGLISH_ROW = (
+    b"finance,2026-09,1,Disclosure,Not registered,Not registered,,2026-10-04,2026-10-18,Online only,\n"
+)
+
+
+@pytest.fixture(scope="module")
+def catalogue() -> Catalogue:
+    return shipped_catalogue()
+
+
+def header(catalogue: Catalogue, language: str) -> bytes:
+    return empty_register(catalogue.register.schema, language)
+
+
+def test_a_new_row_of_an_english_register_is_english(catalogue: Catalogue):
+    english = header(catalogue, "en")
+
+    assert edited_register(english, header(catalogue, "") + CHINESE_ROW, catalogue) == english + ENGLISH_ROW
+
+
+def test_a_chinese_register_keeps_its_headings(catalogue: Catalogue):
+    chinese = header(catalogue, "")
+
+    assert edited_register(chinese, chinese + CHINESE_ROW, catalogue) == chinese + CHINESE_ROW
+
+
+def test_both_forms_are_read_as_the_same_publication(catalogue: Catalogue):
+    reader = TableReader(catalogue.register.schema)
+    forms = (header(catalogue, "en") + ENGLISH_ROW, header(catalogue, "") + CHINESE_ROW)
+
+    english, chinese = (read_register(form, "publications.csv", reader, catalogue) for form in forms)
+
+    assert len(english[0]) == 1
+    assert english == chinese
+
+
+@pytest.mark.parametrize("row", [ENGLISH_ROW, CHINESE_ROW.replace("公开,".encode(), b"Disclosure,")])
+def test_an_existing_row_is_written_back_unchanged(catalogue: Catalogue, row: bytes):
+    original = header(catalogue, "en") + row
+
+    assert edited_register(original, kept_register(original, catalogue), catalogue) == original
+
+
+def test_a_new_line_leaves_the_title_and_the_extra_column_of_a_register(catalogue: Catalogue):
+    lines = [
+        b"Register\n",
+        header(catalogue, "en").rstrip() + b",Folder\n",
+        ENGLISH_ROW.rstrip() + b",blue\n",
+    ]
+    stored = b"".join(lines)
+    canonical = kept_register(stored, catalogue) + CHINESE_ROW.replace(b",1,", b",2,")
+
+    new_line = ENGLISH_ROW.replace(b",1,", b",2,").rstrip() + b",\n"
+    assert edited_register(stored, canonical, catalogue) == stored + new_line

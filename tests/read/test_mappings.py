@@ -1,0 +1,298 @@
+"""A mapping is proposed from a ledger's contents, and then serves every file with the same headings."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from pathlib import Path
+from random import Random
+from string import ascii_lowercase
+
+import pytest
+from click.testing import CliRunner
+
+from generator.commands.clerk.import_sheets import import_sheets
+from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.permissions import load_rules
+from generator.read.registers.mapping_file import mappings_text
+from generator.read.tables.mapping_questions import proposals_for
+from tests.support.desk.clerks import git_county
+from tests.support.readers.stored_ledgers import VILLAGE, errors, ledgers, read, totals
+
+PAYMENTS = (
+    "date,description,amount\n2026-10-02,Paint,300\n2026-10-05,Brooms,45\n2026-10-09,Returned paint,-60\n"
+)
+SAVED = "finance:\n  - headings: [date, description, amount]\n    columns: {amount: expense}\n"
+
+
+@pytest.fixture(scope="module")
+def config(tmp_path_factory: pytest.TempPathFactory) -> CountyConfig:
+    return load_config(git_county(tmp_path_factory.mktemp("mappings") / "county"))
+
+
+def random_months(random: Random) -> tuple[list[str], list[tuple[Decimal, ...]]]:
+    """Return two months with random headings and shuffled columns, and their true totals."""
+    amounts = random.choice([["in", "out"], ["signed"], ["unsigned"]])
+    columns = ["date", "text", "balance", "reference", *amounts]
+    random.shuffle(columns)
+    letters = random.choice([ascii_lowercase, "山水云风花鸟竹石松梅"])
+    header = ["".join(random.sample(letters, 6)) for _column in columns]
+    form = random.choice(["2026-{month}-{day:02}", "{day}/{month}/2026", "{month}/{day}/2026"])
+    separator = random.choice(",\t")
+    balance = Decimal(90_000)
+    texts = []
+    truths = []
+    for month in (10, 11):
+        signs = [1, -1, *random.choices([1, -1], k=random.randrange(6))]
+        flows = [sign * Decimal(random.randrange(100, 500_000)) / 100 for sign in signs]
+        rows = [{"date": form.format(month=month, day=1), "text": "Opening balance", "balance": balance}]
+        for day, flow in enumerate(flows, 2):
+            balance += flow
+            row = {
+                "date": form.format(month=month, day=day),
+                "text": f"Work on plot {day}",
+                "balance": balance,
+            }
+            row |= {"in" if flow > 0 else "out": abs(flow), "signed": flow, "unsigned": abs(flow)}
+            rows.append(row | {"reference": random.randrange(1000)})
+        lines = [header, *([str(row.get(name, "")) for name in columns] for row in rows)]
+        texts.append("".join(separator.join(line) + "\n" for line in lines))
+        truths.append(
+            tuple(sum((abs(one) for one in flows if one * sign > 0), Decimal(0)) for sign in (1, -1))
+        )
+    return texts, truths
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_one_accepted_proposal_gives_the_true_totals_of_two_months(config: CountyConfig, seed: int):
+    months, truths = random_months(Random(seed))
+    (refused,) = ledgers(config, months[0])
+    assert "mapping-proposed" in errors(refused)
+    assert "plot" not in refused.findings[-1].hint
+
+    (proposal,) = proposals_for(refused, {})
+    saved = mappings_text({"finance": [proposal.mapping]}, config.catalogue.versions)
+
+    assert proposal.totals == truths[0]
+    assert list(map(totals, ledgers(config, *months, saved=saved))) == truths
+
+
+def test_one_refund_does_not_decide_the_direction(config: CountyConfig):
+    (ledger,) = ledgers(config, PAYMENTS)
+
+    assert errors(ledger) == ["mapping-proposed"]
+    assert [one.totals for one in proposals_for(ledger, {})] == [(0, 285), (345, 60)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "when,what,sum,way\n2026-10-02,Paint,10,DR\n2026-10-05,Rent,7,CR\n",
+        "when,what,got,gave\n2026-10-02,Paint,,10\n2026-10-05,Rent,7,\n,Total,7,10\n",
+        "when;what;got;gave\n02.10.2026;Paint;;10,00\n05.10.2026;Rent;7,00;\n",
+    ],
+)
+def test_without_a_balance_the_clerk_chooses_between_in_and_out(config: CountyConfig, text: str):
+    proposals = [one for one in proposals_for(ledgers(config, text)[0], {}) if not one.mapping.optional]
+    files = [mappings_text({"finance": [one.mapping]}, config.catalogue.versions) for one in proposals]
+
+    assert sorted(totals(ledgers(config, text, saved=saved)[0]) for saved in files) == [(7, 10), (10, 7)]
+
+
+def listing(header: str, *figures: str) -> str:
+    """Return a ledger whose columns after the date and the description have ``figures``."""
+    rows = (f"2026-10-{day:02},Work on plot {day},{cells}\n" for day, cells in enumerate(figures, 1))
+    return f"date,description,{header}\n" + "".join(rows)
+
+
+@pytest.mark.parametrize(
+    ("amounts", "expected"),
+    [
+        (["8000", "-420", "-2650"], [(8000, 3070), (0, 4930)]),
+        (["30", "45", "-900"], [(75, 900), (0, -825)]),
+        (["300", "-60"], [(0, 240), (300, 60)]),
+    ],
+)
+def test_a_reading_that_is_mostly_refunds_comes_last(config: CountyConfig, amounts, expected):
+    (ledger,) = ledgers(config, listing("aa", *amounts))
+
+    assert [one.totals for one in proposals_for(ledger, {})] == expected
+
+
+@pytest.mark.parametrize("references", ["1 2 3", "770800 770950 770812", "0042 0977 0310"])
+def test_a_reading_that_adds_up_references_comes_last(config: CountyConfig, references: str):
+    rows = map(",".join, zip(references.split(), ["300", "450", "600"], strict=True))
+    (ledger,) = ledgers(config, listing("aa,bb", *rows))
+
+    assert [one.totals for one in proposals_for(ledger, {})][:2] == [(0, 1350), (1350, 0)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        listing("Net", "960", "-1340", "-398"),
+        listing("Net CNY,aa", "960,771000", "-1340,771001", "-398,771002"),
+    ],
+)
+def test_a_balance_that_no_amounts_explain_is_proposed_as_the_amount(config: CountyConfig, text: str):
+    first = proposals_for(ledgers(config, text)[0], {})[0]
+    saved = mappings_text({"finance": [first.mapping]}, config.catalogue.versions)
+
+    assert totals(ledgers(config, text, saved=saved)[0]) == (960, 1738)
+
+
+def test_a_balance_that_the_amounts_explain_is_never_proposed_as_the_amount(config: CountyConfig):
+    (ledger,) = ledgers(config, listing("aa,Net", "960,1960", "-1340,620", "-398,222"))
+
+    assert [one.totals for one in proposals_for(ledger, {})] == [(960, 1738)]
+
+
+def test_an_opening_balance_settles_the_signs_for_later_months_too(config: CountyConfig):
+    october = PAYMENTS.replace("Paint", "Opening balance")
+
+    assert totals(ledgers(config, october, PAYMENTS.replace("-10-", "-11-"))[1]) == (345, 60)
+
+
+def test_a_month_with_only_a_refund_keeps_the_saved_direction(config: CountyConfig):
+    (ledger,) = ledgers(config, "date,description,amount\n2026-10-09,Returned paint,-60\n", saved=SAVED)
+
+    assert totals(ledger) == (0, -60)
+
+
+def test_a_mapping_serves_no_other_headings(config: CountyConfig):
+    (ledger,) = ledgers(config, PAYMENTS.replace("description", "摘要"), saved=SAVED)
+
+    assert errors(ledger) == ["mapping-proposed"]
+
+
+@pytest.mark.parametrize("column", ["note", "''"])
+def test_a_column_of_people_is_unshown_whatever_it_is_mapped_to(config: CountyConfig, column: str):
+    header = "date,description,income,expense,payee"
+    saved = f"finance:\n  - headings: [{header}]\n    columns: {{payee: {column}}}\n"
+
+    (ledger,) = ledgers(config, f"{header}\n2026-10-02,Paint,,300,Somebody\n", saved=saved)
+
+    assert [finding.code for finding in ledger.findings] == ["extra-unshown"]
+    assert "Somebody" not in str(ledger.table.texts)
+
+
+@pytest.mark.parametrize(
+    "saved",
+    [
+        "finance: [",
+        "- finance",
+        "finance: [word]",
+        SAVED.replace("finance", "nothing"),
+        SAVED.replace("expense", "nothing"),
+        SAVED.replace("{amount", "{nothing"),
+        SAVED + "    currency: money\n",
+        SAVED + "    optional: [income]\n",
+        SAVED + "    currency: EUR\n  - {headings: [a, b], currency: USD}\n",
+        SAVED + "    dates: backwards\n",
+        SAVED + "  - headings: [amount, date, description]\n",
+    ],
+)
+def test_a_bad_mapping_is_one_finding(config: CountyConfig, saved: str):
+    assert [finding.code for finding in read(config, saved=saved).findings] == ["mapping-invalid"]
+
+
+def test_accepting_saves_the_mapping_and_leaves_a_stored_ledger_as_it_is(config: CountyConfig):
+    (ledger,) = ledgers(config, PAYMENTS)
+    path = config.root / ledger.path
+
+    CliRunner().invoke(import_sheets, [str(path), "--root", str(config.root), "--accept", "1"])
+
+    assert path.read_text("utf-8") == PAYMENTS
+    saved = (config.root / VILLAGE / "mappings.yaml").read_text("utf-8")
+    assert totals(ledgers(config, PAYMENTS, saved=saved)[0]) == (0, 285)
+
+
+@pytest.mark.parametrize("number", [1, 2])
+def test_a_stored_ledger_is_accepted_by_the_number_that_import_listed(config: CountyConfig, number: int):
+    # Only the month in the file's name shows that these days come before their months.
+    (ledger,) = ledgers(config, "when,description,aa\n02/10/2026,Paint,300\n05/10/2026,Brooms,45\n")
+    arguments = [str(config.root / ledger.path), "--root", str(config.root), "--as-of", "2026-11-01"]
+
+    listed = CliRunner().invoke(import_sheets, arguments).output
+    accepted = CliRunner().invoke(import_sheets, [*arguments, "--accept", str(number)]).output
+
+    line = next(line for line in listed.splitlines() if accepted.splitlines()[0] in line)
+    assert line.strip()[1] == str(number)
+
+
+def test_an_answer_given_to_import_serves_a_commit(config: CountyConfig, tmp_path: Path):
+    read(config)
+    text = "date,our wording,income,expense\n2026-10-02,Paint,,300\n"
+    sheet = tmp_path / "sheet.csv"
+    sheet.write_text(text, "utf-8")
+    place = ["--root", str(config.root), "--village", "qingshi", "--item", "finance", "--as-of", "2026-11-01"]
+
+    CliRunner().invoke(import_sheets, [str(sheet), *place, "--map", "our wording=description"])
+
+    saved = (config.root / VILLAGE / "mappings.yaml").read_text("utf-8")
+    assert totals(ledgers(config, text, saved=saved)[0]) == (0, 300)
+    assert errors(ledgers(config, text)[0]) == ["mapping-proposed"]
+
+
+def test_the_push_rules_give_the_mappings_to_their_village(config: CountyConfig):
+    assert load_rules(config.root).place_of(f"{VILLAGE}/mappings.yaml") == "qingxi/qingshi"
+
+
+def test_a_balance_under_other_headings_does_not_settle_the_signs(config: CountyConfig):
+    october = "date,description,income,expense,balance\n2026-10-01,Opening balance,,,900\n"
+
+    assert errors(ledgers(config, october, PAYMENTS.replace("-10-", "-11-"))[1]) == ["mapping-proposed"]
+
+
+@pytest.mark.parametrize("heading", ["Name", "Donor", "捐赠者"])
+def test_a_column_that_may_name_people_is_not_offered_as_the_description(config: CountyConfig, heading: str):
+    (ledger,) = ledgers(config, f"date,{heading},wording,income,expense\n2026-10-02,Somebody,A gift,300,\n")
+
+    (proposal,) = proposals_for(ledger, {})
+    assert {text: name for text, name in proposal.mapping.columns.items() if name} == {"wording": "摘要"}
+
+
+@pytest.mark.parametrize("name", ["Some Body", "somebody7", "张某某"])
+def test_the_first_proposal_publishes_no_names_whatever_their_heading(config: CountyConfig, name: str):
+    (ledger,) = ledgers(config, f"date,aa,income,expense\n2026-10-02,{name},300,\n")
+
+    choices = [(one.mapping.columns["aa"], one.may_publish_names) for one in proposals_for(ledger, {})]
+    assert choices == [("", False), ("摘要", True)]
+
+
+def test_a_proposal_that_leaves_entries_undescribed_comes_last(config: CountyConfig):
+    text = "date,aa,bb,income,expense\n2026-10-02,A much longer text,A tin,,30\n2026-10-03,,A fee,7,\n"
+
+    assert [one.mapping.optional for one in proposals_for(ledgers(config, text)[0], {})] == [
+        (),
+        ("description",),
+    ]
+
+
+def test_accepting_for_one_stored_ledger_does_not_reverse_another(config: CountyConfig):
+    later = ledgers(config, PAYMENTS, PAYMENTS.replace("-10-", "-11-"), saved=SAVED)[1]
+
+    result = CliRunner().invoke(
+        import_sheets, [str(config.root / later.path), "--root", str(config.root), "--accept", "2"]
+    )
+
+    assert "2026-10.csv" in result.output
+    assert (config.root / VILLAGE / "mappings.yaml").read_text("utf-8") == SAVED
+
+
+def test_committed_receipts_do_not_take_the_direction_of_payments(config: CountyConfig):
+    receipts = "date,description,amount\n2026-11-02,收鱼塘承包费,300\n"
+
+    assert errors(ledgers(config, PAYMENTS, receipts, saved=SAVED)[1]) == ["amount-direction"]
+
+
+def test_a_doubtful_row_of_a_mapped_table_is_confirmed_as_the_question_says(config):
+    mapping = "  - headings: [aa, bb, cc{}]\n    columns: {{aa: date, bb: description, cc: income}}\n"
+    saved = "finance:\n" + mapping.format("")
+    rows = "2026-10-02,Stall,700{0}\n2026-10-05,Paint,-45{0}\n2026-10-09,Hall,655{1}\n2026-10-20,Sand,-9{0}\n"
+    (asked,) = ledgers(config, "aa,bb,cc\n" + rows.format("", ""), saved=saved)
+
+    text = "aa,bb,cc,remarks\n" + rows.format(",", ",[separate entry]")
+    (answered,) = ledgers(config, text, saved=saved + mapping.format(", remarks"))
+
+    assert ["mappings.yaml" in one.hint for one in asked.findings if one.code == "row-doubt"] == [True]
+    assert totals(answered) == (1355, 54)

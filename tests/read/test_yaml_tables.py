@@ -1,0 +1,190 @@
+"""A table that is written as a YAML list of entries."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from generator.core.values.resource import Resource
+from generator.core.values.size_limits import YAML_LIMIT
+from tests.support.counties import county_at, verdict_on, written
+from tests.support.yaml_tables import converted
+
+FINANCE = "content/dong/xi/finance"
+MARCH = f"{FINANCE}/2026-03.yaml"
+ENTRY = "- {date: 2026-03-05, description: Rent, income: 100}\n"
+BLOCK = "# March\n- date: 2026-03-05\n  description: Rent\n  income: 100\n\n- date: 2026-03-06\n"
+LAUGHS = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 60))
+
+
+@pytest.fixture
+def root(tmp_path: Path) -> Path:
+    return county_at(tmp_path)
+
+
+def ledgers(root: Path) -> dict[str, Resource]:
+    package = verdict_on(root).checked_villages["xi"].package
+    return {one.path.rpartition("/")[2]: one for one in package.of_item("finance")}
+
+
+def errors(root: Path) -> list[tuple[str, int | None, str]]:
+    found = (one for one in verdict_on(root).findings if one.is_error and "publication" not in one.code)
+    return [(one.place.file.rpartition("/")[2], one.place.line, one.code) for one in found]
+
+
+@pytest.mark.parametrize("text", [ENTRY, f"entries:\n  {ENTRY}", f"\ufeff---\r\n{ENTRY}", f"[{ENTRY[2:]}]"])
+def test_a_list_alone_or_under_one_key_is_a_table(root: Path, text: str):
+    written(root, MARCH, text)
+
+    assert list(ledgers(root)["2026-03.yaml"].table.column("收入")) == [Decimal(100)]
+
+
+def test_cells_keep_their_text_and_an_unquoted_null_is_empty(root: Path):
+    written(
+        root,
+        MARCH,
+        BLOCK + "  voucher: 0012\n  description: 10.10\n  note: no\n  income: null\n  expense: 5\n",
+    )
+
+    texts = ledgers(root)["2026-03.yaml"].table.texts
+
+    assert [texts[name][1] for name in ("凭证号", "摘要", "备注", "收入")] == ["0012", "10.10", "no", ""]
+
+
+def test_two_spellings_of_a_key_are_one_column(root: Path):
+    written(root, MARCH, ENTRY + "- {Date: 2026-03-06, description: Stall, INCOME: 900}\n")
+
+    assert list(ledgers(root)["2026-03.yaml"].table.column("收入")) == [Decimal(100), Decimal(900)]
+
+
+def test_two_spellings_of_a_key_in_one_entry_are_a_repeated_key(root: Path):
+    written(root, MARCH, BLOCK + "  description: Stall\n  money_in: 5\n  Money In: 6\n")
+
+    assert errors(root) == [("2026-03.yaml", 9, "yaml-duplicate-key")]
+
+
+def test_an_error_cites_the_line_of_a_key_in_its_other_spelling(root: Path):
+    written(root, MARCH, BLOCK + "  description: Stall\n  Income: plenty\n")
+
+    assert {line for _file, line, _code in errors(root) if line} == {8}
+
+
+def test_the_key_above_the_list_is_read_as_a_title(root: Path):
+    february = root / FINANCE / "2026-02.csv"
+    written(root, f"{FINANCE}/2026-02.yaml", converted(february.read_text("utf-8"), key="单位：万元"))
+    february.unlink()
+
+    assert ledgers(root)["2026-02.yaml"].table.column("收入")[2] == Decimal(18_000_000)
+
+
+def test_an_empty_list_is_a_month_without_entries(root: Path):
+    written(root, MARCH, "[]\n")
+
+    assert errors(root) == []
+    assert len(ledgers(root)["2026-03.yaml"].table) == 0
+
+
+def test_a_row_has_the_line_of_its_entry_and_a_wrong_cell_that_of_its_key(root: Path):
+    written(root, MARCH, BLOCK + "  description: Pump\n  expense: lots\n")
+
+    assert list(ledgers(root)["2026-03.yaml"].table.lines) == [2, 6]
+    assert ("2026-03.yaml", 8, "cell-type") in errors(root)
+
+
+@pytest.mark.parametrize(
+    ("text", "line", "code"),
+    [
+        (LAUGHS, 1, "yaml-anchor"),
+        (BLOCK + "  date: 2026-03-07\n", 7, "yaml-duplicate-key"),
+        (f"{ENTRY}---\n{ENTRY}", 2, "yaml-documents"),
+        (BLOCK + "  expense: {cash: 1, bank: 2}\n", 7, "yaml-table"),
+        (ENTRY + "- Rent\n", 2, "yaml-table"),
+        (f"income:\n{ENTRY}expense:\n{ENTRY}", 1, "yaml-table"),
+        (f"[{ENTRY[2:-1]}, {ENTRY[2:]}]", 1, "yaml-table"),
+        ("date,description,income\n2026-03-05,Rent,100\n", 1, "yaml-table"),
+        ("", 1, "yaml-table"),
+        (ENTRY.replace("100", "1,200"), 1, "yaml-quotes"),
+        ("".join(f"- {{key{n}: 1}}\n" for n in range(300)), 1, "columns-too-many"),
+        (ENTRY + "#" * YAML_LIMIT, None, "file-too-large"),
+    ],
+    ids=lambda value: str(value)[:20],
+)
+def test_what_is_not_one_flat_list_is_refused_at_its_line(root: Path, text: str, line: int | None, code: str):
+    written(root, MARCH, text)
+
+    assert errors(root)[0] == ("2026-03.yaml", line, code)
+    assert ledgers(root)["2026-03.yaml"].is_held_back
+
+
+def test_yaml_in_a_file_that_is_named_csv_is_refused(root: Path):
+    written(root, f"{FINANCE}/2026-03.csv", ENTRY)
+
+    assert errors(root) == [("2026-03.csv", None, "yaml-table")]
+
+
+@pytest.mark.parametrize(
+    ("csv_name", "yaml_name"),
+    [
+        ("2026-02.csv", "2026-02.yaml"),
+        ("2026年2月.csv", "2026-02.yaml"),
+        ("2026-02 cash.csv", "2026-02 cash.yml"),
+        ("2026-02.csv", "2026-02 cash.yaml"),
+        ("2026-02--2.csv", "2026-02.yaml"),
+        ("2026-02.csv", "2026Q1.yaml"),
+    ],
+)
+def test_a_yaml_file_is_not_counted_beside_its_csv_copy(root: Path, csv_name: str, yaml_name: str):
+    path = (root / FINANCE / "2026-02.csv").rename(root / FINANCE / csv_name)
+    written(root, f"{FINANCE}/{yaml_name}", converted(path.read_text("utf-8")))
+
+    assert [name for name, one in ledgers(root).items() if not one.is_held_back] == ["2026-01.csv", csv_name]
+    assert [name for name, _line, _code in errors(root)] == [yaml_name]
+
+
+def test_totals_in_yaml_are_read_from_the_folder_of_the_lists(root: Path):
+    written(
+        root,
+        "content/dong/xi/subsidy/2026Q1.yaml",
+        "programs:\n- {scheme: Heating, households: 41, amount: 123}",
+    )
+
+    [totals] = verdict_on(root).checked_villages["xi"].package.of_item("subsidy_totals")
+
+    assert list(totals.table.column("金额")) == [Decimal(123)]
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "error"),
+    [
+        ("2026Q1.yaml", "- {姓名: 张大山, 金额: 500}\n", ("subsidy", None, "item-must-be-private")),
+        ("2026Q1.yaml", "- {scheme: A}\n- {scheme: [B]}\n", ("2026Q1.yaml", 2, "private-unread-file")),
+        (
+            "2026Q1.yaml",
+            "- {name: Heating, households: 4, amount: 5}",
+            ("2026Q1.yaml", None, "private-unread-file"),
+        ),
+        ("2026Q1.json", "[]", ("2026Q1.json", None, "private-unread-file")),
+    ],
+)
+def test_only_a_file_that_was_read_is_called_a_list_of_people(root: Path, name: str, text: str, error: tuple):
+    written(root, f"content/dong/xi/subsidy/{name}", text)
+
+    assert errors(root) == [error]
+
+
+@pytest.mark.parametrize("name", ["2026-03.yaml", "2026-03 bank.yaml"])
+def test_a_groups_csv_file_is_a_further_book_beside_the_villages_yaml_file(root: Path, name: str):
+    for earlier in (root / FINANCE).iterdir():
+        earlier.unlink()
+    written(root, f"{FINANCE}/{name}", "- {date: 2026-03-01, description: Opening balance, income: 900}\n")
+    written(
+        root, f"{FINANCE}/2026-03 group 2.csv", "date,description,income\n2026-03-01,Opening balance,40\n"
+    )
+
+    assert errors(root) == []
+    assert {file: bool(one.slug) for file, one in ledgers(root).items()} == {
+        name: False,
+        "2026-03 group 2.csv": True,
+    }

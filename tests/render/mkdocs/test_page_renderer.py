@@ -1,0 +1,222 @@
+"""The shell: what surrounds a page, and that the quick way gives the same as the long one."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from html import unescape
+from pathlib import Path
+
+import pytest
+
+from generator.core.config.settings import Settings
+from generator.core.values.finding import SetupError
+from generator.core.values.site import NavEntry, Page, Site
+from generator.render.mkdocs.page_renderer import PageRenderer
+from generator.render.portal.dictionary_pages import DICTIONARY, READING
+from tests.support.pages.handmade import NASTY, village_named
+from tests.support.pages.reading import links_in, words_in
+from tests.support.pages.uncached import render_uncached
+
+
+@pytest.mark.parametrize("site_url", ["", "https://cunwu.example.cn/gongkai/"])
+def test_the_filled_chrome_equals_material_s_own_rendering(
+    root: Path, settings: Settings, village: Site, portal: Site, site_url: str
+):
+    page_renderer = PageRenderer(root, replace(settings, site_url=site_url))
+    sites = [village, portal, village_named("白水村", "baishui/"), village]
+
+    for site in sites:
+        for page in site.pages:
+            assert page_renderer.render(site, page) == render_uncached(page_renderer, site, page), page.url
+
+
+def test_a_page_states_its_address_when_the_county_has_one(root: Path, settings: Settings, village: Site):
+    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai"))
+
+    html = page_renderer.render(village, village.pages[2])
+
+    assert '<link rel="canonical" href="https://cunwu.example.cn/gongkai/qingshi/finance/">' in html
+
+
+def test_a_title_never_becomes_markup_or_template_code(shell: PageRenderer, village: Site):
+    page = next(page for page in village.pages if page.title == NASTY)
+
+    html = shell.render(village, page)
+
+    assert unescape(re.search("<title>(.*?)</title>", html)[1]) == f"{NASTY} - 青石村 · 村务公开"
+    assert unescape(re.search('<meta name="description" content="(.*?)">', html)[1]) == NASTY
+    assert "alert(1)</script>" not in html
+
+
+def test_names_in_the_menu_are_escaped(shell: PageRenderer):
+    page = Page("a/x/", "一", "", "", "a/x/")
+    nav = (NavEntry(NASTY, "a/x/", (NavEntry(NASTY, "a/y/"),)),)
+
+    html = shell.render(Site(NASTY, "a/", nav, (page,)), page)
+
+    assert "alert(1)</script>" not in html
+    assert html.count("&lt;b&gt;") >= 4
+
+
+def test_a_mark_of_the_chrome_within_a_page_is_left_alone(shell: PageRenderer, village: Site):
+    mark = "\ufdd0content\ufdd1"
+    page = replace(village.pages[3], title=mark, content=f"<p>{mark}</p>")
+
+    html = shell.render(village, page)
+
+    assert f"<p>{mark}</p>" in html
+    assert f"<title>{mark} - " in html
+
+
+def _with_projects(site: Site, *items: str) -> Site:
+    """Return a village with a further category, and a page for each of its ``items``."""
+    children = tuple(NavEntry(item, f"{site.url}{item}/") for item in items)
+    category = NavEntry("工程", f"{site.url}works/", children)
+    pages = tuple(Page(entry.url, entry.title, "", "", entry.url) for entry in (category, *children))
+    return replace(site, nav=(*site.nav, category), pages=(*site.pages, *pages))
+
+
+def _print_all(page_renderer: PageRenderer, site: Site) -> list[str]:
+    return [page_renderer.render(site, page) for page in site.pages]
+
+
+def test_villages_with_different_items_each_get_their_own_menu(root: Path, settings: Settings):
+    page_renderer = PageRenderer(root, settings)
+
+    for items in (("roads", "wells"), ("wells",), ("dams", "roads")):
+        site = _with_projects(village_named("白水村", "baishui/"), *items)
+        expected = [render_uncached(page_renderer, site, page) for page in site.pages]
+        assert _print_all(page_renderer, site) == expected
+
+
+def test_villages_share_the_frames_of_each_category_in_which_they_agree(root: Path, settings: Settings):
+    page_renderer = PageRenderer(root, settings)
+
+    for number, item in enumerate(("roads", "wells", "roads")):
+        _print_all(page_renderer, _with_projects(village_named(f"{number}村", f"v{number}/"), item))
+
+    # No category is open, or that of money, or that of projects with one of the two items.
+    assert len(page_renderer._frames) == 4
+
+
+def test_only_the_frames_of_recent_menus_are_kept(
+    root: Path, settings: Settings, monkeypatch: pytest.MonkeyPatch
+):
+    monkeypatch.setattr("generator.render.mkdocs.page_renderer._MAX_MENUS", 3)
+    page_renderer = PageRenderer(root, settings)
+    page = Page("w/", "", "", "")
+
+    for number in range(5):
+        page_renderer.render(Site("村", "w/", (NavEntry(f"{number}", "w/"),), (page,)), page)
+
+    assert len(page_renderer._frames) == 3
+
+
+@pytest.mark.parametrize("folder", ["site_config/theme", "overrides"])
+def test_a_custom_template_gets_the_whole_menu(
+    tmp_path: Path, settings: Settings, village: Site, folder: str
+):
+    (tmp_path / "mkdocs.yml").write_text(
+        f"site_name: x\nplugins: [cunwu]\ntheme:\n  name: material\n  custom_dir: {folder}\n",
+        encoding="utf-8",
+    )
+    partials = tmp_path / folder / "partials"
+    partials.mkdir(parents=True)
+    listing = "{% for child in (nav.items[1:2] | sum('children', ())) %}[{{ child.title }}]{% endfor %}"
+    (partials / "path.html").write_text(listing, encoding="utf-8")
+
+    assert "[收支][报表]" in PageRenderer(tmp_path, settings).render(village, village.pages[0])
+
+
+def test_the_current_entry_is_marked_and_its_category_stands_open(shell: PageRenderer, village: Site):
+    html = shell.render(village, village.pages[3])
+
+    assert re.findall(r'href="\S*?(\w+/)" aria-current="true"', html) == ["finance/"]
+    assert html.count("<details open>") == 1
+    assert 'aria-current="page"' in shell.render(village, village.pages[2])
+    assert "<details open>" not in shell.render(village, village.pages[5])
+
+
+@pytest.mark.parametrize(
+    ("number", "name", "address"), [(3, "青石村", "http://site/qingshi/"), (0, "云溪县", "http://site/")]
+)
+def test_the_link_back_leads_to_the_village_and_from_there_to_the_county(
+    shell: PageRenderer, village: Site, number: int, name: str, address: str
+):
+    page = village.pages[number]
+
+    (link,) = re.findall('<a class="cw-back.*?</a>', shell.render(village, page))
+
+    assert words_in(f"<nav>{link}</nav>", "nav") == [name]
+    assert links_in(f"<nav>{link}</nav>", page.url, "nav")[0] == address
+
+
+def test_links_are_relative_and_nothing_comes_from_elsewhere(
+    shell: PageRenderer, village: Site, portal: Site
+):
+    for site in (village, portal):
+        for page in site.pages:
+            html = shell.render(site, page)
+            targets = re.findall(r'(?:href|src)="([^"]*)"', html.replace(page.content, ""))
+            assert not [target for target in targets if re.match("/|[a-z]+:", target)]
+            assert "<script>" not in html.replace(page.content, "")
+            assert "fonts.g" not in html and "bundle" not in html
+
+
+def test_the_page_for_lost_addresses_finds_its_style_from_anywhere(
+    root: Path, settings: Settings, portal: Site
+):
+    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai/"))
+
+    html = page_renderer.render(portal, portal.pages[2])
+
+    assert 'href="/gongkai/assets/' in html
+    assert "noindex" in html and "canonical" not in html
+
+
+def test_the_page_says_its_language_its_marks_and_that_the_figures_are_made_up(
+    root: Path, settings: Settings, shell: PageRenderer, village: Site
+):
+    html = shell.render(village, village.pages[0])
+    real = PageRenderer(root, replace(settings, is_demo=False, filing_numbers=("蜀ICP备12345678号",)))
+    earnest = real.render(village, village.pages[0])
+
+    assert '<html lang="zh-CN"' in html
+    assert html.count("<h1") == html.count("<main") == html.count("<header") == html.count("<footer") == 1
+    assert "演示数据：均为虚构" in html
+    assert "演示数据" not in earnest
+    assert "蜀ICP备12345678号" in earnest
+
+
+def test_a_root_without_mkdocs_yml_is_a_broken_set_up(tmp_path: Path, settings: Settings):
+    with pytest.raises(SetupError, match=r"mkdocs\.yml"):
+        PageRenderer(tmp_path, settings)
+
+
+def test_a_site_that_is_not_public_has_no_address_on_the_web(root: Path, settings: Settings, village: Site):
+    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example/"))
+    board = replace(village, is_public=False)
+
+    for page in village.pages:
+        if not page.is_passing:
+            assert f"https://cunwu.example/{page.url}" in page_renderer.render(village, page)
+        hidden = page_renderer.render(board, page)
+        assert hidden == render_uncached(page_renderer, board, page)
+        assert "cunwu.example" not in hidden
+        assert "about-qr" not in hidden
+
+
+def test_the_keyboard_reaches_the_tabs_before_the_controls_to_their_right(shell: PageRenderer, village: Site):
+    html = shell.render(village, village.pages[3])
+
+    assert re.findall(r'class="(cw-back|cw-tabs|cw-tools)\b', html) == ["cw-back", "cw-tabs", "cw-tools"]
+
+
+def test_every_page_s_footer_leads_to_the_villagers_chapter_and_the_dictionary(
+    shell: PageRenderer, village: Site
+):
+    page = village.pages[3]
+    links = links_in(shell.render(village, page), page.url, "footer")
+
+    assert {f"http://site/{READING}", f"http://site/{DICTIONARY}"} <= set(links)

@@ -1,0 +1,240 @@
+"""A city of 4,338 villages: a portal and boards that a phone can open, and that leave nobody out."""
+
+from __future__ import annotations
+
+import gzip
+import json
+from collections import Counter
+from dataclasses import dataclass
+from datetime import date
+from itertools import islice, permutations
+from posixpath import join, normpath
+from typing import Any
+
+import pytest
+
+from generator.audit.pages.audit_townships import FIRST
+from generator.core.values.site import Site
+from generator.core.values.village import Township
+from generator.read.formats.pinyin import spelling
+from generator.render.parts.number_text import day
+from generator.render.parts.pagination import MAX_VILLAGES_ON_ONE_PAGE, township_titles
+from generator.render.portal.portal_site import portal_site
+from generator.render.renderer import Renderer
+from generator.render.village_summaries import VillageSummary
+from tests.support.pages.drawing import draw_audit, file_at, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.summaries import made_up_summary, packed
+from tests.support.sample import AS_OF, ROOT
+
+pytestmark = pytest.mark.slow
+
+VILLAGES, PER_TOWNSHIP, PAGES = 4338, 17, 40
+# What a page may weigh, raw and packed; Material's page around it takes some 8 kB of the first.
+RAW, PACKED = 190_000, 40_000
+# What villages are called, to make thousands of names of.
+MARKS = (
+    "青石清溪双河东升大坪白云竹园林口龙泉凤凰红旗新华高峰长岭松柏梨树桃花杨柳板桥沙田金银马鞍"
+    "牛角虎头鹤岩湾坝塘沟垭寨冲坡坳铺店场井单重乐安宁和平福禄寿喜"
+)
+RENDERER = Renderer(ROOT / "site_config" / "theme")
+
+
+@dataclass(frozen=True)
+class City:
+    """A made-up city: its townships, what the build knows of each village, and both sites."""
+
+    townships: tuple[Township, ...]
+    summaries: list[VillageSummary]
+    portal: Site
+    board: Site
+
+    @property
+    def villages(self) -> list[VillageSummary]:
+        return [summary for summary in self.summaries if summary.kind == "village"]
+
+
+def office(slug: str, name: str, kind: str, township: str) -> VillageSummary:
+    return packed(slug=slug, name=name, kind=kind, township=township)
+
+
+def titles_of(summary: VillageSummary) -> dict[str, Any]:
+    pages = [[f"finance/2026-{n:02}/", f"2026年{n}月 财务收支", "2026-10-09", ""] for n in range(PAGES)]
+    return {"name": summary.name, "pages": pages}
+
+
+def made(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
+    marks = dict.fromkeys(MARKS)
+    names = [f"{one}{other}村" for one, other in islice(permutations(marks, 2), villages)]
+    count = -(-villages // per_township)
+    townships = tuple(
+        Township(f"t{n:03}", f"{names[n][:2]}镇" if n else "城关镇", f"9999{n // 25:02}{100 + n % 25}000")
+        for n in range(count - 1)
+    )
+    townships += (Township(f"t{count - 1:03}", "城关镇", "999999100000"),)
+    summaries = [office("county", "示范市", "county", "")]
+    for place, township in enumerate(townships):
+        summaries.append(office(township.folder, township.name, "township", township.folder))
+        own = range(place * per_township, min(villages, (place + 1) * per_township))
+        summaries += [made_up_summary(number, names[number], township.folder) for number in own]
+    titles = {summary.slug: titles_of(summary) for summary in summaries}
+    portal = portal_site(config, townships, summaries, RENDERER, titles)
+    board = draw_audit(townships, summaries, AS_OF, RENDERER, {"finance": "财务收支"})
+    return City(townships, summaries, portal, board)
+
+
+@pytest.fixture(scope="module")
+def city(config: Any) -> City:
+    return made(config, VILLAGES)
+
+
+def targets(site: Site, url: str) -> set[str]:
+    """Return where the links of a page lead, as addresses below the output folder."""
+    found = Parsed(page_at(site, url).content).values("href")
+    ways = (join(url, href.partition("#")[0]) for href in found if not href.startswith(("tel:", "#")))
+    return {"" if normpath(way) == "." else f"{normpath(way)}/" for way in ways}
+
+
+@pytest.mark.soak
+def test_no_page_and_no_file_of_the_search_is_more_than_a_phone_should_load(city: City):
+    pages = [*city.portal.pages, *city.board.pages]
+    found = [file for file in city.portal.files if file.path.startswith("search/")]
+    raw = {page.url: len(page.content.encode()) for page in pages}
+    packed = {page.url: len(gzip.compress(page.content.encode(), 6)) for page in pages}
+    packed |= {file.path: len(gzip.compress(file.content, 6)) for file in found}
+
+    assert max(raw.values()) < RAW, max(raw, key=lambda url: raw[url])
+    assert max(packed.values()) < PACKED, max(packed, key=lambda url: packed[url])
+    assert len(found) > len(city.townships)
+
+
+@pytest.mark.soak
+def test_every_village_is_four_taps_away_without_scripts(city: City):
+    known = {page.url for page in city.portal.pages}
+    # The first tap is on the home page, or in the menu that every page has.
+    edge = targets(city.portal, "") | {entry.url for entry in city.portal.nav}
+    reached = {"", *edge}
+    for _tap in range(3):
+        edge = {target for url in edge if url in known for target in targets(city.portal, url)} - reached
+        reached |= edge
+
+    assert {f"{summary.slug}/" for summary in city.summaries} <= reached
+
+
+def test_the_home_leads_to_each_township_below_its_letter_and_tells_two_of_one_name_apart(city: City):
+    found = Parsed(page_at(city.portal, "").content)
+
+    assert {f"{township.folder}/" for township in city.townships} <= set(found.values("href"))
+    assert found.texts("h3") == sorted(found.texts("h3"))
+    own = [text for text in found.texts("a") if text.startswith("城关镇")]
+    assert own == ["城关镇（999900） 共 17 个村和社区", "城关镇（999999） 共 3 个村和社区"]
+    assert "chengguanzhen" in " ".join(found.values("data-name"))
+    assert [entry.url for entry in city.portal.nav] == ["", "county/", "dictionary/", "search/"]
+
+
+@pytest.mark.soak
+def test_a_township_without_a_page_of_its_own_has_its_villages_on_the_home(city: City, config: Any):
+    others = [s for s in city.summaries if s.slug != "t005"]
+    portal = portal_site(config, city.townships, others, RENDERER)
+    own = {f"{s.slug}/" for s in city.villages if s.township == "t005"}
+
+    assert own <= targets(portal, "")
+    assert "t005/" not in targets(portal, "")
+
+
+def test_a_name_stands_in_the_file_of_each_letter_that_its_characters_are_spelled_with(city: City):
+    index = json.loads(file_at(city.portal, "search/villages.json"))
+    files = {
+        letter: json.loads(file_at(city.portal, f"search/names-{letter}.json")) for letter in index["letters"]
+    }
+    listed = {letter: {slug for slug, _name, _place in entries} for letter, entries in files.items()}
+
+    assert index["common"] == "村"
+    assert index["readings"]["单"] == spelling("单") == "dan/chan/shan"
+    assert index["townships"] == [[f, title] for f, title in township_titles(city.townships).items()]
+    for summary in city.summaries:
+        for mark in set(summary.name) - set(index["common"]):
+            for reading in spelling(mark).split("/"):
+                assert summary.slug in listed[reading[0]]
+
+
+def test_names_that_are_nothing_but_common_characters_have_a_file_too(config: Any):
+    townships = (Township("t1", "清溪镇", "999900100000"),)
+    summaries = [
+        made_up_summary(n, "新村" if n % 2 else f"{MARKS[n % 16]}新村", "t1")
+        for n in range(MAX_VILLAGES_ON_ONE_PAGE + 2)
+    ]
+    portal = portal_site(config, townships, summaries, RENDERER)
+    index = json.loads(file_at(portal, "search/villages.json"))
+    others = {slug for slug, _name, _place in json.loads(file_at(portal, "search/names-other.json"))}
+
+    assert set(index["common"]) == {"新", "村"}
+    assert others == {summary.slug for summary in summaries if summary.name == "新村"}
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("villages", (340, VILLAGES))
+def test_each_village_and_each_late_record_stands_on_one_page_of_the_boards(config: Any, villages: int):
+    city = made(config, villages)
+    rows = Counter(
+        row[0]
+        for page in city.board.pages
+        if page.url.startswith("townships/")
+        for row in Parsed(page.content).rows()
+    )
+    items = Counter(
+        row[0]
+        for page in city.board.pages
+        if page.url.startswith("items/t")
+        for row in Parsed(page.content).rows()
+    )
+
+    assert rows == {village.name: 1 + len(village.details.late) for village in city.villages}
+    assert items == {village.name: 1 for village in city.villages}
+
+
+def test_the_front_board_tells_what_is_overdue_longest_and_each_township_s_sums(city: City):
+    found = Parsed(page_at(city.board, "").content).rows()
+    late, sums = found[:FIRST], {row[0]: row[1:] for row in found[FIRST:]}
+    every = sorted(entry.due for village in city.villages for entry in village.details.late)
+
+    assert [row[4] for row in late] == [day(date.fromisoformat(due)) for due in every[:FIRST]]
+    first = [village for village in city.villages if village.township == "t001"]
+    assert sums["青清镇"][0] == str(len(first)) == "17"
+    assert sums["青清镇"][3] == str(sum(len(village.details.late) for village in first))
+    assert len(sums) == len(city.townships)
+    assert {f"townships/{township.folder}/" for township in city.townships} <= targets(city.board, "")
+
+
+def test_the_boards_of_a_township_lead_to_one_another_and_to_their_parts(config: Any):
+    city = made(config, 240, per_township=120)
+    urls = [page.url for page in city.board.pages if page.url.startswith("townships/t000/")]
+
+    assert len(urls) > 1
+    assert {*urls, "items/t000/", "corrections/t000/"} == targets(city.board, urls[0])
+    assert {"items/t000/", "corrections/t000/"} <= {page.url for page in city.board.pages}
+
+
+def test_thousands_of_like_villages_are_columns_outside_and_all_named_on_the_board(city: City):
+    public = page_at(city.portal, "households/").content
+    named = Counter(
+        row[0]
+        for page in city.board.pages
+        if page.url.startswith("households/")
+        for row in Parsed(page.content).rows()
+    )
+
+    assert "<circle" not in public
+    assert "超过 60 个村的一组画成柱" in public
+    assert [village.name for village in city.villages if village.name in public] == []
+    assert named == {village.name: 1 for village in city.villages}
+
+
+@pytest.mark.soak
+def test_a_county_of_a_hundred_villages_has_them_all_on_one_page_and_one_more_is_split(config: Any):
+    small, big = made(config, MAX_VILLAGES_ON_ONE_PAGE), made(config, MAX_VILLAGES_ON_ONE_PAGE + 1)
+
+    assert {f"{village.slug}/" for village in small.villages} <= targets(small.portal, "")
+    assert not {f"{village.slug}/" for village in big.villages} & targets(big.portal, "")
+    assert "townships/t000/" in {page.url for page in big.board.pages}
+    assert len(small.board.pages) == 5

@@ -1,0 +1,143 @@
+"""The portal: the way to every village, and what every column means."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+
+import pytest
+
+from generator.core.language import use_language
+from generator.core.language.languages import Language
+from generator.render.mkdocs.manual import reading_pages
+from generator.render.portal.dictionary_pages import CADENCE_TITLES, READING
+from generator.render.portal.portal_site import portal_site
+from generator.render.renderer import Renderer
+from tests.support.pages.drawing import page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.portal import SUMMARIES, TOWNSHIPS
+from tests.support.sample import ROOT
+
+pytestmark = pytest.mark.slow
+
+RENDERER = Renderer(ROOT / "site_config" / "theme")
+
+
+@pytest.fixture(scope="module")
+def portal(config):
+    return portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER)
+
+
+def test_villages_are_listed_with_their_townships_and_offices_are_not(portal):
+    found = Parsed(page_at(portal, "").content)
+
+    assert found.texts("b") == ["河心社区", "青石村", "老街村"]
+    assert [text for text in found.texts("td") if text.endswith("镇")] == ["白云镇", "清溪镇", "清溪镇"]
+    assert found.texts("td")[-1] == "已撤销"
+    assert {"hexin/", "qingshi/", "laojie/", "baiyun/", "qingxi/", "county/"} <= set(found.values("href"))
+
+
+def test_the_villagers_chapter_of_the_manual_is_a_page_of_the_portal(config):
+    readings = reading_pages()
+    made = portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER, readings=readings)
+    found = Parsed(page_at(made, READING).content)
+
+    assert found.texts("h1") == ["村民怎样看"]
+    assert "大字" in " ".join(found.texts("li"))
+
+
+@pytest.mark.soak
+def test_the_villagers_chapter_is_read_in_the_portal_s_language_or_in_the_source_s(config):
+    readings = reading_pages()
+    for code, title in (("en", "How to read"), ("zh-Hant", "村民怎樣看"), ("bo", "村民怎样看")):
+        with use_language(Language(code, code, {}, {})):
+            made = portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER, readings=readings)
+        assert page_at(made, READING).title.startswith(title)
+
+
+def test_every_village_can_be_found_by_its_name(portal):
+    found = Parsed(page_at(portal, "").content)
+
+    assert [" ".join(name.split()) for name in found.values("data-name")] == [
+        "河心社区 hexinshequ hxsq",
+        "青石村 qingshicun qsc",
+        "老街村 laojiecun ljc",
+    ]
+    assert ("label", {"class": "sr", "for": "village-search"}) in found.tags
+
+
+def test_a_county_without_disclosures_of_its_own_has_no_door_to_them(config):
+    renderer = Renderer(ROOT / "site_config" / "theme")
+    portal = portal_site(config, TOWNSHIPS, SUMMARIES[1:], renderer)
+
+    assert "county/" not in Parsed(page_at(portal, "").content).values("href")
+    assert [entry.url for entry in portal.nav] == ["", "baiyun/", "qingxi/", "dictionary/", "search/"]
+
+
+@pytest.mark.soak
+def test_every_item_has_its_page_of_the_dictionary_with_every_column(config, portal):
+    for item in (*config.catalogue.latest(), config.catalogue.register):
+        found = Parsed(page_at(portal, f"dictionary/{item.name}/").content)
+        columns = [field.name for schema in (item.schema, *item.parts.values()) for field in schema.fields]
+
+        assert [row[0] for row in found.rows()] == columns
+        assert CADENCE_TITLES[item.cadence] in found.texts("dd")
+        assert f"{item.name}/" in "".join(Parsed(page_at(portal, "dictionary/").content).values("href"))
+
+
+def test_a_column_says_what_to_write_what_is_allowed_and_what_else_is_understood(portal):
+    rows = {row[0]: row[1:] for row in Parsed(page_at(portal, "dictionary/finance/").content).rows()}
+
+    assert rows["账户"][:3] == ["文字", "必填；可以用本村的叫法，常用的有：现金、银行", "银行"]
+    assert rows["收入"][:3] == ["数字，单位元", "最小单位 0.01", "18000.00"]
+    assert rows["结余"][3].startswith("余额、期末余额")
+    assert rows["序号"][1] == "必填；不能重复"
+
+
+def test_the_schema_is_offered_as_a_file(portal):
+    offered = [
+        file for file in portal.files if file.path.startswith("dictionary/") and file.path.endswith(".json")
+    ]
+    files = {file.path: json.loads(file.content) for file in offered}
+
+    assert [field["name"] for field in files["dictionary/finance.json"]["fields"]][:2] == ["序号", "日期"]
+    assert "条款" in files["dictionary/village_rules.json"]["parts"]
+
+
+def test_the_portal_has_a_page_for_lost_addresses_that_leads_home(portal):
+    found = Parsed(page_at(portal, "404.html").content)
+
+    assert (found.texts("h1"), found.values("href")) == (["没有这一页"], ["/"])
+
+
+def test_the_page_of_codes_says_where_each_of_the_forty_four_is_and_what_accounts_were_called(config, portal):
+    page = page_at(portal, "dictionary/finance-codes/")
+    found = Parsed(page.content)
+    rows = {row[0]: row[1:] for row in found.rows()}
+
+    assert page.title == "财务公开 44 项和会计科目"
+    assert rows["发包及上交收入"] == ["2", "财务收支、财务收支报表、承包租赁合同", "发包收入"]
+    assert rows["经营收入"] == ["501", "发包及上交收入"]
+    assert rows["林木资产"][0] == "消耗性生物资产、生产性生物资产、公益性生物资产"
+    assert {f"../../dictionary/{item}/" for entry in config.codes.disclosures for item in entry.items} <= set(
+        found.values("href")
+    )
+    assert found.unbalanced == []
+
+
+def test_the_dictionary_leads_to_the_page_of_codes_and_an_item_names_what_it_discloses(portal):
+    assert "finance-codes/" in Parsed(page_at(portal, "dictionary/").content).values("href")[0]
+    assert "收益总额、" in "".join(Parsed(page_at(portal, "dictionary/distribution/").content).texts("dd"))
+
+
+@pytest.mark.soak
+def test_markdown_is_loaded_only_when_the_villagers_chapter_is_looked_up():
+    code = (
+        "import sys; from generator.render.mkdocs.manual import reading_pages; "
+        "pages = reading_pages();"
+        "print('markdown' in sys.modules); pages['en']; print('markdown' in sys.modules)"
+    )
+    run = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+
+    assert run.stdout.split() == ["False", "True"]

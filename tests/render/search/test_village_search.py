@@ -1,0 +1,279 @@
+"""Search, the part made beforehand: what can be found, where it stands, and what can never be found."""
+
+from __future__ import annotations
+
+import gzip
+import json
+import re
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from generator.core.values.site import Page, Site
+from generator.render.data.village_data import VillageData
+from generator.render.search.answer_index import answers_file
+from generator.render.search.search_text import CELL, FOLD, lists_persons
+from tests.support.pages.corrections import LINE, ROWS, Corrections
+from tests.support.pages.drawing import SmallCounty, file_at, ledger, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.posted_list import LIST, NAMES, POSTED
+from tests.support.pages.posted_list import URL as PASSING
+
+pytestmark = pytest.mark.slow
+
+VILLAGES = ("county", "baiyun", "hexin", "shiqiao", "qingxi", "qingshi", "zhuyuan")
+ELEMENT = {"r": "tr", "a": "section", "s": "li"}
+
+
+def index_of(site: Site) -> list[dict[str, Any]]:
+    """Return the index of a village, file by file."""
+    files = [file for file in site.files if file.path.startswith(f"{site.url}search/")]
+    return [json.loads(file.content) for file in files if file.path.removesuffix(".json")[-1].isdigit()]
+
+
+def groups_of(site: Site) -> list[tuple[str, str, int, list[str]]]:
+    """Return what the index says as (address, kind, first, lines)."""
+    entries = [entry for part in index_of(site) for entry in part["pages"]]
+    return [(entry[0], kind, first, lines) for entry in entries for kind, first, lines in entry[3]]
+
+
+def everything_found(site: Site) -> str:
+    """Return all that search, titles and feeds hold."""
+    names = ("/search/", "feed.xml")
+    return "".join(file.content.decode() for file in site.files if any(name in file.path for name in names))
+
+
+def elements(page: Page, kind: str) -> list[str]:
+    """Return the text of each table row, article or step of a page, in order."""
+    piece = {
+        "r": page.content.partition('class="rows')[2].split("<tbody>")[1:],
+        "a": page.content.split('<div class="article">')[1:],
+        "s": page.content.split('<ol class="stages">')[1:],
+    }[kind]
+    if kind == "r":
+        bodies = [table.split("</tbody>")[0] for table in piece]
+        if "row-lists" in page.content:
+            # One table of the file is divided into several lists.
+            bodies = ["".join(bodies)]
+        return [text for body in bodies for text in in_file_order(Parsed(body))]
+    if kind == "a":
+        return [Parsed(text.split("</section>")[0]).text for text in piece]
+    return [text for steps in piece for text in Parsed(steps.split("</ol>")[0]).texts("li")]
+
+
+def in_file_order(body: Parsed) -> list[str]:
+    rows = [attributes for tag, attributes in body.tags if tag == "tr"]
+    numbers = [int(row.get("data-r") or position) for position, row in enumerate(rows, start=1)]
+    return [text for _number, text in sorted(zip(numbers, body.texts("tr"), strict=True))]
+
+
+def briefly(cell: str, url: str) -> str:
+    """Return a cell without what a row may leave out: closing zeros, and the page's own year."""
+    if re.fullmatch(r"-?[\d,]+\.\d+", cell):
+        return bare(cell.rstrip("0").rstrip("."))
+    return bare(cell).removeprefix(f"{url.split('/')[1][:4]}年")
+
+
+def bare(text: str) -> str:
+    """Return ``text`` without what only the eye needs."""
+    text = re.sub(r"(\d{4})-0?((?<=0)\d|\d\d)-0?((?<=0)\d|\d\d)", r"\1年\2月\3日", text)
+    return "".join(text.split()).replace(",", "")
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", VILLAGES)
+def test_every_line_stands_in_the_row_article_or_step_that_it_leads_to(sites: dict[str, Site], name: str):
+    site, checked = sites[name], 0
+    for url, kind, first, lines in groups_of(site):
+        page = page_at(site, url)
+        if not kind:
+            text = bare(Parsed(page.content).text)
+            assert [line for line in lines if bare(line.partition(" ")[2] or line) not in text] == [], url
+            continue
+        found = elements(page, kind)
+        if kind == "r" and not found:
+            # A statement shows its rows side by side: such a line leads to the page alone.
+            found = [Parsed(page.content).text] * (first + len(lines))
+        for place, line in enumerate(lines, start=first):
+            # A number is told with the name of its column, which stands beside it on a phone only.
+            own = (cell for cell in line.split(CELL) if cell not in ("", FOLD))
+            cells = [re.sub(r"(?<=\d) \D+$", "", cell).split(" ")[-1] for cell in own]
+            text = bare(found[place])
+            assert [cell for cell in cells if briefly(cell, url) not in text] == [], (url, place)
+            checked += 1
+
+    assert checked > 10 or name == "baiyun"  # a township office whose disclosures are texts
+
+
+def test_every_public_row_of_the_sample_can_be_found(books: dict[str, VillageData], sites: dict[str, Site]):
+    groups = groups_of(sites["qingshi"])
+    for resource in books["qingshi"].checked_village.package.resources:
+        is_told = not lists_persons(resource.item.schema) and not resource.is_held_back
+        if is_told and not resource.item.is_document:
+            url = f"{resource.item.name}/{resource.stem}/"
+            lines = [
+                line for found, kind, _first, lines in groups if (found, kind) == (url, "r") for line in lines
+            ]
+            assert len(lines) == len(resource.table), url
+
+
+def test_a_list_of_persons_is_in_no_index_title_or_feed_while_it_is_displayed(county: SmallCounty):
+    county.put_private("subsidy/2026Q3--elderly.csv", LIST)
+    county.register(POSTED)
+    site = county.site(date(2026, 10, 14))
+    assert page_at(site, PASSING).is_passing
+    found = everything_found(site)
+
+    assert [name for name in NAMES if name in found] == []
+    assert PASSING not in found
+    assert "subsidy/" in found
+    answers = json.loads(file_at(site, "search/answers.json"))
+    assert {answer["until"] for answer in answers if "高龄津贴" in answer["sentence"]} == {"2026-10-29"}
+
+
+def test_a_list_of_persons_stays_out_when_its_display_is_over(county: SmallCounty):
+    county.put_private("subsidy/2026Q3--elderly.csv", LIST)
+    county.register(POSTED)
+    found = everything_found(county.site(date(2026, 10, 30)))
+
+    assert PASSING not in found and "450.00" not in found and "名单共" not in found
+
+
+@pytest.mark.parametrize(
+    ("day", "notes"),
+    [(1, ["不在公示期"]), (14, ["名单公示到2026年10月29日", "公示已结束"]), (30, ["公示已结束"])],
+)
+def test_the_latest_list_is_offered_as_the_register_has_it(county: SmallCounty, day: int, notes: list[str]):
+    county.put_private("subsidy/2026Q2--elderly.csv", LIST)
+    county.put_private("subsidy/2026Q3--elderly.csv", LIST)
+    county.register(POSTED)
+    page = page_at(county.site(date(2026, 10, day)), "search/").content
+    card = page.partition("data-lists>")[2].partition("</section>")[0]
+
+    assert [note.partition("。")[0] for note in Parsed(card).texts("small")] == notes
+    assert PASSING in card and not any(name in page for name in NAMES)
+
+
+def test_nobody_who_stood_for_election_is_found_by_name(
+    books: dict[str, VillageData], sites: dict[str, Site]
+):
+    elections = books["qingshi"].items["election"]
+    names = {name for r in elections for name in r.parts["候选人"].column("姓名")} if elections else set()
+    assert len(names) > 3
+    site = sites["qingshi"]
+    # An answer may say who holds an office, but no name leads to it.
+    asked = [answer["asked"] for answer in json.loads(file_at(site, "search/answers.json"))]
+    others = tuple(file for file in site.files if not file.path.endswith("answers.json"))
+    found = everything_found(replace(site, files=others)) + str(asked)
+
+    assert [name for name in names if name in found] == []
+
+
+def correction_note(corrections: Corrections, path: str, versions: list[str]) -> str:
+    """Return what the card of corrections says of the change between two versions of a file."""
+    for day, text in zip(("2026-10-02", "2026-10-12"), versions, strict=True):
+        corrections.county.put(path, text)
+        corrections.records.commit(day, "更正\n\n更正原因: 抄错\n")
+    answers = json.loads(answers_file(corrections.book()).content)
+    return str(next(one for one in answers if one["url"] == "corrections/")["lines"][0][2])
+
+
+@pytest.mark.parametrize(
+    ("label", "note"),
+    [("垃圾清运费", "垃圾清运费：580元 → 850元；原因：抄错"), ("付张建国劳务费", "原因：抄错")],
+)
+def test_the_card_of_corrections_tells_old_and_new_but_no_name(tmp_path: Path, label: str, note: str):
+    versions = [ledger(ROWS[0], f"5,{label},村集体,银行,办公费,,{n}.00,{1000 - n}.00") for n in (580, 850)]
+
+    assert correction_note(Corrections(tmp_path / "county"), "finance/2026-09.csv", versions) == note
+
+
+def test_the_card_of_corrections_tells_no_cell_of_a_table_about_households(tmp_path: Path):
+    table = "编号,日期,户号,项目,事由,得分,扣兑,结余,审定\nJ-0001,2026-01-01,LH-1-003,期初,评定,,,{},评议组\n"
+    corrections = Corrections(tmp_path / "county")
+    corrections.county.register(LINE.replace("财务收支,2026-09", "points,2026"))
+
+    assert (
+        correction_note(corrections, "points/2026.csv", [table.format(n) for n in (30, 50)]) == "原因：抄错"
+    )
+
+
+def test_search_finds_only_the_title_of_a_held_back_table(county: SmallCounty):
+    county.put("finance/2026-09.csv", ledger("3,卖旧电线,村委会,银行,其他收入,三千,,3000.00"))
+    entries = [entry for part in index_of(county.site()) for entry in part["pages"]]
+
+    assert [entry for entry in entries if entry[0] == "finance/2026-09/"] == [
+        ["finance/2026-09/", "2026年9月 财务收支", "待更正", []]
+    ]
+
+
+@pytest.mark.soak
+def test_a_ledger_of_six_thousand_rows_is_found_whole_in_files_that_a_phone_can_load(county: SmallCounty):
+    rows, balance = ["1,期初结余,村委会,银行,期初,,,10000.00"], 10000
+    for number in range(6000):
+        balance += 1
+        rows.append(f"2,卖第 {number} 车砂石料给镇上修路用,村委会,银行,其他收入,1.00,,{balance}.00")
+    text = ledger(*rows).replace("2026-09-02,,", "2026-09-02,记-001,")
+    header, *lines = text.splitlines()
+    numbered = [f"{n:04},{line.partition(',')[2]}" for n, line in enumerate(lines, start=1)]
+    county.put("finance/2026-09.csv", "\n".join((header, *numbered)) + "\n")
+    site = county.site()
+    files = [file for file in site.files if file.path.startswith(f"{site.url}search/")]
+    found = {
+        place: line
+        for _url, kind, first, lines in groups_of(site)
+        if kind
+        for place, line in enumerate(lines, first)
+    }
+
+    assert max(len(gzip.compress(file.content, 6)) for file in files) < 100_000
+    assert len(index_of(site)) > 2
+    assert [part["more"] for part in index_of(site)] == list(range(len(index_of(site))))[::-1]
+    assert len(found) == 6001
+    assert all(f"卖第 {place - 1} 车" in line for place, line in found.items() if place)
+
+
+def test_cells_are_apart_so_that_no_two_numbers_look_like_one(sites: dict[str, Site]):
+    rows = [
+        line for _url, kind, _first, lines in groups_of(sites["qingshi"]) if kind == "r" for line in lines
+    ]
+
+    long = [line for line in rows if len(line) > 30]
+    assert long and all(CELL in line for line in long)
+
+
+def test_titles_tell_when_a_page_was_posted_and_what_its_download_is(county: SmallCounty):
+    county.put("finance/2026-09.csv", ledger("3,期初结余,村委会,银行,期初,,,3000.00"))
+    county.register("finance,2026-09,1,公开,报账员,监委会,2026-10-09,2026-10-10,2026-10-20,公开栏,")
+    titles = json.loads(file_at(county.site(), "search/titles.json"))
+
+    assert titles["name"] == "柳河村"
+    assert [page[:3] for page in titles["pages"] if page[0] == "finance/2026-09/"] == [
+        ["finance/2026-09/", "2026年9月 财务收支", "2026-10-10"]
+    ]
+    digest = next(page[3] for page in titles["pages"] if page[0] == "finance/2026-09/")
+    assert digest and digest in page_at(county.site(), "finance/2026-09/").content
+    assert ["finance/", "财务收支", "", ""] in titles["pages"]
+
+
+def test_the_search_page_lists_every_item_from_a_to_z(books: dict[str, VillageData], sites: dict[str, Site]):
+    found = Parsed(page_at(sites["qingshi"], "search/").content)
+    wanted = {f"../../qingshi/{item.name}/" for item in books["qingshi"].shown_items()}
+
+    assert wanted <= set(found.values("href"))
+    assert found.texts("h3") == sorted(found.texts("h3")) and len(found.texts("h3")) > 10
+    assert "search" in found.values("role") and "polite" in found.values("aria-live")
+
+
+def test_answers_on_unpaid_rent_include_older_arrears(books: dict[str, VillageData]):
+    entries = json.loads(answers_file(books["qingshi"]).content)
+    details = {entry["asked"][0]: "".join(entry.get("details", ())) for entry in entries}
+    owed = {question: re.findall(r"应收款：尚欠 ([\d,]+)", text) for question, text in details.items()}
+
+    assert owed["谁的承包费还没有交齐？"] == ["8,400", "3,200", "3,600"]
+    assert owed["五组集体果园包给谁了，多少钱，交了没有？"] == ["8,400"]
+    assert owed["二组鱼塘包给谁了，多少钱，交了没有？"] == []
+    assert owed["有没有包给干部或者干部亲属的？"] == []

@@ -1,0 +1,148 @@
+"""我家该得多少: the published standards are readable, and marked for calculation only where that is sure."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from generator.core.config.county_config import load_config
+from generator.core.values.finding import SetupError
+from generator.render.templating.own_assets import PACKAGE_THEME
+from generator.render.village.entitlement.calculator import calculator_script
+from tests.support.pages.drawing import SmallCounty, draw, open_village, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import ROOT
+
+PLAN = (ROOT / "content/qingxi/qingshi/distribution/2025.yaml").read_text("utf-8")
+OLD = (
+    "编号,项目,对象,标准,单位,文件,咨询\n"
+    "B01,高龄津贴,80 至 89 周岁,50.00,月,,县民政局\nB02,地力补贴,农户,110.00,亩,,\n"
+)
+
+
+def village_page(county: SmallCounty, plan: str, as_of: date = date(2026, 10, 20)) -> Parsed:
+    county.put("distribution/2025.yaml", plan)
+    return Parsed(page_at(county.site(as_of), "entitlement/").content)
+
+
+def county_page(county: SmallCounty, **tables: str) -> Parsed:
+    for name, text in tables.items():
+        county.write(f"content/_county/subsidy_standard/{name[1:]}.csv", text)
+    return Parsed(page_at(draw(open_village(load_config(county.root), "county")), "entitlement/").content)
+
+
+def test_the_dividend_is_readable_with_its_day_and_source_and_is_no_promise(sites):
+    page = Parsed(page_at(sites["qingshi"], "entitlement/").content)
+
+    assert page.values("data-rate") == ["50.00"]
+    for words in ("每份 50 元", "2026年10月25日起", "转入成员本人账户", "2025年 收益分配", "不是承诺"):
+        assert words in page.text
+    assert "往年" not in page.text
+
+
+def test_the_plan_s_own_page_calculates_and_prints_its_text_once(sites):
+    page = Parsed(page_at(sites["qingshi"], "distribution/2025/").content)
+
+    assert page.values("data-rate") == ["50.00"]
+    assert page.text.count("转入成员本人账户") == 1
+
+
+def test_groups_that_differ_have_their_own_rates_and_an_unstated_one_is_not_guessed(county: SmallCounty):
+    plan = PLAN.replace('"9100.00", 每份: "50.00"', '"9282.00", 每份: "51.00"')
+    plan = plan.replace('"8800.00", 每份: "50.00"', '"8618.00"').replace(
+        '"9500.00", 每份: "50.00"', '"9500.00"'
+    )
+
+    page = village_page(county, plan)
+
+    assert page.values("data-who") == ["一组", "三组", "四组", "五组", "六组"]
+    assert page.values("data-rate") == ["51.00", "50.00", "50.00", "50.00", "50.00"]
+    assert "二组 没有公布每份多少" in page.text
+
+
+def test_a_plan_is_called_a_past_year_s_once_the_year_of_payment_is_over(county: SmallCounty):
+    assert "是往年的" in village_page(county, PLAN, date(2027, 1, 1)).text
+
+
+def test_a_plan_that_is_held_back_gives_no_figure_and_no_older_plan_stands_in(county: SmallCounty):
+    county.put("distribution/2024.yaml", PLAN.replace("2025", "2024").replace("2026", "2025"))
+
+    page = village_page(county, PLAN.replace('每份分配: "50.00"', '每份分配: "五十"'))
+
+    assert page.values("data-rate") == []
+    assert "待更正" in page.text
+
+
+def test_an_old_table_s_ages_are_listed_and_not_read_from_its_words(county: SmallCounty):
+    page = county_page(county, y2025=OLD)
+
+    assert page.values("data-typed") == ["area"]
+    assert "80 至 89 周岁 每月 50 元" in page.text
+    assert "这是2025年的标准，是往年的" in page.text
+
+
+def test_next_year_s_standard_does_not_replace_this_year_s(county: SmallCounty):
+    page = county_page(county, y2026=OLD, y2027=OLD.replace("110.00", "120.00"))
+
+    assert page.values("data-rate") == ["110.00"]
+
+
+def test_a_village_without_standards_says_so_and_links_to_no_missing_site(county: SmallCounty):
+    page = Parsed(page_at(county.site(), "entitlement/").content)
+
+    assert "还没有公布" in page.text
+    assert [href for href in page.values("href") if "county/" in href] == []
+
+
+@pytest.mark.parametrize(
+    ("name", "old", "new", "key"),
+    [
+        ("subsidy_standard", "age_from: 年龄起", "age_from: 对象", "entitlement.age_from"),
+        ("distribution", "show: [说明]", "show: [说名]", "entitlement.show"),
+        ("homesteads", "[LR21-34-apply,", "[LR21-99,", "guides.apply"),
+        ("homesteads", "show: [窗口,", "show: [窗户,", "guides.apply.rows.show"),
+    ],
+)
+def test_a_wrong_declaration_is_one_set_up_error(
+    county: SmallCounty, name: str, old: str, new: str, key: str
+):
+    path = county.root / f"schemas/{name}.yaml"
+    text = path.read_text("utf-8")
+    path.unlink()
+    path.write_text(text.replace(old, new), "utf-8")
+
+    with pytest.raises(SetupError) as error:
+        load_config(county.root)
+
+    assert f"{name}.yaml" in str(error.value)
+    assert key in str(error.value)
+
+
+def test_a_new_year_s_standards_name_what_only_the_last_year_has(county: SmallCounty):
+    text = county_page(county, _2025=OLD, _2026=OLD.replace("地力补贴", "种粮补贴")).text
+
+    assert "只在2025年的表里的" in text and "2026年的表里没有：地力补贴。" in text
+
+
+def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county: SmallCounty, browser):
+    county.write(
+        "content/_county/subsidy_standard/2026.csv",
+        "编号,项目,对象,标准,单位,文件,咨询,年龄起,年龄止\n"
+        "B1,基础养老金,居民,163,月,,,60,\nB2,基础养老金,居民,168,月,,,65,\n",
+    )
+    content = page_at(draw(open_village(load_config(county.root), "county")), "entitlement/").content
+    said = {}
+    with browser.new_context() as context:
+        page = context.new_page()
+        page.set_content(content)
+        page.add_script_tag(path=PACKAGE_THEME / "assets/format.js")
+        page.add_script_tag(content=calculator_script().content.decode())
+        for age in ("64", "66"):
+            page.get_by_label("多少周岁？").fill(age)
+            said[age] = page.locator(".typed p").all_inner_texts()
+        total = page.locator("[data-bill] .big").inner_text()
+
+    assert len(said["64"]) == 1 and "163" in said["64"][0]
+    assert len(said["66"]) == 3 and "有 2 条标准都对得上，不要直接相加" in said["66"][0]
+    assert total == "—"

@@ -1,0 +1,208 @@
+"""No part is given as the whole: split periods, missing books, and tables that are doubtful or held back."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from random import Random
+from typing import NamedTuple
+
+import pytest
+
+from generator.render.answers.village_answers import village_answers
+from generator.render.parts.number_text import rounded_amount
+from generator.render.portal.township_page import newest_books, total_of
+from tests.support.pages.answers import answers, put, text_of
+from tests.support.pages.drawing import LEDGER, SmallCounty, draw, page_at
+
+TODAY = date(2026, 7, 20)
+ACCOUNTS = (("村集体", "银行"), ("村集体", "现金"), ("村委会", "银行"))
+LOAN = "Z1,村集体,借款,信用社,修路贷款,80000,0,0,80000,,"
+SAYS_A_PART = re.compile("未计入|元计入|只算其中一张|这一期的表里没有|可能不全")
+
+
+class Month(NamedTuple):
+    """The published figures of a month; it ``is_partial`` if a file is held back or a book is missing."""
+
+    income: int
+    payments: list[int]
+    closing: int
+    entities: set[str]
+    is_partial: bool
+    stems: dict[str, int]
+
+
+def split(random: Random, rows: list) -> dict[str, list]:
+    """Deal rows out to one, two or three files."""
+    names, files = random.choice([[""], ["--a", "--b"], ["--a", "--b", "--c"]]), {}
+    for row in rows:
+        files.setdefault(random.choice(names), []).append(row)
+    return files
+
+
+def write_ledgers(county: SmallCounty, random: Random, trouble: float) -> dict[int, Month]:
+    left, months = {account: random.randrange(1000, 2000) + 5000 for account in ACCOUNTS}, {}
+    for month in range(1, 7):
+        if month > 1 and random.random() < trouble / 2:
+            continue
+        kept = [one for one in ACCOUNTS if month == 1 or random.random() >= trouble / 2]
+        income, payments, closing, entities, stems = 0, [], 0, set(), {}
+        is_partial = len(kept) < len(ACCOUNTS)
+        for name, accounts in split(random, kept).items():
+            is_held, rows, stem = month > 1 and random.random() < trouble / 2, [], f"2026-{month:02}{name}"
+            for entity, account in accounts:
+                got, paid = (0, 0) if is_held else (random.randrange(1, 500), random.randrange(1, 500))
+                day, book, opening = f"2026-{month:02}-01", f"{entity},{account}", left[entity, account]
+                left[entity, account] += got - paid
+                rows.append(f"{day},,上月结转,{book},上月结转,,,{opening},")
+                rows.append(f"{day},,租金,{book},租赁收入,{got or '七'},,{opening + got},")
+                rows.append(f"{day},,纸,{book},办公费,,{paid},{left[entity, account]},")
+                if not is_held:
+                    income, closing = income + got, closing + left[entity, account]
+                    payments.append(paid)
+                    entities.add(entity)
+                    stems[stem] = stems.get(stem, 0) + paid
+            is_partial |= is_held
+            county.put(
+                f"finance/{stem}.csv", LEDGER + "".join(f"{n:03},{r}\n" for n, r in enumerate(rows, 1))
+            )
+        if payments:
+            months[month] = Month(income, payments, closing, entities, is_partial, stems)
+    return months
+
+
+def squeezed(text: str) -> str:
+    return "".join(text.split())
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county: SmallCounty, seed: int):
+    months = write_ledgers(county, Random(seed), trouble=seed % 4 / 8)
+    book = county.book(TODAY)
+    site, said = draw(book), {one.name: one for one in village_answers(book) if one.item == "finance"}
+    home, item, year = (text_of(site, url) for url in ("", "finance/", "year/2026/"))
+    last, spent = max(months), {number: sum(month.payments) for number, month in months.items()}
+    is_partial = any(month.is_partial for month in months.values())
+
+    for number, month in months.items():
+        answer, before = (
+            said["month" if number == last else f"month@2026-{number:02}"],
+            months.get(number - 1),
+        )
+        assert f"收入 {month.income:,} 元，支出 {spent[number]:,} 元" in answer.with_details
+        assert bool(SAYS_A_PART.search(answer.in_short)) == month.is_partial
+        can_compare = before is not None and not before.is_partial and not month.is_partial
+        assert ("上一期" in answer.with_details) == can_compare
+        if can_compare and (difference := spent[number] - spent[number - 1]):
+            assert f"比上一期{'多' if difference > 0 else '少'} {abs(difference):,} 元" in answer.with_details
+        for stem, paid in month.stems.items():
+            text = page_at(site, f"finance/{stem}/").description
+            assert f"支出 {paid:,} 元" in text
+            assert bool(SAYS_A_PART.search(text)) == (month.is_partial or len(month.stems) > 1)
+        for text in (item, year) if len(months) > 1 else ():
+            assert text.count(f"2026年{number}月{month.income:,}.00{spent[number]:,}.00") == 1
+
+    carried = re.findall(r"公开的 ([\d,]+) 元计入", said["balance"].in_short)
+    closing = months[last].closing + sum(int(amount.replace(",", "")) for amount in carried)
+    assert said["balance"].value == closing == total_of(newest_books(book), "closing")
+    assert bool(SAYS_A_PART.search(said["balance"].in_short)) == months[last].is_partial
+    for text in (home, item):
+        assert squeezed(said["balance"].with_details) in text
+        assert all(squeezed(remark) in text for remark in said["balance"].remarks)
+    assert said["year"].value == said["spending"].value == sum(spent.values())
+    assert said["income"].value == sum(month.income for month in months.values())
+    assert said["year_largest"].value == max(max(month.payments) for month in months.values())
+    assert f"支出{sum(spent.values()):,}元" in year
+    assert re.search(rf"日有(（只算[^）]+）)?{closing:,.2f}元", year)
+    for name in ("year", "income", "spending", "year_largest", "large", "spending_on/办公费"):
+        if is_partial or len(months) < last:
+            assert SAYS_A_PART.search(said[name].in_short)
+        assert all(squeezed(remark) in year for remark in said["spending"].remarks)
+    assert ("无法确定" in said["large"].with_details) == is_partial
+    most = max(spent.values())
+    dearest = "、".join(f"{number}月" for number in spent if spent[number] == most)
+    for text in (item, year) if len(months) > 1 else ():
+        assert ("花得最多" in text) != is_partial
+        assert is_partial or squeezed(f"{dearest}花得最多：{rounded_amount(most)}") in text
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_pay_and_debts_are_plain_sums_and_say_what_they_lack(county: SmallCounty, seed: int):
+    random, paid = Random(seed), 0
+    books = {"村集体": random.randrange(100, 900), "村委会": random.randrange(1000, 2000)}
+    kept = {}
+    for quarter in (1, 2, 3):
+        kept[quarter] = [one for one in books if quarter == 1 or one == "村委会" or random.random() < 0.6]
+        for name, entities in split(random, kept[quarter]).items():
+            pay = (f"B{books[one]},{one},会计,1,{books[one]},月,1,{books[one]},," for one in entities)
+            debts = (
+                f"Z{books[one]},{one},借款,信用社,贷款,{books[one]},0,0,{books[one]},," for one in entities
+            )
+            put(county, f"cadre_pay/2026Q{quarter}{name}", *pay)
+            put(county, f"debts/2026Q{quarter}{name}", *debts)
+        paid += sum(books[one] for one in kept[quarter])
+    said = {one.name: one for one in village_answers(county.book())}
+    now, lacks = sum(books[one] for one in kept[3]), {n: len(kept[n]) < len(books) for n in kept}
+
+    assert said["pay"].value == said["owed"].value == now
+    assert f"1至9月，共发 {paid:,} 元" in said["pay"].with_details
+    assert bool(said["pay"].remarks) == any(lacks.values())
+    assert bool(SAYS_A_PART.search(said["owed"].in_short)) == lacks[3]
+    assert ("上一期" in said["owed"].with_details) == (not lacks[2] and not lacks[3])
+
+
+def test_a_loan_that_is_not_carried_forward_is_neither_repaid_nor_forgotten(county: SmallCounty):
+    county.put("finance/2026-09.csv", LEDGER + "001,2026-09-01,,上月结转,村集体,银行,上月结转,,,5,\n")
+    put(county, "debts/2026Q1", LOAN, "W1,村委会,应付款,文印店,打印费,2000,0,0,2000,,")
+    put(county, "debts/2026Q2", "W1,村委会,应付款,文印店,打印费,2000,0,0,2000,,")
+    put(county, "debts/2026Q3", "W1,村委会,应付款,文印店,打印费,2000,0,500,1500,,")
+    said, site = answers(county, "debts"), county.site()
+
+    assert "无法确定" in said["loans"].with_details and "上一期" not in said["owed"].with_details
+    assert all("村集体借款 80,000 元" in answer.in_short for answer in said.values())
+    for url in ("", "debts/", "debts/2026Q3/", "year/", "topics/finance/"):
+        assert "2026年第一季度的表里还有村集体借款80,000元" in text_of(site, url)
+
+
+def test_a_repeated_row_is_said_and_ends_comparisons(county: SmallCounty):
+    county.put("finance/2026-08.csv", LEDGER + "001,2026-08-01,,上月结转,村集体,银行,上月结转,,,90,\n")
+    rows = "".join(f"00{n},2026-09-02,,纸,村集体,银行,办公费,,10,,\n" for n in (2, 3))
+    county.put("finance/2026-09.csv", f"{LEDGER}001,2026-09-01,,上月结转,村集体,银行,上月结转,,,90,\n{rows}")
+
+    said = answers(county, "finance")
+
+    assert "上一期" not in said["month"].with_details
+    assert all("重复的行" in said[name].in_short for name in ("balance", "month", "year"))
+
+
+def test_a_year_is_not_compared_with_one_that_lacks_a_book(county: SmallCounty):
+    for month, entities in (("2025-01", ["村集体"]), ("2026-01", ["村集体", "村委会"])):
+        rows = (f"00{n},{month}-01,,期初,{one},银行,期初,,,90,\n" for n, one in enumerate(entities, 1))
+        county.put(f"finance/{month}.csv", LEDGER + "".join(rows))
+
+    text = text_of(county.site(), "year/")
+
+    assert "村委会的账只有一年有，不作比较" in text and "同期比" not in text and "一样多" not in text
+
+
+def test_older_figures_say_in_their_own_card_that_newer_ones_are_held_back(county: SmallCounty):
+    county.put("finance/2026-08.csv", LEDGER + "001,2026-08-01,,上月结转,村集体,银行,上月结转,,,5,\n")
+    county.put("finance/2026-09.csv", LEDGER + "001,2026-09-01,,上月结转,村集体,银行,上月结转,,,五,\n")
+    put(county, "debts/2026Q2", LOAN)
+    put(county, "debts/2026Q3", LOAN.replace("0,0,80000", "0,0,1"))
+
+    card = page_at(county.site(), "year/").content.rpartition("data-answer")[2].partition("</section>")[0]
+
+    assert "80,000" in card and "待更正" in card
+    assert newest_books(county.book())[0].is_outdated
+
+
+def test_a_vacant_post_does_not_set_the_highest_pay(county: SmallCounty):
+    put(
+        county,
+        "cadre_pay/2026Q3",
+        "B1,村委会,主任,1,3000,月,3,9000,,",
+        "B2,村委会,副主任,0,5000,月,3,0,,空缺",
+    )
+
+    assert "每月 3,000 元，是最高的一项" in answers(county, "cadre_pay")["yearly"].sentence

@@ -1,0 +1,249 @@
+"""Elections, rosters, projects, contracts and notices about which a careless sentence would be false."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from generator.render.answers.plain_answers import closed_answer
+from generator.render.answers.village_answers import item_answers, village_answers
+from generator.render.search.answer_index import answers_file
+from generator.render.village.entitlement.calculator import current_standards
+from generator.render.village.entitlement.latest_lists import latest_lists
+from generator.render.village.thing_page import thing_view
+from tests.support.pages.answers import PLAN, PROJECTS, answers, put, text_of
+from tests.support.pages.drawing import LEDGER, SmallCounty
+from tests.support.sample import ROOT
+
+
+def test_each_body_has_its_own_members_and_each_round_its_own_winners(books):
+    said = {(one.item, one.name): one for one in village_answers(books["qingshi"])}
+    members, lead = said["roster", "shared_post/委员"], item_answers(books["qingshi"], "election")[0]
+
+    assert "党组织的委员是戊氏冬梅。村民委员会的委员是戊氏冬梅、己氏秧田。" in members.with_details
+    assert "2026年5月9日另行选举" in said["election", "day"].sentence.replace(" ", "")
+    assert "委员己氏秧田得342票（另行选举）。" in said["election", "votes"].details
+    assert "委员戊氏冬梅、己氏秧田" in lead.sentence
+
+
+def test_points_add_up_and_a_large_payment_has_its_project_s_meeting(books):
+    said = {(one.item, one.name): one for one in village_answers(books["qingshi"])}
+
+    assert "原有 130 分，又得 165 分，扣分和兑换 55 分，结余 240 分" in said["points", "summary"].with_details
+    assert "决议：2026年3月28日「硬化三组道路」" in said["finance", "large"].lines[0].note
+
+
+def test_a_year_leaves_out_what_was_finished_before_it(sites):
+    built = text_of(sites["qingshi"], "year/2026/").partition("建了什么")[2].partition("进度和已付")[0]
+
+    assert "已验收2项" in built and "二组蓄水池" not in built
+
+
+def test_a_day_that_the_state_rules_out_is_a_plan_and_a_failed_inspection_is_told(county: SmallCounty):
+    county.put(
+        "projects/2026.csv",
+        "项目号,主体,项目,预算,资金来源,决议,开标日,施工单位,合同价,结算价,已付,开工日,完工日,验收日,验收情况,进度,备注\n"
+        "1,村集体,道路,900,,,,,,,,2026-03-01,2026-06-30,,,施工中,\n"
+        "2,村集体,公厕,900,,,,,,,,2026-05-01,,,,未开工,\n"
+        "3,村集体,路灯,900,,,,,,,,2026-02-01,2026-03-01,2026-03-05,验收不合格,已完工,\n",
+    )
+    county.put("finance/2026-09.csv", (ROOT / "content/qingxi/qingshi/finance/2026-09.csv").read_bytes())
+    book = county.book()
+
+    steps = [
+        [
+            (event.title, event.is_ahead)
+            for event in thing_view(book, book.things.by_id["projects", key]).events
+        ]
+        for key in "12"
+    ]
+
+    assert steps == [[("开工", False), ("计划完工", True)], [("计划开工", True)]]
+    assert "验收情况：验收不合格" in answers(county, "projects")["project/3"].with_details
+    assert "路灯已完工验收不合格" in text_of(county.site(), "year/2026/")
+
+
+def test_a_blank_cell_a_rate_and_a_missing_entity_are_told_for_what_they_are(county: SmallCounty):
+    county.put(
+        "contracts/2026.csv",
+        "合同号,主体,标的,承包方,关系,决议,签订日,开始日,到期日,数量,计量单位,单价,年租金,年租金大写,"
+        "本年应收,已收,欠收,约定付款日,状态,合同类型,备注\n"
+        "4,村集体,茶园,某公司,无,,2026-01-01,2026-01-01,2035-12-31,,,,7000,,7000,,,,执行中,,\n"
+        "5,村集体,砂场,某公司,无,,2026-01-01,2026-01-01,2035-12-31,,,,7000,,,,0,,执行中,,\n",
+    )
+    land = "{},村集体,水库,{},2,{},80000,0,80000,0,4,20000,成员大会,600,500,".format
+    rows = land(1, "青苗费", 40000), land(2, "土地补偿费", 40000), land(3, "土地补偿费", "")
+    put(county, "land_compensation/2026-05-10", *rows)
+    clerk = "{},{},文书,1,500,月,3,1500,,".format
+    put(county, "cadre_pay/2026Q2", clerk(1, "村委会"), clerk(2, "村集体"))
+    put(county, "cadre_pay/2026Q3", clerk(1, "村委会"))
+    rates, arrears = answers(county, "land_compensation"), answers(county, "contracts")["arrears"]
+
+    assert (
+        "表中信息不全，无法确定。「茶园」没有写「欠收」。" in arrears.with_details and arrears.value is None
+    )
+    assert "「本年应收」没有写，「已收」没有写。" in answers(county, "contracts")["contract/5"].with_details
+    assert (rates["rate/青苗费"].value, rates["rate/土地补偿费"].value) == (40_000, None)
+    assert "这一期的表里没有村集体的" in answers(county, "cadre_pay")["post/文书"].in_short
+
+
+def test_a_settled_project_is_measured_against_its_settled_price(county: SmallCounty):
+    county.put("projects/2026.csv", PROJECTS + "1,村集体,道路,900,,,,,600,800,600,,2026-05-01,,已完工,\n")
+    book = county.book()
+
+    assert thing_view(book, book.things.by_id["projects", "1"]).says == "已付占结算价的 75%"
+
+
+def test_a_closed_list_tells_search_why_it_has_no_figure(county: SmallCounty):
+    head = "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n"
+    county.put_private("welfare_list/2026-07-06.csv", head + "001,一组,赵某甲,低保,1,1,月,777,777,2025-01\n")
+    county.register("welfare_list,2026-07-06,1,公开,会计,监委会,2026-07-06,2026-07-06,2026-07-21,公开栏,")
+
+    county.put_private(
+        "welfare_list/2026-10-15--linshi.csv", head + "001,一组,钱某乙,临时救助,1,1,次,50,50,\n"
+    )
+    county.register(
+        "welfare_list,2026-10-15--linshi,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,"
+    )
+
+    index = answers_file(county.book()).content.decode()
+    (closed,) = (one for one in latest_lists(county.book()) if "低保" in one.schemes)
+
+    assert closed.last is None and "不在公示期" in closed.closed and "777" not in index
+
+
+def test_a_dividend_of_nothing_is_not_announced(county: SmallCounty):
+    groups = '各组分配:\n  - {组: 一组, 份额: "1036", 金额: "0"}\n'
+    plan = (PLAN.partition("各组分配:")[0] + groups).replace('每份分配: "50.00"', '每份分配: "0"')
+    county.put("distribution/2025.yaml", plan.replace('"51800.00"', '"0"').replace('"8820.60"', '"60620.60"'))
+
+    assert "发放" not in answers(county, "distribution")["dividend"].with_details
+    assert "发分红" not in text_of(county.site(), "")
+
+
+def test_blank_arrears_follow_from_what_was_due_and_paid_but_not_from_a_blank(county: SmallCounty):
+    rows = (("鱼塘", "900,400"), ("果园", "700,700"), ("门面", "300,"))
+    put(county, "contracts/2026", *(f"{name},村集体,{name},农户{',' * 11}{paid},,,,," for name, paid in rows))
+
+    arrears = answers(county, "contracts")["arrears"]
+
+    assert arrears.value == 500 and "有 1 行没有写「欠收」" in arrears.in_short
+
+
+def test_a_lease_s_answer_says_when_it_begins(county: SmallCounty):
+    put(
+        county,
+        "contracts/2026",
+        "1,村集体,仓库,戊物流,无,,2026-09-20,2027-01-01,2031-12-31,,,,9000,,0,0,0,,,,",
+    )
+
+    assert "从2027年1月1日起。到期日是2031" in answers(county, "contracts")["contract/1"].with_details
+
+
+def test_rent_that_is_not_due_is_told_from_overdue_rent_with_its_day(county: SmallCounty):
+    rows = (
+        ("冷库", "300,0,300,2027-03-31,,,"),
+        ("果园", "80,50,30,2026-06-30,,,"),
+        ("门面", "9,9,0,,,,还欠去年的8元"),
+    )
+    put(county, "contracts/2026", *(f"{name},村集体,{name},农户{',' * 11}{rest}" for name, rest in rows))
+
+    found = answers(county, "contracts")
+
+    assert "约定日是2027年3月31日。" in found["contract/冷库"].with_details
+    assert [line.label for line in found["arrears"].lines] == [
+        "冷库（约定日是2027年3月31日）",
+        "果园（约定日是2026年6月30日）",
+    ]
+    assert "还欠去年的8元" in found["contract/门面"].in_short
+
+
+def test_a_group_s_dividend_stays_when_only_the_village_has_a_newer_one(county: SmallCounty):
+    paid = PLAN.replace("2026-10-25", "2026-04-25")
+    county.put("distribution/2025--erzu.yaml", paid.replace("主体: 村集体", "主体: 组级集体"))
+    county.put("distribution/2025.yaml", paid)
+    county.put("distribution/2026.yaml", PLAN.replace("2026-", "2027-"))
+
+    assert [one.stem for one in current_standards(county.book())] == ["2026", "2025--erzu"]
+
+
+def test_a_ledger_without_cash_says_so(county: SmallCounty):
+    county.put("finance/2026-01.csv", LEDGER + "001,2026-01-01,,期初,村集体,银行,期初,,,900,\n")
+
+    assert "没有单列现金" in answers(county, "finance")["account_balance/现金"].with_details
+
+
+def test_a_label_says_for_how_many_persons_its_pay_is(county: SmallCounty):
+    rows = ("委员,3,1500,月,3,13500", "书记,1,3000,月,3,9000", "书记,1,600,次,1,600")
+    put(county, "cadre_pay/2026Q3", *(f"B{n},村委会,{row},," for n, row in enumerate(rows)))
+
+    lines = answers(county, "cadre_pay")["pay"].lines
+
+    assert [line.label for line in lines] == [
+        "委员（3 人，每人 3 个月）",
+        "书记（2 条合计，按月的每条 3 个月）",
+    ]
+
+
+def test_an_ended_lease_says_so_and_comes_after_the_running_one(county: SmallCounty):
+    rows = (("1", 900, "已到期"), ("2", 800, "执行中"))
+    lease = "{0},村集体,鱼塘,农户,,,,,,,,,{1},,{1},{1},,,{2},,"
+    put(county, "contracts/2026", *(lease.format(*row) for row in rows))
+
+    said = answers(county, "contracts")
+
+    assert [line.label for line in said["all"].lines] == ["鱼塘（已到期）", "鱼塘"]
+    assert [(one.heading, one.value) for name, one in said.items() if name.startswith("contract/")] == [
+        ("年租金", 800),
+        ("年租金（已到期）", 900),
+    ]
+    assert not set(said["contract/1"].asked) & set(said["contract/2"].asked)
+
+
+def test_a_blank_condition_is_told_only_in_the_sentence_that_it_bears_on(county: SmallCounty):
+    rows = (("鱼塘", "村干部"), ("果园", ""))
+    put(county, "contracts/2026", *(f"{n},村集体,{n},农户,{kin}{',' * 10}700,700,,,,," for n, kin in rows))
+
+    said = answers(county, "contracts")["all"]
+
+    assert "鱼塘的承包方是村干部，见合同 鱼塘（另有 1 行没有写「关系」）。" in said.with_details
+    assert said.value == 1400 and "未计入" not in said.in_short
+
+
+def test_a_closed_list_filed_under_one_scheme_does_not_call_its_rows_that_scheme(books):
+    book = books["qingshi"]
+    resource = next(one for one in book.items["welfare_list"] if one.path in book.closed)
+
+    said = closed_answer(book, replace(resource, slug="dibao"), book.closed[resource.path])
+
+    assert "这份名单共" in said.with_details and "低保共" not in said.with_details
+    assert "各类救助的合计" in said.in_short
+
+
+@pytest.mark.parametrize(
+    ("rate", "note", "told"),
+    [
+        (1800, "", "会计每人每月 1,800 元，照这个标准一年是 21,600 元。"),
+        (1800, "补发上半年", "备注：补发上半年。"),
+        (200, "", "会计每人每月 200 元。"),
+    ],
+)
+def test_only_a_usual_rate_is_made_into_a_year_s_pay(county: SmallCounty, rate: int, note: str, told: str):
+    for period in ("2026Q1", "2026Q2"):
+        put(county, f"cadre_pay/{period}", "1,村委会,会计,1,1800,月,3,5400,,")
+    put(county, "cadre_pay/2026Q3", f"1,村委会,会计,1,{rate},月,3,{3 * rate},,{note}")
+
+    said = answers(county, "cadre_pay")["post/会计"]
+
+    assert told in said.with_details
+
+
+@pytest.mark.parametrize("paid", ["0,0", "1,800"])
+def test_a_post_that_was_not_paid_throughout_has_no_year_s_pay(county: SmallCounty, paid: str):
+    put(county, "cadre_pay/2026Q2", f"1,村委会,护林员,1,800,月,{paid},,")
+    put(county, "cadre_pay/2026Q3", "1,村委会,护林员,1,800,月,3,2400,,")
+
+    said = answers(county, "cadre_pay")["post/护林员"].with_details
+
+    assert "每人每月 800 元。" in said

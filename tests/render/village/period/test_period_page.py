@@ -1,0 +1,249 @@
+"""Period pages: one table or document, whole and with its proof."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from datetime import date
+from itertools import pairwise
+
+import pytest
+
+from generator.core.git.queries import LastCommit, LastCommits
+from generator.render.parts.number_text import day, month_day
+from tests.support.pages.drawing import SmallCounty, ledger, page_at
+from tests.support.pages.parsing import Parsed
+
+BAD_BALANCE = ledger(
+    "1,期初,村委会,银行,期初,,,1000.00",
+    "6,购纸,村委会,银行,办公费,,30.50,969.49",
+    "7,收租金,村委会,银行,租赁收入,77.77,,1047.26",
+)
+
+
+def page(sites, village: str, url: str) -> Parsed:
+    return Parsed(page_at(sites[village], url).content)
+
+
+def test_each_entity_s_equation_stands_beneath_the_answer(sites):
+    html = page_at(sites["qingshi"], "finance/2026-09/").content
+
+    sums = ["".join(text.split()) for text in Parsed(html).texts("dl")]
+    assert "村委会：月初有44,242.78元收入12,914.53元支出12,879.10元月底有44,278.21元" in sums
+    assert html.index("data-answer") < html.index("村委会：") < html.index('<table class="rows')
+
+
+def test_an_opening_balance_names_its_account_where_there_are_several(county: SmallCounty):
+    county.put(
+        "finance/2026-09.csv",
+        ledger(
+            "1,期初,村委会,银行,期初,,,1000.00",
+            "1,期初,村委会,现金,期初,,,20.00",
+            "6,购纸,村委会,银行,办公费,,30.00,970.00",
+        ),
+    )
+
+    html = page_at(county.site(), "finance/2026-09/").content
+
+    assert "期初（银行）" in html and "期初（现金）" in html
+    assert "购纸（" not in html
+
+
+def test_a_month_that_is_not_over_tells_its_balance_as_of_the_last_entry(county: SmallCounty):
+    county.put(
+        "finance/2026-09.csv",
+        ledger("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.50,969.50"),
+    )
+
+    during = page_at(county.site(date(2026, 9, 20)), "finance/2026-09/").content
+    after = page_at(county.site(date(2026, 10, 1)), "finance/2026-09/").content
+
+    assert "9月6日账上有" in Parsed(during).texts("dt")
+    assert "月底有" in Parsed(after).texts("dt")
+
+
+def test_internal_transfers_have_their_own_line(county: SmallCounty):
+    county.put(
+        "finance/2026-09.csv",
+        ledger("1,期初,村委会,银行,期初,,,1000.00", "6,转出,村委会,银行,内部转账,,400.00,600.00"),
+    )
+
+    assert "内部转出净额 400.00" in Parsed(page_at(county.site(), "finance/2026-09/").content).text
+
+
+def test_every_row_is_on_the_page(books, sites):
+    for name, book in books.items():
+        for resource in book.checked_village.package.resources:
+            if resource.item.is_document or resource.path not in book.tables:
+                continue
+            found = page(sites, name, f"{resource.item.name}/{resource.stem}/")
+            first = resource.item.schema.fields[0].name
+            counts = re.findall(r"共(\d+)条", " ".join(found.texts("caption")))
+            assert sum(map(int, counts)) == len(resource.table)
+            shown = [cell for row in found.rows() for cell in row]
+            cells = zip(resource.table.column(first), resource.table.texts[first], strict=True)
+            for cell, text in cells:
+                assert ({day(cell), month_day(cell)} if isinstance(cell, date) else {text}) & set(shown)
+
+
+def test_a_correction_stands_in_the_open_with_its_reason(sites):
+    found = page(sites, "qingshi", "finance/2026-05/")
+
+    assert "#corrections" in found.values("href")
+    assert "原因：5 月 11 日办公用品原写 380.00 元，更正为 308.00 元；票据录入错误" in found.text
+
+
+def test_a_page_names_who_prepared_reviewed_and_posted_it(sites):
+    found = page(sites, "qingshi", "finance/2026-09/")
+
+    assert (
+        "报账员编制 村务监督委员会 2026年10月9日审核 2026年10月12日至2026年10月27日张贴"
+        "（村委会公开栏和六个组公示点）"
+    ) in found.texts("p")
+
+
+def test_an_unregistered_record_is_marked_as_such(sites):
+    assert "没有登记审核和张贴。" in page(sites, "qingshi", "village_rules/2021/").text
+    assert "未登记张贴" not in page(sites, "qingshi", "village_rules/2021/").text
+
+
+def test_the_digest_is_that_of_the_download(books, sites):
+    resource = books["qingshi"].items["finance"][-1]
+
+    assert hashlib.sha256(resource.committed).hexdigest() in page(sites, "qingshi", "finance/2026-09/").text
+    assert "../../../qingshi/data/finance-2026-09.csv" in page(sites, "qingshi", "finance/2026-09/").values(
+        "href"
+    )
+
+
+def test_the_version_is_the_last_commit_of_the_file_or_shown_as_none(county: SmallCounty):
+    path = "content/yunxi/liuhe/finance/2026-09.csv"
+    county.put("finance/2026-09.csv", ledger("1,期初,村委会,银行,期初,,,1000.00"))
+    by_path = {path: LastCommit("0a1b2c3", date(2026, 10, 9))}
+
+    committed = page_at(
+        county.site(versions=LastCommits("f", by_path, frozenset())), "finance/2026-09/"
+    ).content
+    changed = page_at(
+        county.site(versions=LastCommits("f", by_path, frozenset([path]))), "finance/2026-09/"
+    ).content
+
+    assert "版本 <code>0a1b2c3</code>（2026年10月9日）" in committed
+    assert "版本 <code>尚未入库</code>" in changed
+
+
+def test_a_held_back_table_says_which_version_since_when_and_what_is_wrong_and_no_other_figure(
+    county: SmallCounty,
+):
+    path = "content/yunxi/liuhe/finance/2026-09.csv"
+    county.put("finance/2026-09.csv", BAD_BALANCE)
+    versions = LastCommits("f", {path: LastCommit("0a1b2c3", date(2026, 10, 9))}, frozenset())
+    found = Parsed(page_at(county.site(versions=versions), "finance/2026-09/").content)
+
+    assert found.texts("h1") == ["2026年9月 财务收支"]
+    assert found.texts("b") == ["本表有 1 处待更正，更正前不公布这张表"]
+    assert "扣下的版本：0a1b2c3，自2026年10月9日起" in found.text
+    assert found.texts("li")[0].startswith("第 3 行 「结余」：")
+    assert found.texts("table") == [] and found.texts("svg") == []
+    assert "969.49" in found.texts("li")[0]
+    assert "77.77" not in found.text and "47.26" not in found.text and "租金" not in found.text
+    assert [href for href in found.values("href") if href.endswith(".csv")] == []
+
+
+def test_neighbouring_periods_of_one_scheme_are_linked(sites):
+    found = page(sites, "qingshi", "subsidy/2026Q2--elderly/")
+
+    assert {f"../../../qingshi/subsidy/{stem}--elderly/" for stem in ("2026Q1", "2026Q3")} <= set(
+        found.values("href")
+    )
+    assert "2026年第一季度 耕地地力保护补贴" not in found.text
+
+
+def test_a_document_is_called_by_its_own_name(sites):
+    found = page(sites, "qingshi", "notice/2026-08-03--water/")
+
+    assert found.texts("h1") == ["三组蓄水池清淤停水通知"]
+    assert "2026年8月3日 · 通知公告" in found.text
+    assert "8 月 5 日 7:00 至 18:00，三组蓄水池清淤，三组、四组停水，请提前备水。" in found.texts("p")
+
+
+def test_a_rule_that_was_replaced_says_so_and_the_one_in_force_does_not(sites):
+    old, new = (page(sites, "qingshi", f"village_rules/{year}/") for year in (2021, 2026))
+
+    assert "已停用，请看2026年版" in old.text
+    assert "已停用" not in new.text
+
+
+def test_a_rule_book_has_its_articles_and_the_steps_of_its_making(sites):
+    found = page(sites, "qingshi", "village_rules/2026/")
+
+    assert found.texts("h2")[:2] == ["第一条 有事好商量", "第二条 看得懂的账"]
+    steps = " ".join(text.split()[0] for text in found.texts("li"))
+    assert "征集民意 拟定草案 提请审核 审议表决 备案公布" in steps
+
+
+@pytest.mark.parametrize(
+    ("url", "said"),
+    [
+        ("qingshi/2026-04-18", "2026年换届，4人当选：主任甲氏青松，副主任丙氏秋兰，委员戊氏冬梅、己氏秧田。"),
+        (
+            "qingshi/2026-04-18",
+            "委员应选2人4月18日首次投票至少要352票戊氏冬梅当选436票己氏秧田进入另行选举338票",
+        ),
+        ("qingshi/2026-04-18", "5月9日另行选举至少要217票己氏秧田当选342票庚氏竹林未当选281票"),
+        ("qingshi/2026-04-18", "参加投票702人655人其中委托35人28人参选率86.45%80.67%"),
+        ("hexin/2026-05-30", "居民代表38人参加投票33人"),
+        ("hexin/2026-05-30", "投票人数要超过三分之二，已经达到。"),
+        ("hexin/2026-05-30", "任期到2027年6月30日"),
+        ("shiqiao/2026-09-05", "看换届结果"),
+        ("zhuyuan/2026-07-11", "2026年7月11日投票，罢免委员未通过。"),
+        ("zhuyuan/2026-07-11", "罢免委员午氏山月罢免未通过，本人继续任职至少要156票"),
+        ("zhuyuan/2026-07-11", "96人，有权联名的402人；法律要求五分之一以上，已经达到。"),
+    ],
+)
+def test_an_election_says_who_won_what_it_took_and_who_voted(sites, url: str, said: str):
+    village, period = url.split("/")
+
+    assert said in "".join(page(sites, village, f"election/{period}/").texts("section")).replace(" ", "")
+
+
+def test_an_election_leaves_out_columns_that_nobody_counted(sites):
+    heads = page(sites, "hexin", "election/2026-05-30/").texts("th")
+
+    assert "委托投票（人）" in heads
+    assert "流动票箱（人）" not in heads
+
+
+def test_headings_never_skip_a_level(sites):
+    for site in sites.values():
+        for each in site.pages:
+            levels = [
+                int(tag[1])
+                for tag, _attributes in Parsed(each.content).tags
+                if tag[0] == "h" and tag[1:].isdigit()
+            ]
+            assert levels[0] == 1 and levels.count(1) == 1, each.url
+            assert all(after <= before + 1 for before, after in pairwise(levels)), each.url
+
+
+def test_the_plan_stands_beside_the_outcome(sites):
+    chart = next(
+        text
+        for text in page(sites, "qingshi", "projects/2026/").texts("section")
+        if "蓄水池新建 预算" in text
+    )
+
+    assert chart.startswith("二组蓄水池新建 预算76,000.00 二组蓄水池新建 已付69,400.00")
+    assert "四组人饮管网改造 预算65,000.00 四组人饮管网改造 已付59,700.00" in chart
+
+
+def test_the_chart_of_a_long_plan_draws_its_totals(sites):
+    sections = page(sites, "qingshi", "finance_plan/2026/").texts("section")
+    _table, chart = (text for text in sections if "现计划" in text)
+
+    assert "村集体 支出 现计划402,000.00 村集体 支出 已完成308,078.00" in " ".join(chart.split())
+    assert "环境卫生" not in chart
+
+
+def test_days_are_not_compared_as_if_they_were_money(sites):
+    assert 'class="bar"' not in page_at(sites["qingshi"], "service_hall/2026/").content

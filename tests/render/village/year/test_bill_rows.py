@@ -1,0 +1,127 @@
+"""A month's bill: its sum and its bars add up."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from generator.render.renderer import Renderer
+from generator.render.village.year.month_bill import month_bill
+from generator.render.village_site import record_site
+from tests.support.pages.drawing import SmallCounty
+from tests.support.pages.parsing import Parsed, squeeze
+
+HEAD = "日期,摘要,账户,类别,收入,支出\n"
+OPENINGS = ("01,上月结转,银行,上月结转,9000,", "01,上月结转,现金,上月结转,500,")
+
+
+def first_page(county: SmallCounty) -> str:
+    book = county.book()
+    return record_site(book, Renderer(county.root / "theme"), book.items["finance"][0]).pages[0].content
+
+
+def bill(county: SmallCounty, *rows: str, head: str = HEAD) -> Parsed:
+    county.put("finance/2026-06.csv", head + "".join(f"2026-06-{row}\n" for row in rows))
+    return Parsed(first_page(county))
+
+
+def bars(page: Parsed) -> list[str]:
+    links = map(squeeze, page.texts("a"))
+    return [text for text in links if text.endswith(".00")]
+
+
+def sum_of(county: SmallCounty) -> list[tuple[str, int, Decimal]]:
+    village = county.book()
+    lines = month_bill(village, village.items["finance"][-1]).lines
+    return [(line.label, line.sign, line.value) for line in lines]
+
+
+def test_the_sum_has_a_line_for_a_loan_and_for_a_transfer_that_left(county: SmallCounty):
+    bill(
+        county,
+        *OPENINGS,
+        "02,借款,银行,借入款,2000,",
+        "03,买纸,银行,办公费,,30",
+        "04,转专户,银行,内部转账,,700",
+    )
+
+    assert sum_of(county) == [
+        ("月初有", 0, 9500),
+        ("收入", 1, 0),
+        ("借入款", 1, 2000),
+        ("支出", -1, 30),
+        ("内部转出净额", -1, 700),
+        ("月底有", 0, 10770),
+    ]
+
+
+def test_the_sum_invents_no_opening_balance(county: SmallCounty):
+    bill(county, "02,交来,900,,900", "03,买纸,,30,870", head="日期,摘要,收入,支出,结余\n")
+
+    assert sum_of(county) == [("进账", 0, 900), ("出账", 0, 30), ("月底有", 0, 870)]
+
+
+def test_the_smallest_of_many_payments_share_the_last_bar(county: SmallCounty):
+    rows = (f"02,修{number}号渠,,{number}1" for number in range(1, 9))
+    page = bill(county, *rows, head="日期,摘要,收入,支出\n")
+
+    assert bars(page)[-2:] == ["修4号渠41.00", "其余3项63.00"]
+
+
+def test_the_bars_add_up_to_the_spending_with_a_refund_and_without_loans_or_transfers(county: SmallCounty):
+    page = bill(
+        county,
+        *OPENINGS,
+        "02,修路,银行,工程建设,,900",
+        "03,买纸,银行,办公费,,300",
+        "04,电费,银行,水电费,,200",
+        "05,清运,银行,环境卫生,,100",
+        "06,退回上月培训费,银行,会议学习,,-30",
+        "07,还借款,银行,归还借款,,5000",
+        "08,取现,银行,内部转账,,700",
+        "08,取现,现金,内部转账,700,",
+    )
+
+    assert "支出1,470.00元" in squeeze(page.text)
+    assert bars(page) == [
+        "工程建设900.00",
+        "办公费300.00",
+        "水电费200.00",
+        "环境卫生100.00",
+        "会议学习-30.00",
+    ]
+    assert page.values("data-mark") == ["不计收支"] * 3
+
+
+def test_without_categories_the_bars_are_the_payments_themselves(county: SmallCounty):
+    page = bill(county, "02,买纸,,30", "03,修渠,,500", "04,买纸,,20", head="日期,摘要,收入,支出\n")
+
+    assert bars(page) == ["修渠500.00", "买纸50.00"]
+
+
+def test_a_month_without_spending_shows_its_income(county: SmallCounty):
+    page = bill(
+        county,
+        OPENINGS[0],
+        "02,收租,银行,租赁收入,250,",
+        "02,收摊位费,银行,租赁收入,150,",
+        "03,转专户,银行,内部转账,,700",
+    )
+
+    assert "钱从哪来" in page.texts("h2")
+    assert bars(page) == ["租赁收入400.00"]
+
+
+def test_a_month_without_entries_has_nothing_to_filter_or_fold(county: SmallCounty):
+    page = bill(county, *OPENINGS)
+
+    assert page.texts("button") == [] and "away" not in " ".join(page.values("class"))
+
+
+def test_a_new_month_leaves_the_page_before_last_as_it_was(county: SmallCounty):
+    bill(county, *OPENINGS)
+    pages = []
+    for month in ("2026-07", "2026-08"):
+        county.put(f"finance/{month}.csv", f"{HEAD}{month}-03,买纸,银行,办公费,,30\n")
+        pages.append(first_page(county))
+
+    assert "换月份" in pages[0] and pages[0] == pages[1]

@@ -1,0 +1,82 @@
+"""Runs each subject's example and correction, and looks on the site for what the manual quotes."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from generator.render.mkdocs.manual import SECTIONS
+from tests.support.cli import cunwu
+from tests.support.counties import county_at, written
+from tests.support.manual.blocks import PAGES, Block, Reader, blocks_of
+from tests.support.pages.parsing import Parsed
+
+PUBLISH = "sh ci/publish.sh ../www"
+# The positions of two sections on every subject's page.
+WHAT_VILLAGERS_SEE = 3
+HOW_TO_CORRECT = 4
+
+
+def section(page: str, position: int) -> str:
+    return PAGES[page].read_text("utf-8").split("\n## ")[position]
+
+
+def missing_quotations(prose: str, folder: Path) -> list[str]:
+    """Return the quotations in ``prose`` that the page in ``folder`` does not show."""
+    quotations = re.findall("[“「](.*?)[”」]", prose)
+    assert quotations, prose
+    shown = "".join(Parsed((folder / "index.html").read_text("utf-8")).texts("article"))
+    return [words for words in quotations if words not in shown]
+
+
+def commands_of(page: str) -> list[Block]:
+    return [block for block in blocks_of(page) if block.language != "text"]
+
+
+def publish_step(reader: Reader, pages: list[str], step: int) -> None:
+    """Run one block of each page, and publish them together, which saves three builds."""
+    for page in pages:
+        reader.follow(commands_of(page)[step])
+    done = reader.run(PUBLISH)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("page", SECTIONS["subjects"])
+def test_a_subject_has_no_commands_that_are_not_run(page: str):
+    assert [block.language for block in commands_of(page)] == ["sh", "sh"]
+    assert f"`{PUBLISH}`" in PAGES[page].read_text("utf-8")
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(("suffix", "village"), [("", "qingshi"), (".en", "en/qingshi")], ids=["zh", "en"])
+def test_the_site_shows_each_example_and_then_its_correction(tmp_path: Path, suffix: str, village: str):
+    pages = [page for page in SECTIONS["subjects"] if Path(page).suffix == suffix]
+    site = tmp_path / "www/current"
+    reader = Reader(tmp_path)
+    reader.follow(blocks_of(f"tutorial{suffix}")[0])
+
+    publish_step(reader, pages, 0)
+    for page in pages:
+        prose = section(page, WHAT_VILLAGERS_SEE)
+        (address,) = re.findall(f"`({village}/.*?)`", prose)
+        assert missing_quotations(prose, site / address) == [], page
+
+    publish_step(reader, pages, 1)
+    for page in pages:
+        assert missing_quotations(section(page, HOW_TO_CORRECT), site / village / "corrections") == [], page
+
+
+@pytest.mark.parametrize("page", ["elections", "elections.en"])
+def test_the_example_of_a_tally_is_valid_and_only_its_voters_limit_the_votes(tmp_path: Path, page: str):
+    (tally,) = (block.text for block in blocks_of(page) if block.language == "text")
+    county = county_at(tmp_path / "county")
+    file = "content/dong/xi/election/2026-02-09.csv"
+    mistyped = tally.replace("421", "4210")
+    without_voters = mistyped.split("\n", 2)[2]
+
+    for text, code in ((tally, 0), (mistyped, 1), (without_voters, 0)):
+        written(county, file, text)
+        done = cunwu("check", file, cwd=county)
+        assert done.returncode == code, done.stdout + done.stderr
