@@ -25,7 +25,6 @@ from generator.check.arithmetic.derived_amounts import (
     derive_amounts,
     series_columns,
 )
-from generator.check.arithmetic.digested_categories import with_digested_categories
 from generator.check.arithmetic.ledger_chain import LedgerChain
 from generator.check.arithmetic.ledger_transfers import with_transfers
 from generator.check.arithmetic.own_words import with_standard_words
@@ -33,6 +32,7 @@ from generator.check.arithmetic.repeated_balances import rows_like_balances
 from generator.check.arithmetic.stray_totals import counts_money_twice
 from generator.check.calendar.obligations import nil_lines
 from generator.check.registry import BALANCE_UNAFFECTED, ENTRY_CHECKS, OPENING_CHECKS, findings_of
+from generator.check.stored.digested_categories import with_digested_categories
 from generator.core.language import _
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, Field

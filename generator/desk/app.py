@@ -43,10 +43,10 @@ from generator.desk.pages.published_routes import done
 from generator.desk.pages.receipt_routes import receipts
 from generator.desk.pages.reviewer.enrolment_routes import enrolments
 from generator.desk.pages.reviewer.review_routes import review
-from generator.desk.pages.reviewer.stored_requests import convert_stored_requests
 from generator.desk.pages.sign_in.account_routes import account
 from generator.desk.pages.sign_in.require_account import require_account
 from generator.desk.pages.sign_in.signing_in import add_sessions
+from generator.desk.pages.stored.stored_requests import convert_stored_requests
 from generator.desk.pages.township.handouts.handout_routes import handouts
 from generator.desk.pages.township.packet.packet_routes import packet
 from generator.desk.pages.views.choices import place_titles

@@ -34,7 +34,6 @@ from generator.read.books.other_ledgers import without_other_ledger
 from generator.read.books.stated_books import was_published_without_titles, with_stated_books
 from generator.read.books.unnamed_books import with_books
 from generator.read.documents.document_file import read_document, read_published_document
-from generator.read.documents.exact_keys import needs_exact_keys, with_exact_keys
 from generator.read.folders.find_files import VillageFiles, list_files, placed
 from generator.read.folders.overlapping_ledgers import without_overlaps
 from generator.read.folders.oversized_files import read_or_published
@@ -49,6 +48,7 @@ from generator.read.registers.held_displays import with_holds
 from generator.read.registers.link_file import link_findings
 from generator.read.registers.marks_file import mark_findings
 from generator.read.registers.publications_file import PERIOD_FORMS, read_register
+from generator.read.stored.exact_keys import needs_exact_keys, with_exact_keys
 from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
 from generator.read.tables.table_reader import TableReader
 from generator.read.tables.tied_files import without_new_tie

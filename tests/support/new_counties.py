@@ -12,7 +12,7 @@ from functools import cache
 from pathlib import Path
 
 from generator.admin.county.engine_lock import read_lock
-from generator.admin.county.upgrade_files import apply_upgrade, plan_upgrade
+from generator.admin.migrations.upgrade_files import apply_upgrade, plan_upgrade
 from generator.core.config.engine_version import LOCK, engine_version
 from generator.core.git.hooks.install_diff_driver import driver_commands, install_driver
 from tests.support.cli import cunwu

@@ -1,1 +1,1 @@
-"""Creates and upgrades a county's repository, and merges or splits villages."""
+"""Creates a county's repository, and merges or splits villages."""

@@ -11,7 +11,6 @@ from typing import Any, TypeVar
 
 from generator.audit.flags.corrections.changed_records import CORRECTION_FLAGS, LargeCorrection
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
-from generator.audit.flags.corrections.former_flags import former_flags
 from generator.audit.flags.corrections.passed_corrections import passed_corrections
 from generator.audit.flags.flag_ids import with_ids
 from generator.audit.flags.flagged_rows import without_leaks, without_officers
@@ -24,6 +23,7 @@ from generator.audit.flags.private_facts import with_private_facts
 from generator.audit.flags.red_flag import CountyRedFlag, RedFlag
 from generator.audit.flags.registry import RED_FLAGS
 from generator.audit.flags.spot_check import SpotCheck, spot_check
+from generator.audit.flags.stored.former_flags import former_flags
 from generator.audit.flags.unseen_records import (
     Unseen,
     missing_tables,

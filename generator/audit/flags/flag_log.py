@@ -11,9 +11,9 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from generator.audit.flags.change_days import ChangeDays
 from generator.audit.flags.flag_ids import with_ids
 from generator.audit.flags.flagged_rows import without_leaks
+from generator.audit.flags.stored.change_days import ChangeDays
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_, WordedError, _, join_texts, translate_message
 from generator.core.system.lazy_regex import lazy_regex

@@ -14,7 +14,9 @@ import click
 
 from generator.admin.county.engine_lock import is_pinned, unpinned
 from generator.admin.county.template_files import NIGHTLY_WORKFLOW
-from generator.admin.county.upgrade_files import (
+from generator.admin.health.mirror_health import examine_mirrors
+from generator.admin.health.server_health import Health
+from generator.admin.migrations.upgrade_files import (
     FileAction,
     Upgrade,
     UpgradeStep,
@@ -22,9 +24,7 @@ from generator.admin.county.upgrade_files import (
     editor_steps,
     plan_upgrade,
 )
-from generator.admin.county.upgrade_records import RecordsUpgrade, plan_records, upgraded_config
-from generator.admin.health.mirror_health import examine_mirrors
-from generator.admin.health.server_health import Health
+from generator.admin.migrations.upgrade_records import RecordsUpgrade, plan_records, upgraded_config
 from generator.check.reports.finding_json import masked
 from generator.check.reports.finding_text import line_with_file
 from generator.commands.common_options import county_here, effective_date

@@ -10,7 +10,7 @@ from logging.handlers import QueueHandler
 from pathlib import Path
 from queue import SimpleQueue
 
-from generator.admin.county.upgrade_files import FileAction, UpgradeStep
+from generator.admin.migrations.upgrade_files import FileAction, UpgradeStep
 from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.core.config.own_site.mkdocs_file import MkDocsFile
 from generator.core.language import _

@@ -23,9 +23,7 @@ from generator.core.values.shown_records import (
 )
 from generator.read.folders.find_files import LEDGER
 from generator.read.folders.stored_files import book_in_name, record_stem
-
-# The values of ``READER_EDITION`` whose logs do not have the aspect ``NAMED``.
-_WITHOUT_NAMES = ("", "1", "2", "3")
+from generator.read.stored.reading_options import reading_options
 
 
 class LoggedReadings:
@@ -107,6 +105,6 @@ class LoggedReadings:
         names = []
         for number, line in self.lines.items():
             aspects = read_aspects(line.shown.get(VILLAGE, ""))
-            if aspects.get(READER, "") not in _WITHOUT_NAMES:
+            if reading_options(aspects.get(READER, "")).logs_file_names:
                 names.append((number, read_named(aspects.get(NAMED, ""))))
         return names

@@ -253,7 +253,7 @@ class TableSchema:
     row: RowSummary | None = field(default=None, repr=False, compare=False)
     # The names of a ledger's rows that have an amount but move no money, such as the year's closing entries.
     moves_no_money: tuple[str, ...] = ()
-    # Whether a document is read as version 0.5 published it; see ``read/documents/exact_keys.py``.
+    # Whether a document is read as version 0.5 published it; see ``read/stored/exact_keys.py``.
     has_exact_keys: bool = field(default=False, repr=False)
     open_fields: Mapping[str, Field] = field(init=False, repr=False, compare=False)
     # The columns of ``rows.accounts``, if they take the village's own names.

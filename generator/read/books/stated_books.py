@@ -10,12 +10,7 @@ from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.stored_files import book_in_name, with_short_group
-
-# The values of ``READER_EDITION`` that knew only the standard words. The first releases logged no edition.
-_STANDARD_EDITIONS = ("", "1", "2")
-_EDITIONS_WITHOUT_TITLES = (*_STANDARD_EDITIONS, "3")
-# The value of ``READER_EDITION`` that read 东三组 in a file's name as 三组.
-_SHORT_EDITION = "3"
+from generator.read.stored.reading_options import reading_options
 
 
 def was_published_without_titles(ledger: Resource, shown: ShownFiles) -> bool:
@@ -23,7 +18,8 @@ def was_published_without_titles(ledger: Resource, shown: ShownFiles) -> bool:
 
     Such a file keeps the book that it was published with, until it is edited.
     """
-    return shown.first_reader(ledger.unique_path, ledger.sha256) in _EDITIONS_WITHOUT_TITLES
+    edition = shown.first_reader(ledger.unique_path, ledger.sha256)
+    return not reading_options(edition).reads_books_in_titles
 
 
 def with_stated_books(ledger: Resource, shown: ShownFiles) -> Resource:
@@ -38,13 +34,14 @@ def with_stated_books(ledger: Resource, shown: ShownFiles) -> Resource:
         return ledger
     if not book_in_name(ledger.path) and not table.has_own_books:
         return ledger
-    if shown.first_reader(ledger.unique_path, ledger.sha256) in _STANDARD_EDITIONS:
+    edition = shown.first_reader(ledger.unique_path, ledger.sha256)
+    if reading_options(edition).has_standard_books:
         standard = {
             field.name: [field.standard_name(name) or name for name in table.texts[field.name]]
             for field in fields
         }
         return replace(ledger, table=table.with_words(standard))
-    if shown.was_read_by(ledger.unique_path, _SHORT_EDITION):
+    if any(reading_options(reader).shortens_groups for reader in shown.readers(ledger.unique_path)):
         return _with_book(ledger, with_short_group(book_in_name(ledger.path)))
     return with_book_in_name(ledger)
 

@@ -43,8 +43,8 @@ class _Shown(NamedTuple):
     unsealed: set[str]
     # For each table that was ever read with a mapping: that mapping's digest, by log entry.
     mappings: dict[str, dict[int, str]]
-    # The name of each record, with each edition of the readers that published a new version of it.
-    readers: set[tuple[str, str]]
+    # By a record's name, the editions of the readers that published a new version of it.
+    readers: dict[str, set[str]]
     # By village folder, the digest of the county's schemas with which it was last published.
     schemas: dict[str, str]
 
@@ -86,9 +86,9 @@ class ShownFiles:
         """Return the edition of the readers that first published this version; None if none did."""
         return self._read().ever.get((_name(path), sha256))
 
-    def was_read_by(self, path: str, edition: str) -> bool:
-        """Return whether the readers of ``edition`` were the first to publish some version of a record."""
-        return (_name(path), edition) in self._read().readers
+    def readers(self, path: str) -> set[str]:
+        """Return the editions of the readers that were the first to publish some version of a record."""
+        return self._read().readers.get(_name(path), set())
 
     def last(self, resource: Resource) -> str:
         """Return the SHA-256 of the record's last published version.
@@ -137,7 +137,7 @@ class ShownFiles:
 
     def _read(self) -> _Shown:
         if not self.log.is_file():
-            return _Shown({}, set(), {}, {}, set(), {}, set(), {})
+            return _Shown({}, set(), {}, {}, set(), {}, {}, {})
         stat = self.log.stat()
         return _shown(self.log, stat.st_size, stat.st_mtime_ns)
 
@@ -191,5 +191,7 @@ def _shown(log: Path, *_version: int) -> _Shown:
             else:
                 offline[path] = digest
     newest = {(_name(path), last[path]) for path in last if not offline.get(path)}
-    readers = {(name, edition) for (name, _digest), edition in ever.items()}
+    readers: dict[str, set[str]] = {}
+    for (name, _digest), edition in ever.items():
+        readers.setdefault(name, set()).add(edition)
     return _Shown(ever, newest, last, offline, unsealed, mappings, readers, schemas)

@@ -16,7 +16,7 @@ from jsonschema import Draft7Validator
 
 from generator.admin.county.create_repository import write_repository_files
 from generator.admin.county.editor_schemas import FOLDER, SETTINGS, editor_files
-from generator.admin.county.upgrade_files import FileAction, editor_steps
+from generator.admin.migrations.upgrade_files import FileAction, editor_steps
 from generator.core.config.county_config import load_config
 from tests.support.chinese_sample import chinese_sample
 from tests.support.manual.tables import named_below

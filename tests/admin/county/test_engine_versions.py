@@ -8,7 +8,7 @@ import pytest
 
 from generator.admin.county.create_repository import EngineVersion, engine_files, write_repository_files
 from generator.admin.county.engine_lock import FILE, lock_of
-from generator.admin.county.upgrade_files import plan_upgrade
+from generator.admin.migrations.upgrade_files import plan_upgrade
 from generator.core.config.engine_version import engine_version, is_older
 from generator.core.values.finding import SetupError
 

@@ -13,7 +13,7 @@ import pytest
 from generator.admin.county.create_repository import EngineVersion, engine_files, write_repository_files
 from generator.admin.county.engine_lock import FILE, lock_of, read_lock, sha256
 from generator.admin.county.engine_wheel import CarriedWheel, wheel_to_carry
-from generator.admin.county.upgrade_files import apply_upgrade, plan_upgrade
+from generator.admin.migrations.upgrade_files import apply_upgrade, plan_upgrade
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.scan.leak_scanner import LeakScanner
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.admin.county.upgrade_files import plan_upgrade
+from generator.admin.migrations.upgrade_files import plan_upgrade
 from generator.core.config.county_config import load_config
 from generator.core.config.engine_version import engine_version
 from tests.support.cli import cunwu

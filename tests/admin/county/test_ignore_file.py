@@ -8,7 +8,7 @@ import pytest
 
 from generator.admin.county.create_repository import EngineVersion, county_files
 from generator.admin.county.ignore_file import FILE, ignore_rules, upgraded_ignore_rules
-from generator.admin.county.upgrade_files import FileAction, apply_upgrade, plan_upgrade
+from generator.admin.migrations.upgrade_files import FileAction, apply_upgrade, plan_upgrade
 from generator.core.config.engine_version import engine_version
 from tests.support.git.released_counties import unpack_county
 from tests.support.git.repositories import Repo

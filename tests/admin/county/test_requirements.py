@@ -15,7 +15,7 @@ import pytest
 from generator.admin.county.create_repository import EngineVersion, engine_files, write_repository_files
 from generator.admin.county.engine_lock import FILE, is_pinned, lock_of, requirement_for
 from generator.admin.county.template_files import HOSTS
-from generator.admin.county.upgrade_files import plan_upgrade
+from generator.admin.migrations.upgrade_files import plan_upgrade
 from generator.core.values.finding import SetupError
 from tests.support.wheel import without_source
 

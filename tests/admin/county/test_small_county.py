@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.admin.county.upgrade_files import FileAction, editor_steps, plan_upgrade
+from generator.admin.migrations.upgrade_files import FileAction, editor_steps, plan_upgrade
 from generator.core.config.county_config import load_config
 from generator.core.config.engine_version import LOCK, engine_version
 from generator.core.values.finding import SetupError

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator.admin.county.stray_rows import without_stray_rows
+from generator.admin.migrations.stray_rows import without_stray_rows
 from tests.support.counties import county_at, verdict_on, written
 
 PAY = """\

@@ -10,7 +10,7 @@ import pytest
 from generator.admin.county.create_repository import EngineVersion, engine_files, write_repository_files
 from generator.admin.county.engine_lock import FILE, EngineLock, read_lock, sha256
 from generator.admin.county.template_files import PIPELINES
-from generator.admin.county.upgrade_files import FileAction, apply_upgrade, plan_upgrade
+from generator.admin.migrations.upgrade_files import FileAction, apply_upgrade, plan_upgrade
 from generator.core.config.engine_version import engine_version
 from generator.core.values.finding import SetupError
 from tests.support.cli import cunwu

@@ -11,8 +11,8 @@ from decimal import Decimal
 from functools import partial
 from pathlib import Path
 
-from generator.admin.county.stray_rows import without_stray_rows
-from generator.admin.county.upgrade_files import FileAction, Upgrade, UpgradeStep, apply_upgrade
+from generator.admin.migrations.stray_rows import without_stray_rows
+from generator.admin.migrations.upgrade_files import FileAction, Upgrade, UpgradeStep, apply_upgrade
 from generator.check.kept_versions import tables_as_shown
 from generator.check.list_checks import unconfirmed_lists
 from generator.check.new_commitment import new_commitment

@@ -13,7 +13,7 @@ import yaml
 from generator.admin.county.create_repository import EngineVersion, write_repository_files
 from generator.admin.county.engine_lock import FILE as LOCK
 from generator.admin.county.template_files import GITHUB_WORKFLOW, NIGHTLY_WORKFLOW, template_text
-from generator.admin.county.upgrade_files import Upgrade, apply_upgrade, plan_upgrade
+from generator.admin.migrations.upgrade_files import Upgrade, apply_upgrade, plan_upgrade
 from generator.core.language.languages import ENGLISH, SOURCE
 from tests.support.cli import cunwu
 from tests.support.git.released_counties import unpack_county

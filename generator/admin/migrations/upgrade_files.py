@@ -28,17 +28,17 @@ from generator.admin.county.engine_lock import (
 from generator.admin.county.engine_wheel import CarriedWheel, carried_wheels, wheel_to_carry
 from generator.admin.county.ignore_file import FILE as IGNORE_FILE
 from generator.admin.county.ignore_file import unlocked_digest, upgraded_ignore_rules
-from generator.admin.county.nightly_workflow import (
-    PublishingWorkflow,
-    needs_nightly,
-    publishing_workflows,
-)
 from generator.admin.county.template_files import (
     CLEAN_SCRIPT,
     GITHUB_WORKFLOW,
     NIGHTLY_WORKFLOW,
     PIPELINES,
     built_in_rules,
+)
+from generator.admin.migrations.nightly_workflow import (
+    PublishingWorkflow,
+    needs_nightly,
+    publishing_workflows,
 )
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.engine_version import is_older, release_of

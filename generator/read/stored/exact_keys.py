@@ -16,10 +16,9 @@ from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.simplified import simplified
 from generator.read.formats.decode_text import decode_or_none
+from generator.read.stored.reading_options import reading_options
 from generator.read.tables.table_reader import TableReader
 
-# The values of ``READER_EDITION`` that matched keys exactly. The first releases logged no edition.
-_EXACT_EDITIONS = ("", "1", "2")
 _NOT_LETTERS = bytes(range(ord("a"))) + bytes(range(ord("z") + 1, 256))
 
 
@@ -30,7 +29,8 @@ def needs_exact_keys(content: bytes, path: str, item: DisclosureItem, shown: Sho
         return False
     if format_of(path) == "yaml" and not (_has_english_name(content, item) or _is_traditional(content)):
         return False
-    return shown.first_reader(path, hashlib.sha256(content).hexdigest()) in _EXACT_EDITIONS
+    edition = shown.first_reader(path, hashlib.sha256(content).hexdigest())
+    return reading_options(edition).has_exact_keys
 
 
 def _is_traditional(content: bytes) -> bool:

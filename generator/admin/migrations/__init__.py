@@ -1,0 +1,1 @@
+"""The one-time changes with which ``cunwu upgrade`` brings a county's repository up to date."""

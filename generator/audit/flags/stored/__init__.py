@@ -1,0 +1,1 @@
+"""Keeps the flags and the auditors' replies that earlier releases stored."""

@@ -1,0 +1,1 @@
+"""Turns what an earlier release's desk kept waiting into today's submissions."""

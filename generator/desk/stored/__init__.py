@@ -1,0 +1,1 @@
+"""Reads the drafts and originals that an earlier release's desk stored."""

@@ -1,0 +1,1 @@
+"""Keeps the masks that the digests of earlier releases included."""

@@ -1,0 +1,1 @@
+"""Keeps the addresses of articles that earlier releases published."""

@@ -1,0 +1,1 @@
+"""Reads the files that earlier releases published as those releases read them."""

@@ -1,0 +1,37 @@
+"""How each edition of the readers differed from today's. The log names the edition of every publication."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class ReadingOptions:
+    """The ways in which an edition read files. The defaults describe today's edition."""
+
+    # A document's keys had to be spelt exactly.
+    has_exact_keys: bool = False
+    # An owner or account was replaced by the schema's standard word for it.
+    has_standard_books: bool = False
+    # A ledger's titles could name its owner or account.
+    reads_books_in_titles: bool = True
+    # 东三组 in a file's name was read as 三组.
+    shortens_groups: bool = False
+    # The log has the aspect ``NAMED``, which records what a file's name says about its book.
+    logs_file_names: bool = True
+
+
+_UP_TO_0_5 = ReadingOptions(
+    has_exact_keys=True, has_standard_books=True, reads_books_in_titles=False, logs_file_names=False
+)
+_OF_0_6 = ReadingOptions(reads_books_in_titles=False, shortens_groups=True, logs_file_names=False)
+# By the value of ``READER_EDITION``. The first releases logged no edition.
+_EARLIER = {"": _UP_TO_0_5, "1": _UP_TO_0_5, "2": _UP_TO_0_5, "3": _OF_0_6}
+_CURRENT = ReadingOptions()
+
+
+def reading_options(edition: str | None) -> ReadingOptions:
+    """Return how the readers of ``edition`` read files. None stands for a file that is not published."""
+    if edition is None:
+        return _CURRENT
+    return _EARLIER.get(edition, _CURRENT)
