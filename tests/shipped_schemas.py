@@ -13,7 +13,7 @@ from generator.core.system.program_files import files_below
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.shipped_schemas import DIGESTS, digest_line, is_schema_path
-from generator.read.formats.text_piece import Limits
+from generator.read.formats.text_piece import ReadingLimits
 from tests.generated_schemas import write_generated_files
 
 _LAST_RELEASE = Path(__file__).parent / "whole/released/counties/359aa3a77-english/county.bundle"
@@ -43,7 +43,7 @@ def clean_digests(files: Mapping[str, bytes]) -> Iterator[str]:
     """Yield the digest of each file that adds nothing to a scan: no leak, mask or unread picture."""
     for name, content in files.items():
         scanner = LeakScanner()
-        leaks = scanner.scan(name, read_file(name, content, Limits()), is_content=True)
+        leaks = scanner.scan(name, read_file(name, content, ReadingLimits()), is_content=True)
         if not (leaks or scanner.has_masks or scanner.unseen):
             yield digest_line(name, content)
 

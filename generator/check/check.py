@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import ClassVar, Self
 
-from generator.check.check_context import CheckContext, Rows, rows_where
+from generator.check.check_context import CheckContext, CheckedRows, rows_where
 from generator.check.options import (
     Option,
     OptionError,
@@ -50,7 +50,7 @@ class Check:
     # Whether the check reads other tables. Such a check runs after every table was checked on its own.
     looks_across: ClassVar[bool] = False
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding for each mistake in ``rows``."""
         raise NotImplementedError
 
@@ -163,12 +163,12 @@ class CrossRule(Rule):
         table = other.table_of(self.other_part)
         return table, rows_where(table, self.other_where)
 
-    def others(self, rows: Rows) -> Iterator[Rows]:
+    def others(self, rows: CheckedRows) -> Iterator[CheckedRows]:
         """Yield the selected rows of each table of the other item, oldest first."""
         for other in rows.context.others.get(self.item, ()):
-            yield Rows(other, rows.context, *self.select_other(other), rows.shared)
+            yield CheckedRows(other, rows.context, *self.select_other(other), rows.shared)
 
-    def other_title(self, rows: Rows) -> str:
+    def other_title(self, rows: CheckedRows) -> str:
         """Return the other item's title. The village must have at least one table of that item."""
         return rows.context.others[self.item][0].item.title
 
@@ -182,7 +182,7 @@ def run_checks(checks: Sequence[Check], resource: Resource, context: CheckContex
     for check in checks:
         table, indexes = check.select(resource)
         if not table.is_left_out:
-            yield from check.check(Rows(resource, context, table, indexes, shared))
+            yield from check.check(CheckedRows(resource, context, table, indexes, shared))
 
 
 @contextmanager

@@ -11,7 +11,7 @@ from typing import Any
 
 from generator.check.sibling_files import PeriodFiles
 from generator.core.config.catalogue.due_dates import Workdays
-from generator.core.config.catalogue.statutes import Article, Statutes
+from generator.core.config.catalogue.statutes import StatuteArticle, Statutes
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
 from generator.core.values.finding import Place
@@ -49,7 +49,7 @@ class CheckContext:
 # This class is not frozen: an instance is created for each rule and table, and creating a frozen one takes
 # four times as long.
 @dataclass(slots=True)
-class Rows:
+class CheckedRows:
     """The rows that a check applies to, as ``indexes`` into one ``table`` of ``resource``.
 
     ``shared`` is a cache in which the rules of one check can share row selections.
@@ -73,7 +73,9 @@ class Rows:
         """Return the position of a row's cell in the column ``name``."""
         return Place(self.resource.path, self.table.line_of(index, name), name)
 
-    def articles(self, by_kind: Mapping[str, Sequence[str]], day: date | None = None) -> Sequence[Article]:
+    def articles(
+        self, by_kind: Mapping[str, Sequence[str]], day: date | None = None
+    ) -> Sequence[StatuteArticle]:
         """Return the statute articles for this kind of village that are in force on ``day``.
 
         ``day`` defaults to the end of the table's period.

@@ -22,7 +22,7 @@ class OptionError(WordedError):
     """What is wrong with the options of a check; it reaches the user as a SetupError with file and key."""
 
 
-class Shape(Enum):
+class OptionShape(Enum):
     """How an option is written in YAML."""
 
     VALUE = auto()
@@ -48,13 +48,13 @@ class Scope(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Kind:
+class OptionType:
     """A type of option: its YAML ``shape``, and a validator ``require`` that raises OptionError.
 
     For a list, the validator is called on each element.
     """
 
-    shape: Shape
+    shape: OptionShape
     require: Callable[[Scope, Any], object] | None = None
     source: Source = Source.SELECTED
 
@@ -133,36 +133,36 @@ def _can_hold(column: Field, word: str) -> bool:
 
 _Names = tuple[str, ...]
 
-Text = Annotated[str, Kind(Shape.VALUE)]
-Texts = Annotated[_Names, Kind(Shape.LIST)]
-Share = Annotated[str, Kind(Shape.VALUE, _share)]
-Factor = Annotated[str, Kind(Shape.VALUE, _factor)]
-Part = Annotated[str, Kind(Shape.VALUE, _part)]
-Column = Annotated[str, Kind(Shape.VALUE, _column)]
-Columns = Annotated[_Names, Kind(Shape.LIST, _column)]
-NumberColumn = Annotated[str, Kind(Shape.VALUE, _number_column)]
-NumberColumns = Annotated[_Names, Kind(Shape.LIST, _number_column)]
-HeadNumberColumn = Annotated[str, Kind(Shape.VALUE, _number_column, Source.HEAD)]
-DateColumn = Annotated[str, Kind(Shape.VALUE, _date_column)]
-DateColumns = Annotated[_Names, Kind(Shape.LIST, _date_column)]
+Text = Annotated[str, OptionType(OptionShape.VALUE)]
+Texts = Annotated[_Names, OptionType(OptionShape.LIST)]
+Share = Annotated[str, OptionType(OptionShape.VALUE, _share)]
+Factor = Annotated[str, OptionType(OptionShape.VALUE, _factor)]
+Part = Annotated[str, OptionType(OptionShape.VALUE, _part)]
+Column = Annotated[str, OptionType(OptionShape.VALUE, _column)]
+Columns = Annotated[_Names, OptionType(OptionShape.LIST, _column)]
+NumberColumn = Annotated[str, OptionType(OptionShape.VALUE, _number_column)]
+NumberColumns = Annotated[_Names, OptionType(OptionShape.LIST, _number_column)]
+HeadNumberColumn = Annotated[str, OptionType(OptionShape.VALUE, _number_column, Source.HEAD)]
+DateColumn = Annotated[str, OptionType(OptionShape.VALUE, _date_column)]
+DateColumns = Annotated[_Names, OptionType(OptionShape.LIST, _date_column)]
 # {column: [words]}. A ``Where`` selects rows, so it must name a column, and words that the column can hold.
-ColumnWords = Annotated[Mapping[str, _Names], Kind(Shape.WORDS_BY_COLUMN, _column_words)]
-Where = Annotated[Mapping[str, _Names], Kind(Shape.WORDS_BY_COLUMN, _where)]
+ColumnWords = Annotated[Mapping[str, _Names], OptionType(OptionShape.WORDS_BY_COLUMN, _column_words)]
+Where = Annotated[Mapping[str, _Names], OptionType(OptionShape.WORDS_BY_COLUMN, _where)]
 # {kind of village: [keys of articles]}; ``load_config`` refuses a key that no statute has.
-Articles = Annotated[Mapping[str, _Names], Kind(Shape.ARTICLES_BY_KIND)]
-OtherPart = Annotated[str, Kind(Shape.VALUE, _part, Source.OTHER)]
-OtherColumn = Annotated[str, Kind(Shape.VALUE, _column, Source.OTHER)]
-OtherColumns = Annotated[_Names, Kind(Shape.LIST, _column, Source.OTHER)]
-OtherNumberColumn = Annotated[str, Kind(Shape.VALUE, _number_column, Source.OTHER)]
-OtherDateColumn = Annotated[str, Kind(Shape.VALUE, _date_column, Source.OTHER)]
-OtherWhere = Annotated[Mapping[str, _Names], Kind(Shape.WORDS_BY_COLUMN, _where, Source.OTHER)]
+Articles = Annotated[Mapping[str, _Names], OptionType(OptionShape.ARTICLES_BY_KIND)]
+OtherPart = Annotated[str, OptionType(OptionShape.VALUE, _part, Source.OTHER)]
+OtherColumn = Annotated[str, OptionType(OptionShape.VALUE, _column, Source.OTHER)]
+OtherColumns = Annotated[_Names, OptionType(OptionShape.LIST, _column, Source.OTHER)]
+OtherNumberColumn = Annotated[str, OptionType(OptionShape.VALUE, _number_column, Source.OTHER)]
+OtherDateColumn = Annotated[str, OptionType(OptionShape.VALUE, _date_column, Source.OTHER)]
+OtherWhere = Annotated[Mapping[str, _Names], OptionType(OptionShape.WORDS_BY_COLUMN, _where, Source.OTHER)]
 
 
 class Option(NamedTuple):
     """One option of a check, and the ``attribute`` that stores it. It is required if it has no default."""
 
     attribute: str
-    kind: Kind
+    kind: OptionType
     is_required: bool
 
 
@@ -198,16 +198,16 @@ def require_written(written: Mapping[str, object], need: str) -> None:
         raise OptionError(_("“{key}” is missing").format(key=need))
 
 
-def _read(key: str, shape: Shape, value: object) -> object:
-    if shape is Shape.VALUE:
+def _read(key: str, shape: OptionShape, value: object) -> object:
+    if shape is OptionShape.VALUE:
         if isinstance(value, str):
             return value
         raise OptionError(_("“{key}” should be a single value").format(key=key))
-    if shape is Shape.LIST:
+    if shape is OptionShape.LIST:
         if is_list(value):
             return tuple(value)
         raise OptionError(_("“{key}” should be a list of values, written as [A, B]").format(key=key))
-    is_by_column = shape is Shape.WORDS_BY_COLUMN
+    is_by_column = shape is OptionShape.WORDS_BY_COLUMN
     if (
         isinstance(value, dict)
         and all(map(is_list, value.values()))

@@ -19,7 +19,6 @@ from generator.check import (
     changed_records,
     document_dates,
     list_checks,
-    newer_checks,
     receipt_checks,
     row_rules,
     succession,
@@ -72,6 +71,7 @@ from generator.check.elections import (
 )
 from generator.check.elections.elected_body import statutes_for
 from generator.check.options import OptionError
+from generator.check.stored import newer_checks
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _

@@ -10,7 +10,7 @@ from decimal import Decimal
 from typing import Any, ClassVar
 
 from generator.check.check import Rule
-from generator.check.check_context import Rows, cited
+from generator.check.check_context import CheckedRows, cited
 from generator.check.figures import money, series_prefix
 from generator.check.options import (
     Articles,
@@ -55,7 +55,7 @@ class Requires(Rule):
     unless: Columns = ()
     if_used: Column = ""
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning for each required cell that is empty in the rows of the rule.
 
         ``over`` limits the rule to rows whose number in that column exceeds the county's ``threshold``; if
@@ -119,7 +119,7 @@ class RequiredWith(Rule):
     filled: Columns
     amounts: NumberColumns
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield the same error as for a cell that is always required."""
         table = rows.table
         for index in rows.indexes:
@@ -146,7 +146,7 @@ class Forbidden(Rule):
 
     articles: Articles
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning for each row with a value that the statute article in force forbids."""
         column = next(iter(self.where))
         for article in rows.articles(self.articles):
@@ -169,7 +169,7 @@ class Repeated(Rule):
 
     columns: Columns
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning, without quoting the values, where a row duplicates an earlier row.
 
         Only ``columns`` are compared. A row is skipped if any of them is empty, or if the last one is 0.
@@ -204,7 +204,7 @@ class Repeated(Rule):
                 yield index, first, is_waived
             earlier_remarks.add(remark)
 
-    def _candidates(self, rows: Rows) -> Sequence[int]:
+    def _candidates(self, rows: CheckedRows) -> Sequence[int]:
         """Return the rows whose non-numeric cells equal those of another row.
 
         Comparing numbers is slower, so it is done only for these rows.
@@ -244,7 +244,7 @@ class Continuous(Rule):
     column: Column
     by: Columns = ()
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where numbers that should follow each other (weeks, vouchers) skip some.
 
         A cell's number is its trailing digits. Each combination of the prefix before these digits and the
@@ -267,7 +267,7 @@ class Continuous(Rule):
                 **waiver,
             )
 
-    def _gaps_of_period(self, rows: Rows) -> Sequence[Gap] | None:
+    def _gaps_of_period(self, rows: CheckedRows) -> Sequence[Gap] | None:
         """Return the gaps that a period's ledger files would have as one table; None for any other table."""
         resource = rows.resource
         period = rows.context.ledgers.get((resource.item.name, resource.period))
@@ -290,7 +290,7 @@ class Ascending(Rule):
     column: Column
     by: Columns = ()
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a row has an earlier date, or a smaller number, than the row above.
 
         The values of an enumerated column, such as stages, rank in the order of the enumeration.
@@ -330,7 +330,7 @@ class Overlaps(Rule):
     from_: DateColumn
     to: DateColumn
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where two rows with the same ``by`` cells have overlapping date ranges.
 
         A range includes both ends. One that ends before it starts is left to the date_order check.

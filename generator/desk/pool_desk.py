@@ -22,8 +22,8 @@ from flask import Flask
 from generator.core.values.village import Village
 from generator.desk.app import BODY_LIMIT, create_app
 from generator.desk.forwarding.forwarded_request import ForwardedRequest, ForwardedResponse
-from generator.desk.pool.channel import Remote
-from generator.desk.pool.process_pool import ProcessPool
+from generator.desk.pool.channel import RemoteObject
+from generator.desk.pool.process_pool import RequestPool
 from generator.desk.stores.record_status import VillageStatus
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.county_desk import CountyDesk
@@ -43,7 +43,7 @@ _GC_THRESHOLD = 50_000
 def running_pool(context: AppContext) -> Iterator[None]:
     """Within the block, a pool of processes does the desk's heavy work, and one thread does its writes."""
     context.office.writer.start()
-    pool = context.pool = ProcessPool(
+    pool = context.pool = RequestPool(
         _DeskPlan.of(context).open,
         context,
         size=_pool_size(context),
@@ -80,7 +80,7 @@ class _DeskPlan:
             return cls(context.root, context.home)
         return cls(context.root, context.home, desk.address, desk.site, desk.server_gate)
 
-    def open(self, owner: Remote) -> PoolDesk:
+    def open(self, owner: RemoteObject) -> PoolDesk:
         return PoolDesk(self, cast(AppContext, owner))
 
 

@@ -8,10 +8,12 @@ from generator.privacy.detectors.detect_personal_data import detect, detect_row
 from generator.privacy.detectors.masking import NO_OFFICES
 from generator.privacy.detectors.named_facts import TITLE
 from generator.privacy.leaks import Match
-from generator.read.formats.text_piece import Piece, Row
+from generator.read.formats.text_piece import Piece, PieceRow
 
 
-def hits_in(extracted: Piece | Row, offices: frozenset[str] = NO_OFFICES) -> Iterator[tuple[Piece, Match]]:
+def hits_in(
+    extracted: Piece | PieceRow, offices: frozenset[str] = NO_OFFICES
+) -> Iterator[tuple[Piece, Match]]:
     """Yield each hit with the piece that it is in, which may be one of a row's titles."""
     if isinstance(extracted, Piece):
         for hit in detect(extracted.text, extracted.column or "", offices=offices, beside=extracted.beside):

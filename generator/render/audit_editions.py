@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.translations import load_language, source_language, with_usual_title
 from generator.core.language.languages import ENGLISH, Language
-from generator.core.values.site import Edition, Site
+from generator.core.values.site import Site, SiteEdition
 from generator.render.localised_sites import editions_of, with_url_prefix
 
 
@@ -16,8 +16,8 @@ class AuditEdition:
     """The audit site in one ``language``. The defaults describe a site that is in Chinese alone."""
 
     language: Language | None = None
-    edition: Edition | None = None
-    editions: tuple[Edition, ...] = ()
+    edition: SiteEdition | None = None
+    editions: tuple[SiteEdition, ...] = ()
 
     @property
     def prefix(self) -> str:

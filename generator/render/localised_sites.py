@@ -8,19 +8,19 @@ from functools import partial
 
 from generator.core.language import _, translate_message, use_language
 from generator.core.language.languages import SOURCE, Language
-from generator.core.values.site import Edition, File, NavEntry, Page, Site
+from generator.core.values.site import File, NavEntry, Page, Site, SiteEdition
 from generator.render.cached_parts import CachedPageGroup, LazyPage
 
 # The 404 page is served at any address, so it exists in the main language only.
 UNTRANSLATED_PAGES = ("404.html",)
 
 
-def editions_of(languages: Sequence[Language]) -> tuple[Edition, ...]:
+def editions_of(languages: Sequence[Language]) -> tuple[SiteEdition, ...]:
     """Return the edition of each language; the main language has no address prefix."""
     # Simplified Chinese is named by its script only if the site has another.
     has_one_script = sum(language.code.partition("-")[0] == "zh" for language in languages) == 1
     return tuple(
-        Edition(
+        SiteEdition(
             language.code,
             _("中文") if language.code == SOURCE and has_one_script else translate_message(language.name),
             f"{language.code}/" if position else "",
@@ -56,7 +56,7 @@ def build_per_language(
     return tuple(sites)
 
 
-def with_url_prefix(site: Site, edition: Edition, editions: tuple[Edition, ...]) -> Site:
+def with_url_prefix(site: Site, edition: SiteEdition, editions: tuple[SiteEdition, ...]) -> Site:
     """Return ``site`` as the edition in one language, its pages and its menu below the edition's folder."""
     prefix = edition.prefix
     if not prefix:

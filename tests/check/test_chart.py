@@ -10,7 +10,7 @@ import pytest
 
 from generator.check.arithmetic.year_end_rows import rows_without_money
 from generator.check.bank_marks.bank_ledger import LedgerMonth
-from generator.check.bank_marks.lines import Line
+from generator.check.bank_marks.lines import MoneyLine
 from generator.check.check_village import check_village
 from generator.check.derived_cells import complete_package
 from generator.check.reports.sub_accounts import sub_account_findings
@@ -182,7 +182,7 @@ def test_stored_digests_get_the_category_that_version_0_5_read(heading: str, for
 
 def test_a_month_that_version_0_5_reconciled_keeps_its_digest():
     (entry,) = LedgerFile(ledger("主体,账户,类别", f"村委会,银行,503 补助收入,{CAME}")).entries
-    month = LedgerMonth(lines=[Line(entry.day, entry.amount, "", "", None, entry.row)])
+    month = LedgerMonth(lines=[MoneyLine(entry.day, entry.amount, "", "", None, entry.row)])
     cells = "日期=2026-10-03 摘要=办第3件事 主体=村委会 账户=银行 类别={} 收入=20.00".replace(" ", "\x1f")
 
     def digest(category: str) -> str:

@@ -7,12 +7,12 @@ from datetime import date
 import pytest
 
 from generator.check.check import Rule
-from generator.check.check_context import CheckContext, Rows, cited
+from generator.check.check_context import CheckContext, CheckedRows, cited
 from tests.support.checks.small import LAW, article, context_of, read, resource_of
 from tests.support.counties import sample_config
 
 TABLE = read("类型 状态", "诉求,办结", "诉求,", "出租,办结", ",办结")
-ROWS = Rows(resource_of(TABLE), context_of(article()), TABLE, range(len(TABLE)), {})
+ROWS = CheckedRows(resource_of(TABLE), context_of(article()), TABLE, range(len(TABLE)), {})
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from generator.read.formats.text_piece import Limits
+from generator.read.formats.text_piece import ReadingLimits
 from tests.support.privacy import files
 from tests.support.privacy.generators import citizen, mobile
 from tests.support.privacy.leaks import leaks
@@ -229,7 +229,7 @@ def test_a_sheet_that_declares_entities_is_refused_and_the_others_are_read():
 def test_a_zip_bomb_is_not_unpacked():
     content = files.zipped({"a.csv": b"0" * 3_000_000, "b.csv": f"电话\n{PHONE}\n"})
 
-    found = leaks("a.zip", content, Limits(unpacked_bytes=2_000_000))
+    found = leaks("a.zip", content, ReadingLimits(unpacked_bytes=2_000_000))
 
     assert (None, None, None, None, "member:a.csv;too-large", "unreadable") in found
 

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator.check.bank_marks.lines import BankAccount, BankError, Line, Statement, kind_of
+from generator.check.bank_marks.lines import BankAccount, BankError, MoneyLine, Statement, kind_of
 from generator.core.config.county_config import mask_digits
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
@@ -84,7 +84,7 @@ def _statement(name: str, rows: Sequence[tuple[int, list[str]]], found: BankFile
         if balance != Decimal(stated) or not month.start <= day <= month.end or not amount:
             raise ValueError
         kind = kind_of(text, amount, more)
-        lines.append(Line(day, amount, text, party, kind, None, account.number, line, more=more))
+        lines.append(MoneyLine(day, amount, text, party, kind, None, account.number, line, more=more))
     if month.kind != "month" or not balance.is_finite():
         raise ValueError
     return Statement(account, month, opening, tuple(lines), _OPEN_END in rows[0][1])

@@ -12,8 +12,8 @@ from generator.audit.bank.pair_lines import FAR_DAYS, NEAR_DAYS, by_amount, pair
 from generator.audit.bank.references import reference_of
 from generator.check.bank_marks.lines import (
     BankAccount,
-    Line,
     Match,
+    MoneyLine,
     Statement,
     days_apart,
     surplus,
@@ -41,7 +41,9 @@ def lacking_accounts(
             yield account, reference
 
 
-def match_opening(matching: Matching, start: date, gap: Decimal, unseen: Sequence[Line]) -> set[Line]:
+def match_opening(
+    matching: Matching, start: date, gap: Decimal, unseen: Sequence[MoneyLine]
+) -> set[MoneyLine]:
     """Match what was under way on ``start``, and return the earlier open lines that are no longer so.
 
     ``gap`` is the bank's opening less the ledger's, and ``unseen`` are the rows of months without statements.

@@ -14,7 +14,7 @@ from decimal import Decimal
 from itertools import accumulate, combinations
 
 from generator.audit.bank.pair_lines import NEAR_DAYS, Key, grouped
-from generator.check.bank_marks.lines import Line, LineKind, Match, days_apart, total
+from generator.check.bank_marks.lines import LineKind, Match, MoneyLine, days_apart, total
 from generator.check.phrases.wording import party_of, subject_of
 
 GROUP_DAYS = 5
@@ -47,22 +47,22 @@ BONDS: tuple[tuple[Key, int], ...] = (
 )
 
 
-def sums_by(lines: Sequence[Line], bond: Key, days: int) -> Iterator[Line]:
+def sums_by(lines: Sequence[MoneyLine], bond: Key, days: int) -> Iterator[MoneyLine]:
     """Yield a line for each whole group within ``days``; cash is never added to other money."""
     for group in grouped(lines, bond).values():
         for parts in grouped(group, lambda line: (line.amount > 0, line.kind is LineKind.CASH)).values():
             if len(parts) > 1 and days_apart(parts[0], parts[-1]) <= days:
                 kind = parts[0].kind if all(p.kind is parts[0].kind for p in parts) else LineKind.PLAIN
-                yield Line(parts[-1].day, total(parts), parts[0].text, kind=kind, parts=tuple(parts))
+                yield MoneyLine(parts[-1].day, total(parts), parts[0].text, kind=kind, parts=tuple(parts))
 
 
-def unlikely_sums(wholes: Sequence[Line], lines: Sequence[Line]) -> list[Match]:
+def unlikely_sums(wholes: Sequence[MoneyLine], lines: Sequence[MoneyLine]) -> list[Match]:
     """Return each of ``wholes`` with the only few of ``lines`` (by day) that make it, unless by chance."""
     claims: list[Match] = []
     for is_income in (False, True):
         own = [x for x in lines if (x.amount > 0) == is_income and x.kind is not LineKind.CASH]
         days = [line.day for line in own]
-        by_day: dict[date, list[Line]] = {}
+        by_day: dict[date, list[MoneyLine]] = {}
         for whole in wholes:
             if (whole.amount > 0) == is_income and whole.kind is not LineKind.CASH:
                 by_day.setdefault(whole.day, []).append(whole)
@@ -78,7 +78,7 @@ def unlikely_sums(wholes: Sequence[Line], lines: Sequence[Line]) -> list[Match]:
     return [claim for claim in claims if all(claimed[line] == 1 for line in claim)]
 
 
-def small_sums(rows: Sequence[Line], lines: Sequence[Line]) -> Iterator[Match]:
+def small_sums(rows: Sequence[MoneyLine], lines: Sequence[MoneyLine]) -> Iterator[Match]:
     """Yield each of ``rows`` that a month's small ``lines`` add up to: all of them, or some of a few."""
     small = [line for line in lines if abs(line.amount) <= _SMALL and line.kind is not LineKind.CASH]
     if len(small) > _FEW_SMALL:
@@ -90,7 +90,7 @@ def small_sums(rows: Sequence[Line], lines: Sequence[Line]) -> Iterator[Match]:
             yield (*parts, row)
 
 
-def _sums(near: Sequence[Line], wanted: set[Decimal]) -> tuple[int, dict[Decimal, Match]]:
+def _sums(near: Sequence[MoneyLine], wanted: set[Decimal]) -> tuple[int, dict[Decimal, Match]]:
     """Return how many sums were tried, and the lines of each wanted one: none if several choices make it."""
     count = 0
     found = dict[Decimal, Match]()

@@ -16,7 +16,7 @@ from generator.audit.bank.pair_lines import (
     look_alike,
     pairs_by,
 )
-from generator.check.bank_marks.lines import CHARGES, Line, LineKind, Match, days_apart, total
+from generator.check.bank_marks.lines import CHARGES, LineKind, Match, MoneyLine, days_apart, total
 from generator.check.phrases.named_times import period_named
 from generator.check.phrases.wording import party_of
 from generator.core.values.period import Period
@@ -34,16 +34,16 @@ _PUNCTUAL = 0.97
 class Matching:
     """``matches`` are sets of lines that cancel each other; ``bank`` and ``book`` hold the rest, by day."""
 
-    def __init__(self, lines: Iterable[Line], is_parted: Callable[[Match], bool]) -> None:
+    def __init__(self, lines: Iterable[MoneyLine], is_parted: Callable[[Match], bool]) -> None:
         in_order = sorted(lines, key=lambda line: line.day)
         self.bank = dict.fromkeys(line for line in in_order if not line.row)
         self.book = dict.fromkeys(line for line in in_order if line.row)
         self.matches: list[Match] = []
-        self._taken: set[Line] = set()
+        self._taken: set[MoneyLine] = set()
         self._is_parted = is_parted
         self._booked = grouped(self.book, by_amount)
 
-    def take(self, found: Iterable[Sequence[Line]]) -> None:
+    def take(self, found: Iterable[Sequence[MoneyLine]]) -> None:
         """Note each of ``found`` as a match, unless a person parted it or a line of it is taken."""
         for lines in list(found):
             match = tuple(part for line in lines for part in line.parts or (line,))
@@ -53,7 +53,7 @@ class Matching:
                 for line in match:
                     (self.book if line.row else self.bank).pop(line, None)
 
-    def free(self, lines: Iterable[Line]) -> list[Line]:
+    def free(self, lines: Iterable[MoneyLine]) -> list[MoneyLine]:
         """Return those of ``lines`` that are in no match."""
         return [line for line in lines if line not in self._taken]
 
@@ -97,7 +97,7 @@ class Matching:
             if _is_next(line, row) and (is_cheque or not _is_round(line) or look_alike(line, row)):
                 self.take([(line, row)])
 
-    def match_ahead(self, rows: Sequence[Line]) -> None:
+    def match_ahead(self, rows: Sequence[MoneyLine]) -> None:
         """Match with the ``rows`` of a month without statements, most of which have their lines there."""
         self._take_reversed(self.book, rows, _category, FAR_DAYS)
         self._take_charges(rows)
@@ -119,7 +119,7 @@ class Matching:
 
         return shared(lambda line: (line.amount, line.day)) >= _PUNCTUAL * shared(by_amount)
 
-    def _take_batches(self, paired: set[Line]) -> None:
+    def _take_batches(self, paired: set[MoneyLine]) -> None:
         """Match a day's batches, though up to half of their parts could be ``paired`` by a round amount."""
         for wholes, lines in ((self.book, self.bank), (self.bank, self.book)):
             for bond, _days in BONDS[:_STRONG_BONDS]:
@@ -141,27 +141,31 @@ class Matching:
             self.take(pairs_by(paid, arrived, lambda line: abs(line.amount), _SURE_DAYS))
         for fix in [x for x in book if x.kind is LineKind.REVERSAL][:_MOST_TRIED]:
             rows = (x for x in book if x is not fix and x.day <= fix.day and _category(x) == _category(fix))
-            sums = [Line(row.day, row.amount + fix.amount, parts=(row, fix)) for row in rows]
+            sums = [MoneyLine(row.day, row.amount + fix.amount, parts=(row, fix)) for row in rows]
             self.take(pairs_by(bank, sums, by_amount, NEAR_DAYS))
 
-    def _take_reversed(self, lines: Iterable[Line], later: Iterable[Line], bond: Key, days: int) -> None:
-        def key(line: Line) -> Hashable:
+    def _take_reversed(
+        self, lines: Iterable[MoneyLine], later: Iterable[MoneyLine], bond: Key, days: int
+    ) -> None:
+        def key(line: MoneyLine) -> Hashable:
             return line.account, bond(line), -line.amount if line.kind is LineKind.REVERSAL else line.amount
 
         if fixes := [line for line in later if line.kind is LineKind.REVERSAL]:
             self.take(pairs_by((x for x in lines if x.kind is not LineKind.REVERSAL), fixes, key, days))
 
-    def _take_monthly_charges(self, rows: Sequence[Line], days: int) -> None:
+    def _take_monthly_charges(self, rows: Sequence[MoneyLine], days: int) -> None:
         """Match one row with a month's fees, those of one wording, or its fees less its interest."""
         bonds: tuple[Key, ...] = (lambda x: (_month(x), x.kind), lambda x: (_month(x), x.text), _month)
         for bond in bonds:
             sums = [
-                Line(Period.holding(own[0].day, "month").end, total(own), kind=own[0].kind, parts=tuple(own))
+                MoneyLine(
+                    Period.holding(own[0].day, "month").end, total(own), kind=own[0].kind, parts=tuple(own)
+                )
                 for own in grouped(_charges(self.bank), bond).values()
             ]
             self.take(pairs_by(sums, self.free(rows), by_amount, days))
 
-    def _take_small(self, rows: Sequence[Line]) -> None:
+    def _take_small(self, rows: Sequence[MoneyLine]) -> None:
         """Match a month's small lines, whatever they are called, with one row of it or of the days after."""
         by_month = grouped(rows, _month)
         for lines in grouped(self.bank, _month).values():
@@ -169,7 +173,7 @@ class Matching:
             soon_after = (row for row in by_month.get(month + 1, ()) if row.day.day <= NEAR_DAYS)
             self.take(small_sums(self.free((*by_month.get(month, ()), *soon_after)), lines))
 
-    def _take_charges(self, rows: Sequence[Line]) -> None:
+    def _take_charges(self, rows: Sequence[MoneyLine]) -> None:
         """Match the bank's fees or interest with the row that books a month of them, one, or a run."""
         rows = [row for row in rows if row.kind in CHARGES or not _is_round(row)]
         self._take_monthly_charges(rows, FAR_DAYS // 2)
@@ -183,43 +187,43 @@ class Matching:
                 starts[so_far] = end
 
 
-def _charges(lines: Iterable[Line]) -> list[Line]:
+def _charges(lines: Iterable[MoneyLine]) -> list[MoneyLine]:
     return [line for line in lines if line.kind in CHARGES]
 
 
-def _month(line: Line) -> int:
+def _month(line: MoneyLine) -> int:
     return line.day.year * 12 + line.day.month
 
 
-def _is_next(first: Line, second: Line) -> bool:
+def _is_next(first: MoneyLine, second: MoneyLine) -> bool:
     return abs(_month(first) - _month(second)) <= 1
 
 
-def _is_round(line: Line) -> bool:
+def _is_round(line: MoneyLine) -> bool:
     return not line.amount % _ROUND
 
 
-def _category(line: Line) -> str:
+def _category(line: MoneyLine) -> str:
     return line.cell("category")
 
 
-def _party(line: Line) -> str:
+def _party(line: MoneyLine) -> str:
     return party_of(line.party or next(iter(line.sellers), ""))
 
 
-def _by_party(line: Line) -> Hashable:
+def _by_party(line: MoneyLine) -> Hashable:
     return (line.amount, party) if (party := _party(line)) else None
 
 
-def _by_cash(line: Line) -> Hashable:
+def _by_cash(line: MoneyLine) -> Hashable:
     return line.amount, line.kind is LineKind.CASH
 
 
-def _by_words(line: Line) -> Hashable:
+def _by_words(line: MoneyLine) -> Hashable:
     # A bank's line has its own word for the transaction before the payer's.
     return (line.amount, plain(line.text.rpartition("｜")[2])) if line.text else None
 
 
-def _by_period(line: Line) -> Hashable:
+def _by_period(line: MoneyLine) -> Hashable:
     period = period_named(line.text, line.day) if "月" in line.text else None
     return (line.amount, period) if period else None

@@ -5,33 +5,33 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 
-from generator.check.bank_marks.lines import Line, LineKind, days_apart
+from generator.check.bank_marks.lines import LineKind, MoneyLine, days_apart
 from generator.check.books.sameness import same_party
 from generator.check.phrases.wording import are_alike
 
-Pair = tuple[Line, Line]
-Key = Callable[[Line], Hashable]
+Pair = tuple[MoneyLine, MoneyLine]
+Key = Callable[[MoneyLine], Hashable]
 # Up to so many possible pairs are compared one by one.
 _FEW = 400
 NEAR_DAYS = 10
 FAR_DAYS = 62
 
 
-def grouped(lines: Iterable[Line], key: Key) -> dict[Hashable, list[Line]]:
+def grouped(lines: Iterable[MoneyLine], key: Key) -> dict[Hashable, list[MoneyLine]]:
     """Return the lines by their key, in their order; a line whose key is None is left out."""
-    groups: dict[Hashable, list[Line]] = {}
+    groups: dict[Hashable, list[MoneyLine]] = {}
     for line in lines:
         if (name := key(line)) is not None:
             groups.setdefault(name, []).append(line)
     return groups
 
 
-def by_amount(line: Line) -> Hashable:
+def by_amount(line: MoneyLine) -> Hashable:
     """Return the key of lines that have one amount and side."""
     return line.amount
 
 
-def look_alike(first: Line, second: Line) -> bool:
+def look_alike(first: MoneyLine, second: MoneyLine) -> bool:
     """Return whether kind, words or party speak for one matter."""
     if first.kind is second.kind is not LineKind.PLAIN or same_party(first.party, second.party):
         return True
@@ -39,7 +39,7 @@ def look_alike(first: Line, second: Line) -> bool:
 
 
 def pairs_by(
-    ones: Iterable[Line], others: Iterable[Line], key: Key, days: int, *, may_shift: bool = False
+    ones: Iterable[MoneyLine], others: Iterable[MoneyLine], key: Key, days: int, *, may_shift: bool = False
 ) -> list[Pair]:
     """Return pairs with equal keys, at most ``days`` apart: those that look alike first, then the nearest.
 
@@ -63,18 +63,18 @@ def pairs_by(
     return pairs
 
 
-def _likeliest(left: Sequence[Line], right: Sequence[Line], days: int) -> Iterator[Pair]:
+def _likeliest(left: Sequence[MoneyLine], right: Sequence[MoneyLine], days: int) -> Iterator[Pair]:
     near = [(one, other) for one in left for other in right if days_apart(one, other) <= days]
-    used: set[Line] = set()
+    used: set[MoneyLine] = set()
     for pair in sorted(near, key=lambda pair: (not look_alike(*pair), days_apart(*pair))):
         if used.isdisjoint(pair):
             used.update(pair)
             yield pair
 
 
-def _nearest(left: Sequence[Line], right: Sequence[Line], days: int) -> Iterator[Pair]:
-    ours: dict[int, deque[Line]] = {}
-    theirs: dict[int, deque[Line]] = {}
+def _nearest(left: Sequence[MoneyLine], right: Sequence[MoneyLine], days: int) -> Iterator[Pair]:
+    ours: dict[int, deque[MoneyLine]] = {}
+    theirs: dict[int, deque[MoneyLine]] = {}
     for by_day, lines in ((ours, left), (theirs, right)):
         for line in lines:
             by_day.setdefault(line.day.toordinal(), deque()).append(line)
@@ -84,7 +84,7 @@ def _nearest(left: Sequence[Line], right: Sequence[Line], days: int) -> Iterator
                 yield waiting.popleft(), theirs[day + gap].popleft()
 
 
-def _in_turn(left: Sequence[Line], right: Sequence[Line], days: int) -> Iterator[Pair]:
+def _in_turn(left: Sequence[MoneyLine], right: Sequence[MoneyLine], days: int) -> Iterator[Pair]:
     ours, theirs = (deque(sorted(lines, key=lambda line: line.day)) for lines in (left, right))
     while ours and theirs:
         if days_apart(ours[0], theirs[0]) <= days:

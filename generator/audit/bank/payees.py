@@ -10,7 +10,7 @@ from typing import NamedTuple
 from generator.audit.bank.bank_files import Explanation
 from generator.audit.bank.pair_lines import grouped
 from generator.audit.bank.references import name_of, names_of, reference_of
-from generator.check.bank_marks.lines import CHARGES, Line, LineKind, Match, total
+from generator.check.bank_marks.lines import CHARGES, LineKind, Match, MoneyLine, total
 from generator.check.books.named_party import (
     is_another,
     is_go_between,
@@ -48,7 +48,7 @@ class PayeeQuestion(NamedTuple):
     answer: Explanation | None
 
 
-def name_parties(books: Books, lines: Iterable[Line]) -> None:
+def name_parties(books: Books, lines: Iterable[MoneyLine]) -> None:
     """Give rows their payees and their invoices' sellers, and lines of both sides their outsider."""
     files = books.once(party_files)
     invoices = village_invoices(books.config, books.village.folder)
@@ -95,7 +95,7 @@ def _is_called(paid: str, name: str) -> bool:
     return (is_short and _LIMITED not in name) or same_party(name, paid)
 
 
-def _differing(row: Line, line: Line) -> tuple[str, bool] | None:
+def _differing(row: MoneyLine, line: MoneyLine) -> tuple[str, bool] | None:
     """Compare the party of a ledger ``row`` with that of the bank's ``line``.
 
     Return None if there is nothing to ask. Otherwise return what the ledger says, and whether the bank
@@ -119,13 +119,15 @@ def _differing(row: Line, line: Line) -> tuple[str, bool] | None:
     return _differing_names(row, line, names, written) if names else None
 
 
-def _is_spending(row: Line, *, is_to_firm: bool) -> bool:
+def _is_spending(row: MoneyLine, *, is_to_firm: bool) -> bool:
     """Return whether a ledger row is a payment with an outside payee or a specific category."""
     category = row.cell("category") or _OTHER
     return row.amount < 0 and (is_to_firm or bool(row.outsider) or not category.startswith(_OTHER))
 
 
-def _differing_names(row: Line, line: Line, names: Sequence[str], written: str) -> tuple[str, bool] | None:
+def _differing_names(
+    row: MoneyLine, line: MoneyLine, names: Sequence[str], written: str
+) -> tuple[str, bool] | None:
     """Return the result of ``_differing`` where both the ledger and the bank name a party."""
     paid = line.outsider
     if row.party == paid:

@@ -20,7 +20,7 @@ from generator.check.bank_marks.bank_ledger import (
     bank_months,
     undivided_months,
 )
-from generator.check.bank_marks.lines import Line, Match, Statement, surplus, total
+from generator.check.bank_marks.lines import Match, MoneyLine, Statement, surplus, total
 from generator.check.books.village_books import Books
 from generator.core.values.period import Period
 from generator.core.values.table import ZERO
@@ -78,7 +78,7 @@ def _reconcile_entity(
     vouched |= _match_explained(matching, left, said)
     payees = list(payee_questions(entity, matching.matches, said))
 
-    gone = set[Line]()
+    gone = set[MoneyLine]()
     spans = _with_dates(matching.matches)
     for month, statements in seen.items():
         start = month.start
@@ -115,7 +115,7 @@ def _match_across_missing_months(
     seen: Mapping[Period, Sequence[Statement]],
     whole: Sequence[Period],
     ledger: Mapping[Period, LedgerMonth],
-) -> dict[Period, set[Line]]:
+) -> dict[Period, set[MoneyLine]]:
     """Match the lines whose counterparts are in months without bank statements.
 
     ``seen`` has the statements by month, and the ``whole`` months have one for every account. For the first
@@ -132,7 +132,7 @@ def _match_across_missing_months(
 
 
 def _match_explained(
-    matching: Matching, left: Mapping[Line, str], said: Mapping[str, Explanation]
+    matching: Matching, left: Mapping[MoneyLine, str], said: Mapping[str, Explanation]
 ) -> dict[Match, Explanation]:
     """Match the remaining lines that are explained and cancel out, and return each match's explanation."""
     explained = (line for line in left if left[line] in said)
@@ -155,7 +155,7 @@ def _break_after(
 
 
 def _as_told(
-    entity: str, lines: Sequence[Line], log: Sequence[Explanation]
+    entity: str, lines: Sequence[MoneyLine], log: Sequence[Explanation]
 ) -> tuple[Matching, dict[Match, Explanation]]:
     """Return a matching that starts from what people joined and parted, and who vouches for each match."""
     joined: dict[tuple[str, ...], list[Explanation]] = {}
@@ -178,13 +178,13 @@ def _as_told(
     return matching, vouched
 
 
-def _cancelling(explained: Iterable[Line]) -> list[Match]:
+def _cancelling(explained: Iterable[MoneyLine]) -> list[Match]:
     """Return the lines that cancel each other: in twos, all of a month, or all that are left."""
     lines = list(explained)
     more, less = ([x for x in lines if surplus([x]) * sign > 0] for sign in (1, -1))
     found: list[Match] = [*pairs_by(more, less, lambda line: abs(line.amount), 3 * 366)]
     for key in (lambda line: line.day.replace(day=1), lambda _line: True):
-        taken = set[Line]().union(*found)
+        taken = set[MoneyLine]().union(*found)
         groups = grouped((line for line in lines if line not in taken), key).values()
         found += (tuple(group) for group in groups if not surplus(group))
     return found

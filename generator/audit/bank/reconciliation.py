@@ -10,7 +10,7 @@ from generator.audit.bank.bank_files import Explanation
 from generator.audit.bank.pair_lines import NEAR_DAYS
 from generator.audit.bank.payees import PayeeQuestion
 from generator.check.bank_marks.bank_ledger import LedgerMonth
-from generator.check.bank_marks.lines import CHARGES, BankAccount, Line, Match, Statement
+from generator.check.bank_marks.lines import CHARGES, BankAccount, Match, MoneyLine, Statement
 from generator.core.values.period import Period
 from generator.core.values.table import ZERO
 
@@ -21,7 +21,7 @@ class Outstanding(NamedTuple):
     ``later`` are the lines that have matched it since. One without any has a ``reference`` to explain it by.
     """
 
-    line: Line
+    line: MoneyLine
     amount: Decimal
     later: Match = ()
     reference: str = ""
@@ -78,7 +78,7 @@ class Reconciliation(NamedTuple):
             if not (self.is_last and x.explanation and x.line in self.ledger.lines and x.amount < 0)
         ]
 
-    def is_under_way(self, line: Line) -> bool:
+    def is_under_way(self, line: MoneyLine) -> bool:
         """Return whether the next month may well bring the other side of an unmatched ``line``."""
         is_charge = line.kind in CHARGES and not line.row
         return self.is_last and (is_charge or (self.month.end - line.day).days < NEAR_DAYS)

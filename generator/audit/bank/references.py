@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable
 
-from generator.check.bank_marks.lines import Line
+from generator.check.bank_marks.lines import MoneyLine
 from generator.core.values.flag import short_digest
 
 # Separates the names of lines that a person has matched with each other.
@@ -19,7 +19,7 @@ def reference_of(letter: str, *facts: str) -> str:
     return (letter + short_digest(*facts)[:7]).upper()
 
 
-def name_of(entity: str, line: Line, count: int = 1) -> str:
+def name_of(entity: str, line: MoneyLine, count: int = 1) -> str:
     """Return a name that changes with a line's day, amount, words and party; equal lines share it."""
     # So little of the private words that no name can be guessed from it.
     private = short_digest(line.text, line.party, line.more)[:2]
@@ -27,12 +27,12 @@ def name_of(entity: str, line: Line, count: int = 1) -> str:
     return reference_of("Z" if line.row else "Y", entity, *facts, str(count))
 
 
-def names_of(entity: str, lines: Iterable[Line]) -> tuple[str, ...]:
+def names_of(entity: str, lines: Iterable[MoneyLine]) -> tuple[str, ...]:
     """Return the names by which a match is kept."""
     return tuple(sorted(name_of(entity, line) for line in lines))
 
 
-def references(entity: str, lines: Iterable[Line]) -> dict[Line, str]:
+def references(entity: str, lines: Iterable[MoneyLine]) -> dict[MoneyLine, str]:
     """Return a name of its own for each line."""
     seen = Counter[str]()
     found = {}

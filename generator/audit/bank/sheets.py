@@ -13,7 +13,7 @@ from generator.audit.bank.pair_lines import by_amount, pairs_by
 from generator.audit.bank.reconciliation import Reconciliation
 from generator.audit.bank.references import JOINED, names_of
 from generator.check.bank_marks.bank_ledger import book_title
-from generator.check.bank_marks.lines import Line, Match
+from generator.check.bank_marks.lines import Match, MoneyLine
 from generator.check.books.named_party import is_business, is_go_between
 from generator.check.figures import money
 from generator.check.reports.report_html import render_report
@@ -33,7 +33,7 @@ _SIDES = {
 }
 
 
-class SheetRow(NamedTuple):
+class ReconciliationRow(NamedTuple):
     """The ledger's lines beside the bank's, each as day, amount, words and party."""
 
     book: Sequence[tuple[str, str, str, str]]
@@ -42,7 +42,7 @@ class SheetRow(NamedTuple):
     reference: str
 
 
-class Sheet(NamedTuple):
+class ReconciliationSheet(NamedTuple):
     """One 调节表. Each of ``rows`` has a label and a figure of the ledger's side, then of the bank's.
 
     ``tables`` have a kind, a title and rows. It ``is_waiting`` if it only lacks what is still to come.
@@ -60,16 +60,16 @@ class Sheet(NamedTuple):
     is_marked: bool
     notes: Sequence[str]
     closable: dict[str, str]
-    tables: Sequence[tuple[str, str, Sequence[SheetRow]]]
+    tables: Sequence[tuple[str, str, Sequence[ReconciliationRow]]]
 
 
-def sheets_of(results: Iterable[Reconciliation], marks: Iterable[Mark]) -> list[Sheet]:
+def sheets_of(results: Iterable[Reconciliation], marks: Iterable[Mark]) -> list[ReconciliationSheet]:
     """Return the sheets; ``marks`` are those that stand."""
     by_key = {(mark.month, mark.entity): mark for mark in marks}
     return [_sheet(result, by_key.get((result.month.text, result.entity))) for result in results]
 
 
-def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
+def _sheet(result: Reconciliation, mark: Mark | None) -> ReconciliationSheet:
     at_bank = sum(len(statement.lines) for statement in result.statements)
     basis = ngettext(
         "{accounts}; {bank} line at the bank, {book} in the ledger; as of {day}; in yuan",
@@ -96,7 +96,7 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
         "If {account} has been closed or had not yet been opened, record an explanation; "
         "you only need to do this once."
     )
-    return Sheet(
+    return ReconciliationSheet(
         result.entity,
         result.month.text,
         (result.month.title + " " + book_title(result.ledger.name or result.entity)).strip(),
@@ -177,7 +177,7 @@ def _verdict(result: Reconciliation, faults: Sequence[str], mark: Mark | None) -
     return said + (_("Marked as reconciled on {day}.").format(day=mark.day) if mark else "")
 
 
-def _tables(result: Reconciliation) -> Iterator[tuple[str, str, list[SheetRow]]]:
+def _tables(result: Reconciliation) -> Iterator[tuple[str, str, list[ReconciliationRow]]]:
     items = {x.line: x for x in result.unmatched if not (result.lacking and x.line.row)}
     equal = pairs_by((x for x in items if x.row), (x for x in items if not x.row), by_amount, 366)
     rows = [_row(pair, "", JOINED.join(items[x].reference for x in pair)) for pair in equal]
@@ -211,13 +211,13 @@ def _tables(result: Reconciliation) -> Iterator[tuple[str, str, list[SheetRow]]]
     yield "matched", _("Matched"), matched
 
 
-def _row(lines: Match, state: str, reference: str) -> SheetRow:
-    return SheetRow(
+def _row(lines: Match, state: str, reference: str) -> ReconciliationRow:
+    return ReconciliationRow(
         [_cells(x) for x in lines if x.row], [_cells(x) for x in lines if not x.row], state, reference
     )
 
 
-def _cells(line: Line) -> tuple[str, str, str, str]:
+def _cells(line: MoneyLine) -> tuple[str, str, str, str]:
     words = (
         masked_text(line.text)
         if line.row
@@ -238,12 +238,14 @@ def _said(said: Explanation | None) -> str:
     )
 
 
-def side_of(line: Line) -> str:
+def side_of(line: MoneyLine) -> str:
     """Return which side has a line that the other lacks, and whether it came in."""
     return translate_message(_SIDES[line.row is not None, line.amount > 0])
 
 
-def sheets_text(village: str, sheets: Iterable[Sheet], hidden: str = "matched") -> Iterator[str]:
+def sheets_text(
+    village: str, sheets: Iterable[ReconciliationSheet], hidden: str = "matched"
+) -> Iterator[str]:
     """Yield the lines of the sheets for a terminal, without the tables of the ``hidden`` kind."""
     for sheet in sheets:
         yield from (f"{_('Bank reconciliation')}  {village} {sheet.title}", sheet.basis)
@@ -264,6 +266,6 @@ def sheets_text(village: str, sheets: Iterable[Sheet], hidden: str = "matched") 
         )
 
 
-def sheets_html(village: str, sheets: Sequence[Sheet]) -> str:
+def sheets_html(village: str, sheets: Sequence[ReconciliationSheet]) -> str:
     """Return the sheets as a page that loads nothing, one to a sheet of paper."""
     return render_report("bank.html.j2", f"{village} {_('Bank reconciliation')}", (), sheets=sheets)

@@ -33,7 +33,7 @@ _CSV_COLUMNS = (
 )
 
 
-class RowDict(TypedDict):
+class FlaggedRowDict(TypedDict):
     """A row that a flag is about; ``line`` is None where a whole table is meant."""
 
     village: str
@@ -76,7 +76,7 @@ class FlagDict(TypedDict):
     look_at: str
     note: str
     digest: str
-    rows: list[RowDict]
+    rows: list[FlaggedRowDict]
     steps: list[StepDict]
 
 
@@ -123,7 +123,7 @@ class FlagReport:
                 note=status.note,
                 digest=flag.digest,
                 rows=[
-                    RowDict(
+                    FlaggedRowDict(
                         village=row.village,
                         file=row.file,
                         line=row.line or None,
@@ -356,11 +356,11 @@ def _step_line(step: StepDict) -> str:
     )
 
 
-def _place(row: RowDict) -> str:
+def _place(row: FlaggedRowDict) -> str:
     return f"{row['file']}:{row['line']}" if row["line"] else row["file"]
 
 
-def _places_in_order(rows: list[RowDict]) -> Iterator[str]:
+def _places_in_order(rows: list[FlaggedRowDict]) -> Iterator[str]:
     return map(_place, in_file_order(rows, lambda row: (row["file"], row["line"] or 0)))
 
 

@@ -22,11 +22,11 @@ from generator.audit.pages.worklist_addresses import Addresses
 from generator.audit.pages.worklist_views import (
     DetailView,
     EntryView,
+    FlaggedReceiptView,
+    FlaggedRowView,
     GapsView,
     GoneView,
-    Link,
-    ReceiptView,
-    RowView,
+    PageLink,
     StepView,
 )
 from generator.core.language.stored_notes import translatable_note
@@ -90,7 +90,7 @@ class QuestionViews:
         numbered = _numbered(rows)
         first = rows[:_ROWS_IN_LINE]
         links = [
-            Link(self._row_title(question, row), f"{url}#{name}-{number}")
+            PageLink(self._row_title(question, row), f"{url}#{name}-{number}")
             for number, row in numbered
             if row in first
         ]
@@ -98,15 +98,15 @@ class QuestionViews:
             unlisted = len(rows) - _ROWS_IN_LINE
             more = ngettext("and {count} more row", "and {count} more rows", unlisted).format(count=unlisted)
             further = next((number for number, row in numbered if row not in first), 1)
-            links.append(Link(more, f"{url}#{name}-{further}"))
+            links.append(PageLink(more, f"{url}#{name}-{further}"))
         is_replied = status.state in (FlagState.ANSWERED, FlagState.CLOSED)
         return EntryView(
             url=f"{url}#{name}",
-            village=Link(self._worklist.names[village.slug], self._to.village(village.slug)),
+            village=PageLink(self._worklist.names[village.slug], self._to.village(village.slug)),
             township=self._worklist.townships.get(village.township, ""),
             amount=amount(flag.amount) if flag.amount else "",
             question=translate_message(rule.question),
-            rule=Link(translate_message(rule.title), self._to.rule(flag.name)),
+            rule=PageLink(translate_message(rule.title), self._to.rule(flag.name)),
             message=page_text(flag.message),
             innocent=translate_message(rule.innocent),
             rows=links,
@@ -124,7 +124,7 @@ class QuestionViews:
     def gaps(self, slug: str, most: int | None = None) -> GapsView:
         """Return the line of a village's gaps, with at ``most`` so many of them."""
         gaps = self._worklist.gaps[slug]
-        village = Link(self._worklist.names[slug], self._to.village(slug))
+        village = PageLink(self._worklist.names[slug], self._to.village(slug))
         entries = [self.entry(gap) for gap in gaps[:most]]
         return GapsView(village, said_of_gaps([gap.flag for gap in gaps]), entries, len(gaps) - len(entries))
 
@@ -176,10 +176,10 @@ class QuestionViews:
         return DetailView(
             anchor=name,
             reference=_("{id} (digest {digest})").format(id=name, digest=flag.digest),
-            entry=entry._replace(rule=Link(entry.rule.title, ""), note="") if is_for_village else entry,
+            entry=entry._replace(rule=PageLink(entry.rule.title, ""), note="") if is_for_village else entry,
             look_at="" if is_for_village else translate_message(self._worklist.rules[flag.name].look_at),
             rows=[
-                RowView(
+                FlaggedRowView(
                     f"{name}-{number}",
                     self._row_title(question, row),
                     [(desk_term(column), self._cell(row, column, text)) for column, text in row.cells],
@@ -207,10 +207,10 @@ class QuestionViews:
                 return day(date.fromisoformat(text))
         return translate_term(text) if any(field.is_standard(text) for field in fields) else text
 
-    def _receipt(self, question: Question, sha256: str) -> ReceiptView:
+    def _receipt(self, question: Question, sha256: str) -> FlaggedReceiptView:
         stored = look_up(self._worklist.store, sha256)
         url = self._to.receipt(question.village.slug, stored) if stored.is_sound else ""
-        return ReceiptView(url, stored.kind == "jpg")
+        return FlaggedReceiptView(url, stored.kind == "jpg")
 
     def gone(self, slug: str, flags: Iterable[GoneFlag]) -> list[GoneView]:
         """Return flags of a village that are no longer raised."""
@@ -223,7 +223,7 @@ class QuestionViews:
             sentence = gone.sentence
         return GoneView(
             gone.id,
-            Link(self._worklist.names[slug], self._to.gone(slug, gone)),
+            PageLink(self._worklist.names[slug], self._to.gone(slug, gone)),
             page_text(sentence),
             gone.as_asked.replace(gone.matter, matter),
             [self._step(slug, step) for step in gone.steps],

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from generator.audit.flags.flag_log import GoneFlag
 from generator.audit.pages.audit_site import RULES
 from generator.audit.pages.worklist import Question
-from generator.audit.pages.worklist_views import Link
+from generator.audit.pages.worklist_views import PageLink
 from generator.core.values.flag import FlaggedRow
 from generator.core.values.receipt import Stored
 
@@ -48,7 +48,7 @@ class Addresses:
         """Return the address of the page that has a flag's rows."""
         return self.village(question.village.slug)
 
-    def button(self, question: Question) -> Link | None:
+    def button(self, question: Question) -> PageLink | None:
         """Return what can be done about a flag; on the audit site nothing can."""
         return None
 
@@ -56,7 +56,7 @@ class Addresses:
         """Return the address of a flag that is gone."""
         return f"{self.village(slug)}#{gone.id}"
 
-    def gone_button(self, slug: str, gone: GoneFlag) -> Link | None:
+    def gone_button(self, slug: str, gone: GoneFlag) -> PageLink | None:
         """Return what can be done about a flag that is gone; on the audit site nothing can."""
         return None
 

@@ -20,7 +20,7 @@ from generator.audit.pages.worklist_addresses import Addresses, Selection
 from generator.audit.pages.worklist_views import (
     CoverageRow,
     GapsView,
-    Link,
+    PageLink,
     RuleView,
     VillageView,
     VisitView,
@@ -149,7 +149,7 @@ class WorklistPages:
                 self._views.entry(one) for one in selected[(page - 1) * _FLAGS_PER_PAGE :][:_FLAGS_PER_PAGE]
             ],
             left_out=max(0, len(selected) - len(numbers) * _FLAGS_PER_PAGE) if page == numbers[-1] else 0,
-            pages=[Link(str(n), to.listing(replace(first, page=n)), n == page) for n in numbers],
+            pages=[PageLink(str(n), to.listing(replace(first, page=n)), n == page) for n in numbers],
             closed=[self._views.entry(one) for one in closed[:_LATELY_CLOSED] if is_front],
             gone=[one for slug, flag in gone for one in self._views.gone(slug, [flag])],
             visits=[self._visit(visit) for visit in self.visits(selection.township)],
@@ -195,29 +195,29 @@ class WorklistPages:
         )
         return heading.format(place=place, count=count)
 
-    def _link(self, title: str, target: Selection, here: Selection, exists: bool = True) -> Link:
-        return Link(title, self._to.listing(target) if exists or target == here else "", target == here)
+    def _link(self, title: str, target: Selection, here: Selection, exists: bool = True) -> PageLink:
+        return PageLink(title, self._to.listing(target) if exists or target == here else "", target == here)
 
-    def _township_choices(self, here: Selection) -> list[Link]:
+    def _township_choices(self, here: Selection) -> list[PageLink]:
         kept = here if self._to.combines else Selection()
         townships = {"": _("All townships"), **self._worklist.townships}
         if len(townships) <= 1 + self._to.combines:
             return []
         return [
-            Link(title, self._to.listing(replace(kept, township=folder)), folder == here.township)
+            PageLink(title, self._to.listing(replace(kept, township=folder)), folder == here.township)
             for folder, title in townships.items()
         ]
 
-    def _rule_choices(self, here: Selection) -> list[Link]:
+    def _rule_choices(self, here: Selection) -> list[PageLink]:
         kept = here if self._to.combines else Selection()
         rules = self._worklist.rules
         # Without townships and rules at once, a rule leads to its list for the whole county.
         suffix = _(" (whole county)") if here.township and not self._to.combines else ""
         everything = replace(here, rule="") if self._to.combines else Selection(township=here.township)
         return [
-            Link(_("All rules"), self._to.listing(everything), not here.rule),
+            PageLink(_("All rules"), self._to.listing(everything), not here.rule),
             *(
-                Link(
+                PageLink(
                     translate_message(rules[name].title) + suffix,
                     self._to.listing(replace(kept, rule=name)),
                     name == here.rule,
@@ -231,7 +231,7 @@ class WorklistPages:
         own = self.by_village.get(village.slug, ()) if has_entries else ()
         unclosed = [question for question in own if question.state is not FlagState.CLOSED]
         return VisitView(
-            Link(self._worklist.names[village.slug], self._to.village(village.slug)),
+            PageLink(self._worklist.names[village.slug], self._to.village(village.slug)),
             self._worklist.townships.get(village.township, ""),
             visit.reason,
             visit.look_at,
@@ -373,7 +373,7 @@ class WorklistPages:
         worklist = self._worklist
         rows = [
             CoverageRow(
-                Link(self._worklist.names[village.slug], self._to.village(slug)),
+                PageLink(self._worklist.names[village.slug], self._to.village(slug)),
                 worklist.townships.get(village.township, ""),
                 ledger_words(worklist, slug),
                 str(len(worklist.incomplete_rules(slug))) if slug in worklist.examined else _("All"),
@@ -386,7 +386,7 @@ class WorklistPages:
         """Return one page on what could not be compared; beyond the last, that one."""
         chunks = self.coverage_rows
         page = min(max(page, 1), len(chunks))
-        pages = [Link(str(n), self._to.coverage(n), n == page) for n in range(1, len(chunks) + 1)]
+        pages = [PageLink(str(n), self._to.coverage(n), n == page) for n in range(1, len(chunks) + 1)]
         url = self._to.coverage(page)
         return self._page(
             "worklist_coverage.html.j2",

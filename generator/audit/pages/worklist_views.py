@@ -10,7 +10,7 @@ from typing import NamedTuple
 from generator.audit.flags.spot_check import SpotCheck
 
 
-class Link(NamedTuple):
+class PageLink(NamedTuple):
     """A link; without ``url`` it is only text."""
 
     title: str
@@ -32,21 +32,21 @@ class EntryView(NamedTuple):
     """One flag as a line of the worklist; ``last`` is its newest answer, or why it was closed."""
 
     url: str
-    village: Link
+    village: PageLink
     township: str
     amount: str
     question: str
-    rule: Link
+    rule: PageLink
     message: str
     innocent: str
-    rows: Sequence[Link]
+    rows: Sequence[PageLink]
     state: str
     state_title: str
     age: str
     is_overdue: bool
     note: str
     last: StepView | None
-    button: Link | None
+    button: PageLink | None
     lead: str = ""
     details: Sequence[str] = ()
 
@@ -54,7 +54,7 @@ class EntryView(NamedTuple):
 class GapsView(NamedTuple):
     """A village's gaps as one folded line, with the largest of them."""
 
-    village: Link
+    village: PageLink
     sentence: str
     entries: Sequence[EntryView]
     left_out: int
@@ -64,11 +64,11 @@ class GoneView(NamedTuple):
     """A flag that has steps, and is no longer raised; ``matter`` is what it asked."""
 
     anchor: str
-    village: Link
+    village: PageLink
     sentence: str
     matter: str
     steps: Sequence[StepView]
-    button: Link | None
+    button: PageLink | None
     heading: str
     state: str
     state_title: str
@@ -79,7 +79,7 @@ class GoneView(NamedTuple):
 class VisitView(NamedTuple):
     """A village to visit, with its first questions that are not closed."""
 
-    village: Link
+    village: PageLink
     township: str
     reason: str
     look_at: str
@@ -97,14 +97,14 @@ class WorklistView(NamedTuple):
     heading: str
     as_of: date
     notices: Sequence[str]
-    tabs: Sequence[tuple[Link, int]]
+    tabs: Sequence[tuple[PageLink, int]]
     township: str
-    townships: Sequence[Link]
+    townships: Sequence[PageLink]
     rule: str
-    rules: Sequence[Link]
+    rules: Sequence[PageLink]
     entries: Sequence[EntryView]
     left_out: int
-    pages: Sequence[Link]
+    pages: Sequence[PageLink]
     gone: Sequence[GoneView]
     closed: Sequence[EntryView]
     visits: Sequence[VisitView]
@@ -117,21 +117,21 @@ class WorklistView(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class ReceiptView:
+class FlaggedReceiptView:
     """A row's receipt; ``url`` is "" where its file is missing or changed."""
 
     url: str
     is_picture: bool
 
 
-class RowView(NamedTuple):
+class FlaggedRowView(NamedTuple):
     """A flagged row with its cells; ``place`` is its file and line."""
 
     anchor: str
     title: str
     cells: Sequence[tuple[str, str]]
     place: str
-    receipts: Sequence[ReceiptView]
+    receipts: Sequence[FlaggedReceiptView]
     url: str = ""
 
 
@@ -142,7 +142,7 @@ class DetailView(NamedTuple):
     reference: str
     entry: EntryView
     look_at: str
-    rows: Sequence[RowView]
+    rows: Sequence[FlaggedRowView]
     left_out: int
     steps: Sequence[StepView]
 
@@ -182,7 +182,7 @@ class RuleView(NamedTuple):
 class CoverageRow(NamedTuple):
     """How far a village's ledger reaches, and how many red flags lacked something there."""
 
-    village: Link
+    village: PageLink
     township: str
     ledger: str
     rules: str

@@ -12,7 +12,7 @@ from typing import ClassVar
 
 from generator.check.arithmetic.totals import Total
 from generator.check.check import Check
-from generator.check.check_context import Rows
+from generator.check.check_context import CheckedRows
 from generator.check.figures import money, series_prefix
 from generator.check.options import (
     Column,
@@ -59,7 +59,7 @@ class RunningBalance(Check, Bookkeeping):
         """Require number columns for income, expense and balance."""
         _require_amounts(item, ("income", "expense", "balance"))
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where a balance is not the account's previous one plus income minus expense."""
         table = rows.table
         ledger = self.series(rows.table)
@@ -118,7 +118,7 @@ class PeriodBalance(Check):
         """Require number columns for opening, income, expense and closing, unless those are rows."""
         _require_amounts(item, () if self.kind else _BALANCE_ROLES)
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where opening + income − expense is not the closing."""
         schema = rows.table.schema
         for flow in (one for one in self.flows(rows.table) if isinstance(one, Flow)):

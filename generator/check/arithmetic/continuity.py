@@ -21,7 +21,7 @@ from generator.check.arithmetic.balances import (
 )
 from generator.check.arithmetic.sides import carried_lines
 from generator.check.check import Check
-from generator.check.check_context import Rows
+from generator.check.check_context import CheckedRows
 from generator.check.figures import money, series_prefix, series_title
 from generator.check.options import Columns, NumberColumn, OptionError
 from generator.core.language import N_, _, translate_term
@@ -86,7 +86,7 @@ class Continuity(Check):
         if self.by != balance.by:
             raise OptionError(_("Write only “by”, the same as the “by” of the balance rule"))
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield nothing for a single table: ``check_sequence`` calls ``continuity`` with all periods."""
         return iter(())
 

@@ -13,7 +13,7 @@ from generator.check.arithmetic.balances import RunningBalance
 from generator.check.arithmetic.totals import Total
 from generator.check.arithmetic.village_balance import balance_on
 from generator.check.check import CrossRule, Rule
-from generator.check.check_context import Rows, cited, possible_cells
+from generator.check.check_context import CheckedRows, cited, possible_cells
 from generator.check.figures import money, series_prefix
 from generator.check.options import (
     Articles,
@@ -58,7 +58,7 @@ class Reference(CrossRule):
     column: Column
     to: OtherColumn
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a cell names something that the other item does not list.
 
         Where the village discloses nothing of that item there is nothing to compare with.
@@ -94,7 +94,7 @@ class CrossTotal(CrossRule):
     other_series: OtherColumns | None = None
     if_used: OtherColumn = ""
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where a sum differs from that of the other item's tables of the period.
 
         This table's rows are grouped by ``by``, and the other item's by ``other_by``. Total rows and 其中
@@ -142,7 +142,7 @@ class CrossTotal(CrossRule):
                     "cross-total", rows.place(index, self.of), period=period.title, **message_args, **sums
                 )
 
-    def _listed_balances(self, rows: Rows) -> dict[Series, Decimal]:
+    def _listed_balances(self, rows: CheckedRows) -> dict[Series, Decimal]:
         """Return the balances in the ledgers that end with this table; nothing for any other kind of rule."""
         period = rows.resource.period
         last = [one for one in rows.context.others.get(self.item, ()) if one.period.end == period.end]
@@ -150,7 +150,7 @@ class CrossTotal(CrossRule):
             return {}
         return self.other_sums(last, period) or {}
 
-    def _with_idle_books(self, rows: Rows, listed: Mapping[Series, Decimal]) -> dict[Series, Decimal]:
+    def _with_idle_books(self, rows: CheckedRows, listed: Mapping[Series, Decimal]) -> dict[Series, Decimal]:
         """Return the ``listed`` balances with the books that the ledger carries to the end of this table."""
         sums = dict(listed)
         if not listed:
@@ -165,7 +165,7 @@ class CrossTotal(CrossRule):
                     sums[key] = sums.get(key, ZERO) + (closing or ZERO)
         return sums
 
-    def _in_own_words(self, rows: Rows) -> tuple[dict[Series, Decimal], Decimal]:
+    def _in_own_words(self, rows: CheckedRows) -> tuple[dict[Series, Decimal], Decimal]:
         """Return how much of the other item's money has a custom category: in each group, and in total."""
         within: dict[Series, Decimal] = {}
         whole = ZERO
@@ -215,7 +215,7 @@ class CrossTotal(CrossRule):
                 sums[keys[index]] = sums.get(keys[index], ZERO) + amounts[index]
         return sums
 
-    def _sums(self, rows: Rows) -> dict[Series, tuple[Decimal, int]]:
+    def _sums(self, rows: CheckedRows) -> dict[Series, tuple[Decimal, int]]:
         """Return the sum and the last row's index for each group of rows with equal ``by`` cells."""
         keys = rows.table.keys(self.by)
         sums: dict[Series, tuple[Decimal, int]] = {}
@@ -343,7 +343,7 @@ class Exclusive(Rule):
     columns: Columns
     schemes: Texts
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning, without the name, where a person is on two exclusive lists of a month."""
         resource, name = rows.resource, self.columns[-1]
         if resource.slug not in self.schemes:
@@ -385,7 +385,7 @@ class Precedes(CrossRule):
     other: OtherDateColumn
     articles: Articles
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a row's date is not before the nearest date in the other item's column.
 
         A date that is over a year late is taken to be unrelated. One of ``articles`` must apply on the date.

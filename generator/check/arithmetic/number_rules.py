@@ -8,7 +8,7 @@ from decimal import Decimal
 from itertools import accumulate
 
 from generator.check.check import Rule
-from generator.check.check_context import Rows, cited
+from generator.check.check_context import CheckedRows, cited
 from generator.check.figures import money, money_or_count, series_prefix
 from generator.check.options import (
     Articles,
@@ -43,7 +43,7 @@ class Ratios(Rule):
     base: NumberColumn
     times: Factor = "100"
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where a percentage or average is not ``of`` × ``times`` ÷ ``base``.
 
         It is computed exactly and rounded half up to as many places as were written down.
@@ -94,7 +94,7 @@ class OfWhich(Rule):
     of: NumberColumns
     by: Columns = ()
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where 其中 ("of which") rows add up to more than the row that they break down.
 
         They may add up to less, because a breakdown need not be complete. A parent row whose amount is empty
@@ -117,7 +117,7 @@ class OfWhich(Rule):
                 prefix = series_prefix(series, table.schema, self.by)
                 yield Finding.of("of-which", rows.place(index, name), series=prefix, **message_args, **values)
 
-    def _rows_with_subrows(self, rows: Rows) -> Iterator[tuple[Series, int, list[int]]]:
+    def _rows_with_subrows(self, rows: CheckedRows) -> Iterator[tuple[Series, int, list[int]]]:
         """Yield the group, the index and the "of which" rows of each row that has such a breakdown."""
         labels = rows.table.column(self.label)
         series = rows.table.keys(self.by)
@@ -150,7 +150,7 @@ class InWords(Rule):
     number: NumberColumn
     words: Column
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where an amount in Chinese words is unreadable, or differs from its number."""
         for index, number, words in rows.filled(self.number, self.words):
             amount = read_sum(words)
@@ -179,12 +179,12 @@ class Budget(Rule):
     actual: NumberColumn
     unless_let: Columns = ()
 
-    def _is_let(self, rows: Rows, index: int) -> bool:
+    def _is_let(self, rows: CheckedRows, index: int) -> bool:
         name, *others = [str(rows.table.values[one][index] or "") for one in self.unless_let] or [""]
         said = said_to_let(name, method := pgettext("clauses", ", ").join(others))
         return hints_at_letting(name, method) if said is None else said
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where the actual amount exceeds the plan, unless the village is the one paid."""
         for index, plan, actual in rows.filled(self.plan, self.actual):
             if actual > plan and not self._is_let(rows, index):
@@ -206,7 +206,7 @@ class NotNegative(Rule):
 
     column: NumberColumn
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where a physical quantity, such as cash, is negative."""
         for index, value in rows.filled(self.column):
             if value < 0:
@@ -230,7 +230,7 @@ class Ceilings(Rule):
     threshold: Text = ""
     articles: Articles = field(default_factory=dict)
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a number exceeds what the county has set, or an article allows.
 
         A threshold that the county has not set is not checked.

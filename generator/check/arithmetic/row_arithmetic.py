@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from generator.check.check import Rule
-from generator.check.check_context import Rows
+from generator.check.check_context import CheckedRows
 from generator.check.figures import money
 from generator.check.options import (
     Column,
@@ -47,7 +47,7 @@ class Sums(Rule):
         """Return +1 or -1 for each column, such that the signed cells of a correct row add up to 0."""
         return {self.is_: -1} | dict.fromkeys(self.of, 1) | dict.fromkeys(self.less, -1)
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where a cell is not the sum of others in its row.
 
         A row is skipped when the sum is empty, or when all its terms other than derived ones are empty.
@@ -88,7 +88,7 @@ class Limits(Rule):
     less: NumberColumn
     more: NumberColumn
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where one cell exceeds another of its row that it is a part of."""
         for index, less, more in rows.filled(self.less, self.more):
             if less > more:
@@ -113,7 +113,7 @@ class Counts(Rule):
     stated: HeadNumberColumn
     by: Columns | None = None
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where a stated count differs from the number of rows listed.
 
         With ``by`` a person may be listed twice: any count from the distinct keys up to all rows is
@@ -145,7 +145,7 @@ class PartTotals(Rule):
     stated: HeadNumberColumn
     of: NumberColumn
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where a stated total is not the sum of a column, not counting "of which" rows."""
         if not rows.indexes and rows.table.schema.name_of("round"):
             # The record of a run-off has no rows of the first round, to which the total belongs.
@@ -183,7 +183,7 @@ class Distinct(Rule):
 
     columns: Columns
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where one person holds two roles that must be separate."""
         for index in rows.indexes:
             seen: dict[object, str] = {}
@@ -208,7 +208,7 @@ class CreditCode(Rule):
     column: Column
     prefixes: Texts = ()
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding for a code with a wrong check digit, or another kind of organisation's prefix."""
         for index, code in rows.filled(self.column):
             place = rows.place(index, self.column)

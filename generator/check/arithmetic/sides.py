@@ -11,7 +11,7 @@ from typing import Literal
 
 from generator.check.arithmetic.balances import RunningBalance, known_flows
 from generator.check.check import Rule
-from generator.check.check_context import Rows, rows_where
+from generator.check.check_context import CheckedRows, rows_where
 from generator.check.figures import money
 from generator.check.options import Columns, NumberColumn, Texts, Where
 from generator.core.language import N_, _
@@ -44,7 +44,7 @@ class Sides(Rule):
     income: Where = field(default_factory=dict)
     expense: Where = field(default_factory=dict)
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield warnings for income with an expense category, the reverse, and misplaced opening balances."""
         for where, other_side in ((self.income, "expense"), (self.expense, "income")):
             if where:
@@ -154,7 +154,7 @@ class Reversals(Rule):
     words: Texts
     unless: Columns = ()
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning for each negative amount whose row does not say which entry it reverses.
 
         Bookkeepers cancel an entry with a negative amount in the same column, so an unexplained minus sign is

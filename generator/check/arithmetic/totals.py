@@ -9,7 +9,7 @@ from functools import reduce
 from typing import Any
 
 from generator.check.check import Check
-from generator.check.check_context import Rows
+from generator.check.check_context import CheckedRows
 from generator.check.figures import money, series_prefix
 from generator.check.options import Column, Columns, NumberColumn, NumberColumns, Text
 from generator.core.language import N_, join_texts, translate_term
@@ -39,7 +39,7 @@ class Total(Check):
     of: NumberColumns
     by: Columns = ()
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where a total row is not the sum of the other rows of its group, or is absent.
 
         A row labelled 其中 ("of which") is a part of the row above it, and is not added.
@@ -85,7 +85,7 @@ class Product(Check):
     of: NumberColumns
     is_: NumberColumn
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where an amount is not the product of its factors, after rounding half up.
 
         Payments at a rate may be rounded further than their column is, if the whole table rounds alike.

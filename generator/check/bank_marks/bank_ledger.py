@@ -15,7 +15,7 @@ from decimal import Decimal
 from typing import TypeVar
 
 from generator.check.arithmetic.village_balance import closing_balances
-from generator.check.bank_marks.lines import Line, LineKind, kind_of, total
+from generator.check.bank_marks.lines import LineKind, MoneyLine, kind_of, total
 from generator.check.books.village_books import Books, months_between
 from generator.core.language import translate_term
 from generator.core.values.book_kinds import AccountKind, OwnerKind, standard_name
@@ -41,7 +41,7 @@ class LedgerMonth:
     """
 
     opening: Decimal = ZERO
-    lines: list[Line] = field(default_factory=list)
+    lines: list[MoneyLine] = field(default_factory=list)
     paths: set[str] = field(default_factory=set)
     book: Book | None = None
     name: str = ""
@@ -249,7 +249,9 @@ def _file_months(file: LedgerFile) -> Iterator[tuple[Period, LedgerMonth]]:
             balance += total(own)
 
 
-def _lines(file: LedgerFile, rows: Iterable[int], drawn: Container[tuple[date, Decimal]]) -> Iterator[Line]:
+def _lines(
+    file: LedgerFile, rows: Iterable[int], drawn: Container[tuple[date, Decimal]]
+) -> Iterator[MoneyLine]:
     """Yield the transactions in ``rows``. ``drawn`` has the date and amount of each possible withdrawal."""
     resource = file.resource
     period = resource.period
@@ -266,4 +268,4 @@ def _lines(file: LedgerFile, rows: Iterable[int], drawn: Container[tuple[date, D
         kind = LineKind.REVERSAL if is_reversal else kind_of(text, amount)
         if not kind and (day, amount) in drawn:
             kind = LineKind.CASH
-        yield Line(day, amount, text, "", kind, row, line=row.line)
+        yield MoneyLine(day, amount, text, "", kind, row, line=row.line)

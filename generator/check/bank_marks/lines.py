@@ -1,4 +1,4 @@
-"""The types for bank reconciliation: a transaction (``Line``), an account, and a monthly statement."""
+"""The types for bank reconciliation: a transaction (``MoneyLine``), an account, and a monthly statement."""
 
 from __future__ import annotations
 
@@ -94,7 +94,7 @@ _WORDS = (
 
 
 @dataclass(slots=True, eq=False)
-class Line:
+class MoneyLine:
     """One transaction in the ledger or in a bank statement. A negative ``amount`` is money paid out.
 
     ``text`` and ``party`` may contain personal names. ``outsider`` is the party, unless that is a body of the
@@ -113,7 +113,7 @@ class Line:
     row: Row | None = None
     account: int = 0
     line: int = 0
-    parts: tuple[Line, ...] = ()
+    parts: tuple[MoneyLine, ...] = ()
     outsider: str = ""
     more: str = ""
     sellers: tuple[str, ...] = ()
@@ -135,10 +135,10 @@ class Line:
         return self.kind if is_cash or self.kind is not LineKind.CASH else LineKind.PLAIN
 
 
-Match = tuple[Line, ...]
+Match = tuple[MoneyLine, ...]
 
 
-def days_apart(first: Line, second: Line) -> int:
+def days_apart(first: MoneyLine, second: MoneyLine) -> int:
     """Return the number of days between two transactions."""
     return abs((first.day - second.day).days)
 
@@ -190,7 +190,7 @@ class Statement(NamedTuple):
     account: BankAccount
     month: Period
     opening: Decimal
-    lines: tuple[Line, ...]
+    lines: tuple[MoneyLine, ...]
     has_open_end: bool = False
 
     @property
@@ -199,7 +199,7 @@ class Statement(NamedTuple):
         return self.opening + total(self.lines)
 
 
-def size_of(match: Sequence[Line]) -> Decimal:
+def size_of(match: Sequence[MoneyLine]) -> Decimal:
     """Return the larger of the money in and the money out in a group of matched transactions.
 
     Money that left and came back thus counts once. If the group has bank transactions, only those count.
@@ -208,11 +208,11 @@ def size_of(match: Sequence[Line]) -> Decimal:
     return max(abs(total([x for x in bank if x.amount * sign > 0])) for sign in (1, -1))
 
 
-def surplus(lines: Iterable[Line]) -> Decimal:
+def surplus(lines: Iterable[MoneyLine]) -> Decimal:
     """Return the sum of the bank's transactions in ``lines``, minus the sum of the ledger's."""
     return sum((-line.amount if line.row else line.amount for line in lines), ZERO)
 
 
-def total(lines: Iterable[Line]) -> Decimal:
+def total(lines: Iterable[MoneyLine]) -> Decimal:
     """Return the net amount of the transactions."""
     return sum((line.amount for line in lines), ZERO)

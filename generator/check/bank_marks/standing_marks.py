@@ -11,7 +11,7 @@ from datetime import date
 from typing import NamedTuple
 
 from generator.check.bank_marks.bank_ledger import bank_ledger
-from generator.check.bank_marks.lines import Line
+from generator.check.bank_marks.lines import MoneyLine
 from generator.check.books.village_books import LEDGER, Books, months_between
 from generator.read.registers.marks_file import Mark, read_marks
 
@@ -28,7 +28,7 @@ class Reconciled(NamedTuple):
     explained: int = 0
 
 
-def line_name(line: Line) -> str:
+def line_name(line: MoneyLine) -> str:
     """Return the date and amount by which a reconciliation mark refers to a row of another month."""
     return f"{line.day}({line.amount:+,.2f})"
 

@@ -12,8 +12,8 @@ from math import inf
 from operator import attrgetter
 
 from generator.check.books.links import links_of, stated_cell
-from generator.check.books.table_sums import DIVIDEND, READERS, RENT, Kind, TableSum, drawn_up
-from generator.check.books.things import UNSPECIFIED, Thing
+from generator.check.books.table_sums import DIVIDEND, READERS, RENT, BookingKind, TableSum, drawn_up
+from generator.check.books.things import UNSPECIFIED, CitedThing
 from generator.check.books.village_books import Books, months_between
 from generator.check.phrases.wording import are_alike
 from generator.core.values.table import ZERO
@@ -139,7 +139,7 @@ class _Sharing:
         self._leave_surplus()
         return self.sums
 
-    def _draw_on_pool(self, kind: Kind) -> None:
+    def _draw_on_pool(self, kind: BookingKind) -> None:
         side = self._books.ledger.incomes if kind.is_income else self._books.ledger.payments
         pool = [e for e in side if self._fits(kind, e) and self._left(e) > 0 and e not in self._running_costs]
         short = [one for one in self._short if one.stated.kind == kind]
@@ -215,13 +215,13 @@ class _Sharing:
             return link.category not in _BESIDE
         return self._fits(one.stated.kind, entry) or entry.amount in (one.linked | one.guessed).values()
 
-    def _counts(self, kind: Kind, entry: LedgerEntry) -> bool:
+    def _counts(self, kind: BookingKind, entry: LedgerEntry) -> bool:
         """Return whether a linked entry is money of ``kind``: a contract's deposit is not rent."""
         nature = entry.row.resource.item.natures.get(entry.category)
         is_other = entry.category in _BESIDE or (nature is not None and nature not in kind.categories)
         return entry.is_income == kind.is_income and (kind.repeats or not is_other)
 
-    def _fits(self, kind: Kind, entry: LedgerEntry) -> bool:
+    def _fits(self, kind: BookingKind, entry: LedgerEntry) -> bool:
         """Return whether the entry's category, stated or guessed, is one that ``kind`` is booked under.
 
         An entry whose category is neither stated nor guessable fits every kind.
@@ -278,8 +278,8 @@ class _Sharing:
         return stated.is_near(entry.day)
 
 
-def _stated_entries(books: Books) -> defaultdict[Thing, list[LedgerEntry]]:
-    found = defaultdict[Thing, list[LedgerEntry]](list)
+def _stated_entries(books: Books) -> defaultdict[CitedThing, list[LedgerEntry]]:
+    found = defaultdict[CitedThing, list[LedgerEntry]](list)
     links = links_of(books)
     for entry in books.ledger.net_entries:
         if entry.amount:

@@ -15,7 +15,7 @@ from generator.check.arithmetic.own_words import proposal_for, proposed_category
 from generator.check.books.meetings import Meeting, meetings_of
 from generator.check.books.parties import parties_of
 from generator.check.books.sameness import same_party
-from generator.check.books.things import UNSPECIFIED, Thing, things_of
+from generator.check.books.things import UNSPECIFIED, CitedThing, things_of
 from generator.check.books.village_books import Books
 from generator.check.phrases import wording
 from generator.check.phrases.named_times import days_named, period_named
@@ -77,13 +77,13 @@ class Link:
         return read_refs(cell) if cell else bracketed_refs(entry.summary + entry.remark)
 
     @cached_property
-    def stated_things(self) -> tuple[Thing, ...]:
+    def stated_things(self) -> tuple[CitedThing, ...]:
         """Return the contracts, projects, funds or debts that the entry explicitly refers to."""
         things = things_of(self._books)
         return things.meant(self.refs, self._entry.day) if things.all and self.refs else ()
 
     @cached_property
-    def things(self) -> tuple[Thing, ...]:
+    def things(self) -> tuple[CitedThing, ...]:
         """Return what the entry explicitly refers to, or else the best guess, provided there is no tie."""
         if not things_of(self._books).all:
             return ()
@@ -94,7 +94,7 @@ class Link:
         return found if best and len(found) == 1 else ()
 
     @cached_property
-    def evidence(self) -> Mapping[Thing, float]:
+    def evidence(self) -> Mapping[CitedThing, float]:
         """Return a score for each contract, project, fund or debt that fits the entry's category and year.
 
         It must be listed in the entry's year or an adjacent one. A score of 0 means that nothing else fits.
@@ -104,7 +104,7 @@ class Link:
         fitting = (one for one in things.all if things.may_take(one, entry, self.nature))
         return {one: self._weigh(one) for one in fitting if one.years_from(entry.day) <= 1}
 
-    def _weigh(self, thing: Thing) -> float:
+    def _weigh(self, thing: CitedThing) -> float:
         """Score how well ``thing`` matches the entry: up to 3 for its name, 2 for party and 1 for amount."""
         entry = self._entry
         if wording.are_apart(thing.name, entry.summary):
@@ -179,19 +179,19 @@ class Links:
         return self._links[entry]
 
     @cached_property
-    def _by_thing(self) -> Mapping[Thing, Sequence[LedgerEntry]]:
-        found: dict[Thing, list[LedgerEntry]] = {}
+    def _by_thing(self) -> Mapping[CitedThing, Sequence[LedgerEntry]]:
+        found: dict[CitedThing, list[LedgerEntry]] = {}
         for entry in self._books.ledger.net_entries:
             if entry.amount:
                 for thing in self[entry].things:
                     found.setdefault(thing, []).append(entry)
         return found
 
-    def entries_of(self, thing: Thing) -> Sequence[LedgerEntry]:
+    def entries_of(self, thing: CitedThing) -> Sequence[LedgerEntry]:
         """Return the incomes and payments of ``thing`` by date, net of reversals. A refund is negative."""
         return self._by_thing.get(thing, ())
 
-    def pool(self, thing: Thing) -> Sequence[LedgerEntry]:
+    def pool(self, thing: CitedThing) -> Sequence[LedgerEntry]:
         """Return the entries that no table accounts for, and whose category fits the item of ``thing``."""
         if thing.item not in self._pools:
             links = ((entry, self[entry]) for entry in self._books.ledger.net_entries if entry.amount)
@@ -203,7 +203,7 @@ class Links:
             ]
         return self._pools[thing.item]
 
-    def candidates(self, entry: LedgerEntry) -> Sequence[Thing]:
+    def candidates(self, entry: LedgerEntry) -> Sequence[CitedThing]:
         """Return the contracts, projects, funds and debts that ``entry`` could link to, likeliest first."""
         evidence = self[entry].evidence
         return sorted(evidence, key=lambda thing: -evidence[thing])

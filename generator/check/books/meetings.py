@@ -10,7 +10,7 @@ from enum import StrEnum
 from functools import cached_property
 from typing import NamedTuple
 
-from generator.check.books.things import Thing, things_of
+from generator.check.books.things import CitedThing, things_of
 from generator.check.books.village_books import Books
 from generator.check.elections.quorum import SHORT_VOTES
 from generator.check.phrases.named_times import days_named
@@ -58,8 +58,8 @@ class Meeting:
     days: tuple[date, ...]
     vote: Row
     total: Decimal | None = None
-    decisions: list[Decision] = field(default_factory=list)
-    revoked_by: Decision | None = None
+    decisions: list[MeetingDecision] = field(default_factory=list)
+    revoked_by: MeetingDecision | None = None
 
     @property
     def ref(self) -> str:
@@ -83,14 +83,14 @@ class Meeting:
         return [self.total] if self.total else sums_in(f"{self.title}。{self.text}")
 
 
-class Decision(NamedTuple):
+class MeetingDecision(NamedTuple):
     """One row in a meeting's table of decisions."""
 
     row: Row
     meeting: Meeting
     matter: str
     result: str
-    things: tuple[Thing, ...]
+    things: tuple[CitedThing, ...]
     amount: Decimal | None
     until: date | None
 
@@ -107,7 +107,7 @@ class Decided(NamedTuple):
     deferred_to: date | None = None
     is_refused: bool = False
 
-    def after(self, decision: Decision) -> Decided:
+    def after(self, decision: MeetingDecision) -> Decided:
         """Return the new state after ``decision`` is applied to this one."""
         now = self._replace(rows=(*self.rows, decision.row))
         amount = decision.amount
@@ -135,14 +135,16 @@ class Meetings:
         self.all = sorted(_read_meetings(books), key=lambda meeting: meeting.day)
         self._unread = [one.period for item in MEETING_ITEMS for one in books.unusable(item)]
         self._by_stem = {one.ref: one for one in self.all if one.row.resource.item.name == "meeting"}
-        self._about: dict[Thing, list[Meeting]] = {}
+        self._about: dict[CitedThing, list[Meeting]] = {}
         things = things_of(books)
         for row in books.rows("meeting", "决定"):
             meeting, name_of = self._by_stem[row.resource.stem], row.table.schema.name_of
             about = things.meant(read_refs(row.role("link")), meeting.day)
             amount = row.number(name_of("amount"))
             until = row.day(name_of("until"))
-            decision = Decision(row, meeting, row.role("lead"), row.role("result"), about, amount, until)
+            decision = MeetingDecision(
+                row, meeting, row.role("lead"), row.role("result"), about, amount, until
+            )
             meeting.decisions.append(decision)
             changed = self._by_stem.get(meeting.row.role("changes").removeprefix("meeting/"))
             if changed and meeting.passed and decision.result == Result.REVOKED and not row.role("link"):
@@ -164,7 +166,7 @@ class Meetings:
                 found += (one for one in self.all if not days.isdisjoint(one.days))
         return tuple(dict.fromkeys(found))
 
-    def of_thing(self, thing: Thing) -> tuple[Meeting, ...]:
+    def of_thing(self, thing: CitedThing) -> tuple[Meeting, ...]:
         """Return the meetings that the row of ``thing`` cites, and those whose minutes refer to ``thing``."""
         cell = thing.row.text("决议") or thing.row.text("决定会议")
         named = self.named(cell, thing.rows[0].resource.period.end - RATIFIED_WITHIN)
@@ -180,7 +182,7 @@ class Meetings:
         """Return whether minutes of a meeting that could have approved an act on ``day`` are held back."""
         return any(one.start <= day + RATIFIED_WITHIN and day - VALID_FOR <= one.end for one in self._unread)
 
-    def decided(self, thing: Thing) -> Decided:
+    def decided(self, thing: CitedThing) -> Decided:
         """Return what meetings have decided about ``thing``, which is a contract, project, fund or debt.
 
         The result gives the amounts approved and waived, any postponed date, and whether ``thing`` was

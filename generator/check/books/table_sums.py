@@ -9,7 +9,7 @@ from decimal import Decimal
 from functools import partial
 from typing import NamedTuple
 
-from generator.check.books.things import Thing, things_of
+from generator.check.books.things import CitedThing, things_of
 from generator.check.books.village_books import Books
 from generator.check.phrases.named_times import days_named
 from generator.core.values.nature import Nature
@@ -23,7 +23,7 @@ _YEAR = timedelta(365)
 OWED_TO_US = ("应收款", "其他债权")
 
 
-class Kind(NamedTuple):
+class BookingKind(NamedTuple):
     """How a kind of money is booked: as income or expense, and under which ``categories`` (any, if empty).
 
     ``repeats`` means that another table may list the same money.
@@ -34,19 +34,19 @@ class Kind(NamedTuple):
     repeats: bool = False
 
 
-RENT = Kind(True, ("发包收入", "租赁收入"))
-COLLECTED = Kind(True, (*RENT.categories, "经营收入", "其他收入", Nature.RECOVERED), repeats=True)
-SALE = Kind(True, ("其他收入",))
-GRANT = Kind(True, ("财政补助", "社会捐赠", Nature.PASSED_ON))
+RENT = BookingKind(True, ("发包收入", "租赁收入"))
+COLLECTED = BookingKind(True, (*RENT.categories, "经营收入", "其他收入", Nature.RECOVERED), repeats=True)
+SALE = BookingKind(True, ("其他收入",))
+GRANT = BookingKind(True, ("财政补助", "社会捐赠", Nature.PASSED_ON))
 OTHER_GRANT = GRANT._replace(repeats=True)
-GIFT = Kind(True, ("社会捐赠",), repeats=True)
-COMPENSATION = Kind(True, ("其他收入", Nature.PASSED_ON))
-TO_HOUSEHOLDS = Kind(False, ("其他支出", Nature.PASSED_ON))
-WORKS = Kind(False, ("工程建设",))
-DIVIDEND = Kind(False, ("分红", "其他支出"))
-BORROWED = Kind(True, (Nature.BORROWED,))
-REPAID = Kind(False, (Nature.REPAID,))
-SETTLED = Kind(False, repeats=True)
+GIFT = BookingKind(True, ("社会捐赠",), repeats=True)
+COMPENSATION = BookingKind(True, ("其他收入", Nature.PASSED_ON))
+TO_HOUSEHOLDS = BookingKind(False, ("其他支出", Nature.PASSED_ON))
+WORKS = BookingKind(False, ("工程建设",))
+DIVIDEND = BookingKind(False, ("分红", "其他支出"))
+BORROWED = BookingKind(True, (Nature.BORROWED,))
+REPAID = BookingKind(False, (Nature.REPAID,))
+SETTLED = BookingKind(False, repeats=True)
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -61,8 +61,8 @@ class TableSum:
     row: Row
     column: str
     amount: Decimal
-    kind: Kind
-    things: tuple[Thing, ...]
+    kind: BookingKind
+    things: tuple[CitedThing, ...]
     start: date
     end: date
     since: date
@@ -93,7 +93,7 @@ def drawn_up(books: Books, row: Row) -> date:
     return min(row.resource.period.end, posted or books.as_of)
 
 
-def _of_period(books: Books, row: Row, column: str, kind: Kind) -> TableSum:
+def _of_period(books: Books, row: Row, column: str, kind: BookingKind) -> TableSum:
     period, item = row.resource.period, row.resource.item.name
     until = period.end
     if period.kind == "year":
@@ -178,7 +178,7 @@ def _first_listed(books: Books, item: str, columns: tuple[str, ...]) -> Iterator
             yield row
 
 
-def _funds(item: str, column: str, kind: Kind, books: Books) -> Iterator[TableSum]:
+def _funds(item: str, column: str, kind: BookingKind, books: Books) -> Iterator[TableSum]:
     seen = set()
     for row in books.rows(item):
         is_goods = row.text("种类") == "物资" or (item == "donations" and row.text("款物")[-1:] not in "款金")

@@ -37,7 +37,7 @@ _SUMS = ("年租金", "已收", "合同价", "结算价", "已付", "收到", "�
 
 
 @dataclass(frozen=True, eq=False)
-class Thing:
+class CitedThing:
     """One contract, project, fund or debt, with its row of each period, oldest first."""
 
     ref: Ref
@@ -92,25 +92,25 @@ class Thing:
         return usual is not None and (category in usual or category in UNSPECIFIED)
 
 
-class Things:
+class CitedThings:
     """An index of a village's contracts, projects, funds and debts, by item, row and reference."""
 
     def __init__(self, books: Books) -> None:
         self.all = tuple(_read_things(books))
         self._by_row = {row.place: thing for thing in self.all for row in thing.rows}
-        self._by_key: dict[str, list[Thing]] = {}
+        self._by_key: dict[str, list[CitedThing]] = {}
         for thing in self.all:
             self._by_key.setdefault(plain(thing.ref.key), []).append(thing)
 
-    def of_item(self, item: str) -> Sequence[Thing]:
+    def of_item(self, item: str) -> Sequence[CitedThing]:
         """Return every contract, project, fund or debt that the item's tables have ever listed."""
         return [thing for thing in self.all if thing.item == item]
 
-    def of_row(self, row: Row) -> Thing:
+    def of_row(self, row: Row) -> CitedThing:
         """Return the contract, project, fund or debt that ``row`` describes."""
         return self._by_row[row.place]
 
-    def named(self, ref: Ref, day: date) -> Sequence[Thing]:
+    def named(self, ref: Ref, day: date) -> Sequence[CitedThing]:
         """Return the matches for ``ref`` that are nearest to ``day``: a later period may reuse a number."""
         found = [one for one in self._by_key.get(plain(ref.key), ()) if ref.word in ("", one.ref.word)]
         if len(found) < 2:
@@ -118,13 +118,13 @@ class Things:
         distances = [min(_days_from(row, day) for row in one.rows) for one in found]
         return [one for one, days in zip(found, distances, strict=True) if days == min(distances)]
 
-    def meant(self, refs: Sequence[Ref], day: date) -> tuple[Thing, ...]:
+    def meant(self, refs: Sequence[Ref], day: date) -> tuple[CitedThing, ...]:
         """Resolve ``refs``, and skip each reference that matches nothing or is ambiguous."""
         named = (self.named(ref, day) for ref in refs)
         return tuple(dict.fromkeys(found[0] for found in named if len(found) == 1))
 
     @staticmethod
-    def may_take(thing: Thing, entry: LedgerEntry, nature: Nature | None) -> bool:
+    def may_take(thing: CitedThing, entry: LedgerEntry, nature: Nature | None) -> bool:
         """Return whether the entry's direction and category allow it to belong to ``thing``.
 
         If ``nature`` is given, such as "borrowed", it is used instead of the stated category.
@@ -132,9 +132,9 @@ class Things:
         return thing.is_booked_as(entry, nature or entry.category)
 
 
-def things_of(books: Books) -> Things:
+def things_of(books: Books) -> CitedThings:
     """Return the index of the village's contracts, projects, funds and debts, cached on ``books``."""
-    return books.once(Things)
+    return books.once(CitedThings)
 
 
 def _days_from(row: Row, day: date) -> int:
@@ -142,10 +142,10 @@ def _days_from(row: Row, day: date) -> int:
     return max((period.start - day).days, (day - period.end).days, 0)
 
 
-def _read_things(books: Books) -> Iterator[Thing]:
+def _read_things(books: Books) -> Iterator[CitedThing]:
     for word, item in ITEM_OF.items():
         if any(resource.item.is_document for resource in books.resources(item)):
-            yield from (Thing(Ref(word, row.resource.stem), item, (row,)) for row in books.rows(item))
+            yield from (CitedThing(Ref(word, row.resource.stem), item, (row,)) for row in books.rows(item))
         else:
             for rows in rows_by_thing(books, item):
-                yield Thing(Ref(word, key_of(rows[-1])), item, tuple(rows))
+                yield CitedThing(Ref(word, key_of(rows[-1])), item, tuple(rows))

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from itertools import pairwise
 
 from generator.check.check import Check, Rule
-from generator.check.check_context import Rows
+from generator.check.check_context import CheckedRows
 from generator.check.options import (
     Articles,
     Column,
@@ -39,7 +39,7 @@ class DateOrder(Rule):
 
     dates: DateColumns
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a later step bears an earlier date; empty dates are passed over."""
         for index in rows.indexes:
             days = [(name, day) for name in self.dates if (day := rows.table.column(name)[index]) is not None]
@@ -74,7 +74,7 @@ class Gaps(_Span):
     title = N_("The time between two steps meets the legal minimum")
     mistake = N_("Too few days between two steps: check the dates; if they really are too few, explain why")
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where two dates are closer than the statute in force on the later one allows."""
         for index, start, end in rows.filled(self.from_, self.to):
             for article in rows.articles(self.articles, end):
@@ -100,7 +100,7 @@ class Within(_Span):
         "More days between two steps than allowed: check the dates; if it really took longer, explain why"
     )
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where two dates are further apart than the statute in force on the first allows.
 
         Working days are counted from the day after the first date. If a year's holidays are unknown, the
@@ -138,7 +138,7 @@ class Terms(_Span):
     title = N_("The term or time limit is no longer than the years allowed")
     mistake = N_("The term or time limit is longer than allowed")
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a term is longer than the article in force at its start allows."""
         for index, start, end in rows.filled(self.from_, self.to):
             for article in rows.articles(self.articles, start):
@@ -182,7 +182,7 @@ class InPeriod(Rule):
 
     dates: DateColumns
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a date is outside the period of the table."""
         period = rows.resource.period
         start, end = period.start, period.end
@@ -211,7 +211,7 @@ class Ageing(Rule):
     open: NumberColumn = ""
     done: DateColumn = ""
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning for each unsettled row that is overdue. Only a slug's newest table is checked.
 
         A row is settled if it has a date in the column ``done``, or nothing left in the column ``open``. A
@@ -283,7 +283,7 @@ class Stages(Check):
         stages = _(", ").join(map(translate_term, self.order))
         return Finding.of("stages-missing", Place(resource.path, 1), stages=stages)
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning for each stage that is missing or dated before the stage it should follow.
 
         The finding for a missing stage points at the previous stage, after which it should be added.

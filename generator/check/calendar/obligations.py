@@ -12,7 +12,7 @@ from enum import StrEnum
 from functools import partial
 
 from generator.core.config.catalogue.due_dates import DueDate
-from generator.core.config.catalogue.statutes import Article
+from generator.core.config.catalogue.statutes import StatuteArticle
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.display_holds import Hold
 from generator.core.values.item import DisclosureItem
@@ -387,7 +387,7 @@ def least_display(item: DisclosureItem, kind: str, config: CountyConfig, start: 
     return least, basis
 
 
-def _display_days(article: Article, start: date, config: CountyConfig) -> int:
+def _display_days(article: StatuteArticle, start: date, config: CountyConfig) -> int:
     """Return how many calendar days ``article`` requires a record to be displayed, from ``start``.
 
     Working days are converted to calendar days. The result is 0 if the article sets no minimum, or counts
@@ -398,7 +398,9 @@ def _display_days(article: Article, start: date, config: CountyConfig) -> int:
     return max(article.display_days, 0 if last is None else (last - start).days + 1)
 
 
-def legal_basis_of(item: DisclosureItem, kind: str, config: CountyConfig, day: date) -> tuple[Article, ...]:
+def legal_basis_of(
+    item: DisclosureItem, kind: str, config: CountyConfig, day: date
+) -> tuple[StatuteArticle, ...]:
     """Return the articles that required this item of a village of ``kind`` on ``day``."""
     return config.law.in_force(item.basis.get(kind, ()), day)
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import ClassVar, NamedTuple
 
 from generator.check.check import Check
-from generator.check.check_context import Rows
+from generator.check.check_context import CheckedRows
 from generator.check.elections.quorum import BODIES
 from generator.check.options import OptionError, Part, Text, column_with_role
 from generator.core.language import N_, _
@@ -96,7 +96,7 @@ class Ballots(VoteCheck):
     elected: Text
     roll: Part = ""
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield findings where counts of voters, ballots and votes cannot all be true."""
         for mistake in self._mistakes(rows.resource):
             # An earlier version did not read all seats and counts. What it published stays online.

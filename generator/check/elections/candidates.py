@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import ClassVar
 
-from generator.check.check_context import CheckContext, Rows, cited
+from generator.check.check_context import CheckContext, CheckedRows, cited
 from generator.check.elections.ballots import Ballots, VoteCheck, ceiling_of, seat_findings
 from generator.check.elections.elected_body import may_elect_other_body
 from generator.check.elections.election_articles import (
@@ -71,7 +71,7 @@ class Contest(VoteCheck):
     # The posts that have one seat, whether or not the record says so.
     single: Texts = ()
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield warnings where the record does not show that candidates and winners are lawful."""
         resource, context = rows.resource, rows.context
         election = self._read(resource)

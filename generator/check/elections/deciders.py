@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from generator.check.check import Rule
-from generator.check.check_context import Rows, cited
+from generator.check.check_context import CheckedRows, cited
 from generator.check.elections.quorum import BODIES
 from generator.check.options import Articles, Column, DateColumn
 from generator.check.phrases.named_times import days_named
@@ -29,7 +29,7 @@ class Deciders(Rule):
     articles: Articles
     date: DateColumn = ""
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where none of the recognised bodies that made a decision is entitled to make it.
 
         The law in force on the decision's last date applies. That date comes from the column ``date`` or,

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 
 from generator.check.check_context import CheckContext, cited
-from generator.core.config.catalogue.statutes import Article
+from generator.core.config.catalogue.statutes import StatuteArticle
 from generator.core.values.finding import Place
 from generator.core.values.resource import Resource
 from generator.subjects.elections.role_rows import Row, role_names
@@ -33,7 +33,9 @@ ARTICLES: Mapping[str, ByKind] = {
 }
 
 
-def in_force(context: CheckContext, question: str, resource: Resource, day: date) -> tuple[Article, ...]:
+def in_force(
+    context: CheckContext, question: str, resource: Resource, day: date
+) -> tuple[StatuteArticle, ...]:
     """Return the articles under the key ``question`` of ``ARTICLES`` that applied here on ``day``."""
     return context.statutes.in_force(ARTICLES[question].get(resource.village.kind, ()), day)
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import ClassVar
 
-from generator.check.check_context import CheckContext, Rows, cited
+from generator.check.check_context import CheckContext, CheckedRows, cited
 from generator.check.elections.ballots import MEETING_COUNTS, ROUND_COUNTS, Ballots, VoteCheck
 from generator.check.elections.members import asked_number
 from generator.check.elections.quorum import BODIES, Body, share_words
@@ -57,7 +57,7 @@ class Majority(VoteCheck):
     urgent: Column = ""
     is_urgent: Text = ""
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield warnings where the record does not show the majority that the statutes ask for."""
         if self.rounds:
             form = ElectionForm(self.rounds, results=self.results, elected=self.elected, first=self.first)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from generator.check.check import Rule
-from generator.check.check_context import Rows, cited
+from generator.check.check_context import CheckedRows, cited
 from generator.check.options import Articles, Column, NumberColumn, Share, Text, Texts
 from generator.core.language import N_, _
 from generator.core.values.finding import Finding, Place
@@ -32,7 +32,7 @@ class Shares(Rule):
     more_than: Share = ""
     basis: Text = ""
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where the votes do not reach the required share.
 
         The comparison uses integers: ``at_least`` p/q holds when q × votes ≥ p × of, and ``more_than`` when
@@ -90,7 +90,7 @@ class Sizes(Rule):
     number: NumberColumn = ""
     unit: Text | None = None
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a body has fewer or more members than the article in force requires.
 
         The size is the number of selected rows, or the value in the column ``number``. ``unit`` replaces the
@@ -119,7 +119,7 @@ class Sizes(Rule):
                 if article.number("odd") and size % 2 == 0:
                     yield Finding.of("members-odd", place, **message_args)
 
-    def _sizes(self, rows: Rows) -> list[tuple[int, Place]]:
+    def _sizes(self, rows: CheckedRows) -> list[tuple[int, Place]]:
         if self.number:
             return [(size, rows.place(index, self.number)) for index, size in rows.filled(self.number)]
         return [
@@ -154,7 +154,7 @@ class Includes(Rule):
     words: Texts
     articles: Articles
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where too few members have a required value, such as 女 ("female").
 
         The article sets the share, by default at least one row. The rule is skipped when any cell is empty.

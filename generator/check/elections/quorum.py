@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from generator.core.config.catalogue.statutes import Article
+from generator.core.config.catalogue.statutes import StatuteArticle
 from generator.core.language import N_, translate_message
 from generator.subjects.elections.majority import Keys
 
@@ -71,12 +71,12 @@ _SHARES = {
 }
 
 
-def share_words(article: Article) -> str:
+def share_words(article: StatuteArticle) -> str:
     """Return the share that ``article`` requires in words, such as "more than half"."""
     is_strict = bool(article.number("strict"))
     return translate_message(_SHARES.get((article.share, is_strict), article.share))
 
 
-def share_in_digits(article: Article) -> str:
+def share_in_digits(article: StatuteArticle) -> str:
     """Return a share that has no words, such as "3/4"; "" for any other."""
     return "" if (article.share, bool(article.number("strict"))) in _SHARES else article.share

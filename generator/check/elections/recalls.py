@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import ClassVar
 
-from generator.check.check_context import Rows, cited
+from generator.check.check_context import CheckedRows, cited
 from generator.check.elections.ballots import VoteCheck
 from generator.check.elections.quorum import share_words
 from generator.check.options import Part, Text
@@ -42,7 +42,7 @@ class Recall(VoteCheck):
     representatives: Text
     passed: Text
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield warnings if a recall had too few signers or voters, or its result contradicts the votes."""
         resource = rows.resource
         form = ElectionForm(recalls=self.part, representatives=self.representatives, passed=self.passed)

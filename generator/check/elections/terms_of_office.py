@@ -10,7 +10,7 @@ from itertools import accumulate
 
 from generator.check.arithmetic.cross_table import nearest
 from generator.check.check import CrossRule, Rule
-from generator.check.check_context import Rows, cited
+from generator.check.check_context import CheckedRows, cited
 from generator.check.options import Articles, DateColumn, NumberColumn, OtherDateColumn
 from generator.core.language import N_
 from generator.core.values.finding import Finding
@@ -40,7 +40,7 @@ class SameTerm(CrossRule):
     other_to: OtherDateColumn
     articles: Articles
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a term of office does not end together with the other item's current term."""
         terms: list[Term] = sorted(
             (start, end, other.resource.item.title)
@@ -96,7 +96,7 @@ class Ahead(CrossRule):
     articles: Articles
     until: OtherDateColumn = ""
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where a date is not far enough ahead of a date in another item.
 
         The nearest such date within a year is used. Dates on or after the other row's ``until`` date are left
@@ -122,7 +122,7 @@ class Ahead(CrossRule):
                     message_args |= {"item": self.other_title(rows), "other_date": other}
                     yield Finding.of("too-late", place, basis=cited(article.citation), **message_args)
 
-    def _other_days(self, rows: Rows) -> dict[date, date]:
+    def _other_days(self, rows: CheckedRows) -> dict[date, date]:
         """Map each date in the other item's column to the date from which this rule stops applying to it."""
         ends: dict[date, date] = {}
         for other in self.others(rows):
@@ -147,7 +147,7 @@ class EachFor(Rule):
     base: NumberColumn
     articles: Articles
 
-    def check(self, rows: Rows) -> Iterator[Finding]:
+    def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where one representative stands for too few or too many households."""
         for index, number, base in rows.filled(self.number, self.base):
             if number:

@@ -32,7 +32,7 @@ from generator.read.folders.find_files import walk_county
 _MERGE = ("-c", "user.name=cunwu", "-c", "user.email=role@desk.invalid", "merge", "--no-commit", "--ff")
 
 
-class Proposal(NamedTuple):
+class ProposedMerge(NamedTuple):
     """The commit ``head`` of the county at ``root``, merged into ``base`` in the scratch folder ``merged``.
 
     Unless ``is_related``, ``base`` is only the parent of ``head``, or None.
@@ -54,7 +54,7 @@ class Brought(NamedTuple):
 
 
 @contextmanager
-def proposal_of(root: Path, base: str, head: str) -> Iterator[Proposal]:
+def proposal_of(root: Path, base: str, head: str) -> Iterator[ProposedMerge]:
     """Yield the result of merging ``head`` into ``base``. A base of zeros stands for a new branch."""
     new = Repository(root).tip(head or "HEAD")
     # A forced push has replaced its base, and answers for its last commit.
@@ -65,11 +65,11 @@ def proposal_of(root: Path, base: str, head: str) -> Iterator[Proposal]:
             # The host tells of the conflict; until it is settled, the branch is judged alone.
             run_git(after, "reset", "--hard", new)
             old = git_text(root, "merge-base", old, new)
-        yield Proposal(root, after, old, new, changed_paths(after, old) if old else [], is_related)
+        yield ProposedMerge(root, after, old, new, changed_paths(after, old) if old else [], is_related)
 
 
 def brought_findings(
-    proposal: Proposal, *, day: date, workers: int, read: ReadRecords | None = None
+    proposal: ProposedMerge, *, day: date, workers: int, read: ReadRecords | None = None
 ) -> Brought:
     """Return the findings that a proposal adds to those of its base; without a base, all.
 

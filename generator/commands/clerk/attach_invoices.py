@@ -18,7 +18,7 @@ from generator.core.values.village import Village
 from generator.importer.receipts.attach_receipts import AttachResult, ReceiptTarget, attach_files
 from generator.importer.receipts.list_receipts import named_receipts
 from generator.importer.receipts.propose_rows import (
-    Payment,
+    PayingRow,
     described,
     invoice_files,
     payments_in,
@@ -74,7 +74,7 @@ def attach_proposed(
     ledgers = {r.stem: r for r in package.resources if r.item.name == "finance"}
     parties = {file.stem: file.content for file in package.parties}
     known = village_invoices(config, village.folder)
-    payments: list[Payment] = []
+    payments: list[PayingRow] = []
     for source in list_files(village, config).files:
         ledger = ledgers.get(source.stem) if source.item == "finance" and stem in ("", source.stem) else None
         if ledger and isinstance(content := source.read(), bytes):

@@ -22,7 +22,7 @@ from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.core.values.period import stem_of
 from generator.core.values.resource import Package, RegisterKind
-from generator.importer.register.edit_register import Statement, StatementError, with_statement
+from generator.importer.register.edit_register import RegisterStatement, StatementError, with_statement
 from generator.privacy.detectors.detect_personal_data import detect
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
@@ -76,7 +76,7 @@ def register(
     if correction and (nothing or note):
         raise click.UsageError(_("--correction cannot be used with --nothing or --note"))
     kind = RegisterKind.CORRECTED if correction else RegisterKind.NOTHING_TO_REPORT if nothing else ""
-    statement = Statement(
+    statement = RegisterStatement(
         kind, prepared_by, reviewed_by, reviewed_on, posted_from, posted_to, place, correction or note
     )
     if not statement.cells:

@@ -13,7 +13,7 @@ from generator.compare.changes.rows.file_diff import compare_read
 from generator.compare.changes.village_state import RecordVersion, VillageState
 from generator.core.values.text_layout import BULLET, without_spaces
 from generator.read.folders.stored_files import format_of
-from generator.subjects.rules.article import Line
+from generator.subjects.rules.article import ArticleLine
 from generator.subjects.rules.edition import RULES, Edition, read_edition
 from generator.subjects.rules.succession import dated_to, rules_in_force
 
@@ -55,8 +55,8 @@ def _moved_clauses(*versions: tuple[RecordVersion, VillageState]) -> Iterator[Cl
 class _Place(NamedTuple):
     """A paragraph, and the one that it is under."""
 
-    line: Line
-    parent: Line
+    line: ArticleLine
+    parent: ArticleLine
 
 
 _Places = dict[str, list[_Place]]
@@ -66,7 +66,7 @@ def _places(edition: Edition) -> _Places:
     """Return the places of each paragraph, by its text."""
     places: _Places = {}
     for lines in (edition.preamble, *(article.lines for article in edition.articles)):
-        above: list[Line] = []
+        above: list[ArticleLine] = []
         for line in lines[1:]:
             while above and above[-1].layout.depth >= line.layout.depth:
                 above.pop()
@@ -96,11 +96,11 @@ def _has_stayed(was: _Place, now: _Place, reworded: Container[tuple[str, str]]) 
     return not now.line.layout.depth or parents in reworded
 
 
-def _words(line: Line) -> str:
+def _words(line: ArticleLine) -> str:
     return line.text.removeprefix(BULLET).strip()
 
 
-def _key(line: Line) -> str:
+def _key(line: ArticleLine) -> str:
     return without_spaces(_words(line))
 
 

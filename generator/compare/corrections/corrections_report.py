@@ -9,7 +9,7 @@ from itertools import pairwise
 from generator.check.reports.report_html import render_report
 from generator.compare.changes.decisions import Decision
 from generator.compare.corrections.correction_phrases import reason_line
-from generator.compare.corrections.county_corrections import CountyCorrections, Section
+from generator.compare.corrections.county_corrections import CountyCorrections, ReportPart
 from generator.compare.corrections.worded_corrections import (
     WordedCorrection,
     is_money_unknown,
@@ -110,7 +110,7 @@ def corrections_json(found: CountyCorrections) -> str:
             "is_published": not entry.is_waiting,
             "has_uncounted_figures": entry.has_more,
             "decision": entry.decision,
-            "is_progress": entry.section == Section.PROGRESS,
+            "is_progress": entry.section == ReportPart.PROGRESS,
         }
         for entry in worded_entries(found)
     ]
@@ -145,18 +145,18 @@ def corrections_html(found: CountyCorrections) -> str:
 def _headings(entries: Sequence[WordedCorrection]) -> dict[int, str]:
     """Return each section's heading by the number of its first entry. Amounts that come first need none."""
     titles = {
-        Section.DECISIONS: _("Changes to election results and rules"),
-        Section.AMOUNTS: _("Other corrections"),
-        Section.PROGRESS: _("Progress updates, which are not corrections"),
+        ReportPart.DECISIONS: _("Changes to election results and rules"),
+        ReportPart.AMOUNTS: _("Other corrections"),
+        ReportPart.PROGRESS: _("Progress updates, which are not corrections"),
     }
-    sections = pairwise((Section.AMOUNTS, *(entry.section for entry in entries)))
+    sections = pairwise((ReportPart.AMOUNTS, *(entry.section for entry in entries)))
     return {number: titles[own] for number, (previous, own) in enumerate(sections, 1) if own != previous}
 
 
 def _category(entry: WordedCorrection) -> str:
     if entry.is_waiting:
         return pgettext("site", "Not yet published")
-    return _("Update") if entry.section == Section.PROGRESS else _("Corrections")
+    return _("Update") if entry.section == ReportPart.PROGRESS else _("Corrections")
 
 
 def _title(found: CountyCorrections) -> str:
@@ -175,7 +175,7 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
             "{count} corrections involving {amount} yuan, largest first",
             len(published),
         ).format(count=len(published), amount=f"{found.money:,.2f}")
-        if decisions := sum(entry.section == Section.DECISIONS for entry in published):
+        if decisions := sum(entry.section == ReportPart.DECISIONS for entry in published):
             yield ngettext(
                 "{count} of them changes an election result or a rule, and is listed first",
                 "{count} of them change election results or rules, and are listed first",
@@ -193,7 +193,7 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
                 "{amount} yuan of the total are former amounts in replaced records, "
                 "not differences between old and new"
             ).format(amount=f"{former:,.2f}")
-        unknown = sum(is_money_unknown(entry) for entry in published if entry.section == Section.AMOUNTS)
+        unknown = sum(is_money_unknown(entry) for entry in published if entry.section == ReportPart.AMOUNTS)
         if unknown:
             yield ngettext(
                 "{count} of them has an unknown amount and is not counted",
@@ -243,7 +243,7 @@ def _amount(entry: WordedCorrection) -> str:
             Decision.RULE: _("Rule changed"),
         }
         return titles[entry.decision]
-    if entry.section == Section.PROGRESS:
+    if entry.section == ReportPart.PROGRESS:
         return _("Update")
     if entry.is_unknown:
         return _("amount unknown")

@@ -39,7 +39,7 @@ from generator.read.package_reader import PackageReader
 from generator.read.record_path import shown_subject
 
 
-class Section(IntEnum):
+class ReportPart(IntEnum):
     """The parts of the report, in order."""
 
     DECISIONS = 1
@@ -60,11 +60,11 @@ class CountyCorrection:
     published: date | None
 
     @property
-    def section(self) -> Section:
+    def section(self) -> ReportPart:
         """Return the part of the report that lists the correction."""
         if self.correction.decision:
-            return Section.DECISIONS
-        return Section.PROGRESS if self.correction.is_progress else Section.AMOUNTS
+            return ReportPart.DECISIONS
+        return ReportPart.PROGRESS if self.correction.is_progress else ReportPart.AMOUNTS
 
 
 @dataclass(frozen=True, slots=True)

@@ -63,7 +63,7 @@ class PublishedFile:
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class FileStep:
     """One record before and after a ``moment``. ``correction`` is dated, and has no changes or reasons yet.
 
     ``versions`` are the commits between the two, and ``earlier`` and ``renames`` are as in ``with_commits``.
@@ -95,7 +95,7 @@ def with_shape(file: PublishedFile, read: Read) -> PublishedFile:
 
 def steps_of(
     file: PublishedFile, read: Read, erased: Mapping[str, str], purges: Sequence[int]
-) -> Iterator[Step]:
+) -> Iterator[FileStep]:
     """Yield the steps of one file, oldest first."""
     if not file.public:
         yield from _by_commit_dates(file, file.versions, read)
@@ -110,7 +110,7 @@ def steps_of(
     yield from _by_log(file, contents, erased, purges)
 
 
-def _by_commit_dates(file: PublishedFile, versions: Sequence[FileVersion], read: Read) -> Iterator[Step]:
+def _by_commit_dates(file: PublishedFile, versions: Sequence[FileVersion], read: Read) -> Iterator[FileStep]:
     """Yield a step for each commit to the file after its posting date, up to the date ``file.last``."""
     versions = [version for version in versions if version.since <= file.last]
     first = 0
@@ -141,11 +141,11 @@ def commit_step(
     kind: CorrectionKind,
     old: RecordVersion | None,
     new: RecordVersion | None,
-) -> Step:
+) -> FileStep:
     """Return the step that one commit made."""
     day = version.commit.day
     bare = Correction(file.path, file.subject, day, "", "", "", "", kind, FileChanges(), version.since)
-    return Step(version.commit.id, file, bare, old, new, (version,))
+    return FileStep(version.commit.id, file, bare, old, new, (version,))
 
 
 def committed_record(subject: RecordPath, version: FileVersion, read: Read) -> RecordVersion | None:
@@ -189,7 +189,7 @@ def _replaces(old: RecordVersion | None, new: RecordVersion) -> bool:
 
 def _by_log(
     file: PublishedFile, contents: PublicContents, erased: Mapping[str, str], purges: Sequence[int]
-) -> Iterator[Step]:
+) -> Iterator[FileStep]:
     """Yield the steps between successive publications.
 
     A step is dated by the log entry that first published it, because a commit can claim any date. Until
@@ -215,7 +215,7 @@ def _by_log(
         new = published_record(file, after, after.line, contents)
         correction = _dated_correction(file, span, since)
         since = correction.since
-        step = Step(
+        step = FileStep(
             after.line,
             file,
             correction,

@@ -19,9 +19,9 @@ from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.changes.village_state import RecordVersion, VersionReader, VillageState
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 from generator.compare.corrections.file_steps import (
+    FileStep,
     Moment,
     PublishedFile,
-    Step,
     commit_step,
     committed_record,
     published_record,
@@ -85,7 +85,7 @@ class PublishedStates:
         """Return whether a book that joined a published period counts. An upgrade adds no such correction."""
         return isinstance(moment, int) and (not moment or self._readings.logs_names(moment))
 
-    def further_steps(self, moment: Moment, steps: Sequence[Step]) -> Iterator[Step]:
+    def further_steps(self, moment: Moment, steps: Sequence[FileStep]) -> Iterator[FileStep]:
         """Yield the steps of the new and of the unchanged files that may be part of a change."""
         known = {step.file.path for step in steps}
         if isinstance(moment, str):
@@ -132,7 +132,7 @@ class PublishedStates:
         named = (one for one in candidates if book_digest(book_in_name(one.path)) == logged)
         return next(named, candidates[0]).path
 
-    def causing_versions(self, line: int, step: Step, change: RecordChange) -> Iterator[FileVersion]:
+    def causing_versions(self, line: int, step: FileStep, change: RecordChange) -> Iterator[FileVersion]:
         """Yield the commits that changed a record through its name, a mapping or words.csv."""
         if Cause.FILE_NAME in change.causes and step.new is not None and step.new.named_book:
             versions = step.file.versions
@@ -156,7 +156,7 @@ class PublishedStates:
                     yield version
                 mapping = digest
 
-    def _published_steps(self, line: int, steps: Sequence[Step]) -> Iterator[Step]:
+    def _published_steps(self, line: int, steps: Sequence[FileStep]) -> Iterator[FileStep]:
         for record in self._rereads.get(line, ()):
             file = self._file(record)
             version = _version_at(file, line) if file else None
@@ -172,7 +172,7 @@ class PublishedStates:
 
     def _step(
         self, file: PublishedFile, version: PublicVersion, line: int, old: RecordVersion | None
-    ) -> Step:
+    ) -> FileStep:
         day = self._readings.day_of(line, self._as_of)
         is_back = bool(line) and self._readings.lines[line].is_back
         after = replace(version, line=line, day=day, is_back=is_back)
@@ -190,9 +190,9 @@ class PublishedStates:
             versions = [
                 one for one in own if record_of(version.path) in map(record_of, possible_paths(one.path))
             ]
-        return Step(line, file, correction, old, published_record(file, version, line), versions)
+        return FileStep(line, file, correction, old, published_record(file, version, line), versions)
 
-    def _committed_arrivals(self, commit: str, steps: Sequence[Step]) -> Iterator[Step]:
+    def _committed_arrivals(self, commit: str, steps: Sequence[FileStep]) -> Iterator[FileStep]:
         for path, version in self._first_versions.get(commit, ()):
             if _may_take_rows(record_of(path), steps):
                 file = PublishedFile(path, parse_record_path(path, self._config), (version,), None)
@@ -364,7 +364,7 @@ def _months_of(record: str) -> list[tuple[str, int, int]]:
     return [(item, period.start.year, month) for month in range(period.start.month, period.end.month + 1)]
 
 
-def _may_take_rows(record: str, steps: Sequence[Step]) -> bool:
+def _may_take_rows(record: str, steps: Sequence[FileStep]) -> bool:
     """Return whether a new record may have rows of, or take the place of, one of the edited records."""
     period = _period_of(record)
     for step in steps:

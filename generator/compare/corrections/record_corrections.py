@@ -27,9 +27,9 @@ from generator.compare.corrections.correction_kinds import (
     kind_titles,
 )
 from generator.compare.corrections.file_steps import (
+    FileStep,
     Moment,
     PublishedFile,
-    Step,
     steps_of,
     with_shape,
 )
@@ -65,7 +65,7 @@ def corrections_of(
     ``erased`` maps the SHA-256 of each purged version to its new one. ``purges`` are the log entry numbers of
     the purges, with 0 for one that is not published yet. ``states`` supplies the rest of the village.
     """
-    moments: dict[tuple[Moment, str], list[Step]] = {}
+    moments: dict[tuple[Moment, str], list[FileStep]] = {}
     for file in published:
         for step in steps_of(with_shape(file, read), read, erased or {}, purges):
             moments.setdefault((step.moment, step.file.subject.village), []).append(step)
@@ -88,7 +88,7 @@ def corrections_of(
     return without_followers(one for one in reversed(found) if not one.is_reread) + rereads
 
 
-def _order(moment: Moment, steps: Sequence[Step]) -> tuple[float, date]:
+def _order(moment: Moment, steps: Sequence[FileStep]) -> tuple[float, date]:
     if isinstance(moment, str):
         return 0, steps[0].correction.since
     return moment or inf, date.min
@@ -98,7 +98,7 @@ class _Moment:
     """Turns what one publication or commit changed in one village into corrections."""
 
     def __init__(
-        self, moment: Moment, steps: Sequence[Step], states: PublishedStates | None, read: Read
+        self, moment: Moment, steps: Sequence[FileStep], states: PublishedStates | None, read: Read
     ) -> None:
         self._moment = moment
         self._states = states
@@ -106,7 +106,7 @@ class _Moment:
         further = states.further_steps(moment, steps) if states else ()
         self._steps = {step.file.path: step for step in (*steps, *further)}
 
-    def corrections(self) -> Iterator[tuple[Step, Correction]]:
+    def corrections(self) -> Iterator[tuple[FileStep, Correction]]:
         """Yield each step that changed something, with its correction."""
         before = VillageState({path: step.old for path, step in self._steps.items() if step.old})
         after = VillageState({path: step.new for path, step in self._steps.items() if step.new})
@@ -123,7 +123,7 @@ class _Moment:
             if correction is not None:
                 yield step, self._with_reasons(correction, step, change)
 
-    def _correction(self, step: Step, change: RecordChange) -> Correction | None:
+    def _correction(self, step: FileStep, change: RecordChange) -> Correction | None:
         correction = replace(
             step.correction,
             is_redefined=change.is_redefined,
@@ -168,7 +168,7 @@ class _Moment:
             correction, changes=changes, kind=CorrectionKind.PUT_BACK if is_back else correction.kind
         )
 
-    def _with_reasons(self, correction: Correction, step: Step, change: RecordChange) -> Correction:
+    def _with_reasons(self, correction: Correction, step: FileStep, change: RecordChange) -> Correction:
         """Return a correction with the roles, reasons and reviewers of the commits that made it."""
         if isinstance(self._moment, str):
             return of_commit(correction, step.versions[0], self._read)
@@ -186,14 +186,14 @@ class _Moment:
         versions = (*self._earlier_edits(step, change), *step.versions)
         return with_commits(correction, versions, self._read, step.earlier, causes)
 
-    def _earlier_edits(self, step: Step, change: RecordChange) -> Iterator[FileVersion]:
+    def _earlier_edits(self, step: FileStep, change: RecordChange) -> Iterator[FileVersion]:
         """Yield the commits that may have edited a record's rows while they were still in another file."""
         own = {version.commit.id for version in step.versions}
         for key in change.sources if change.rows or change.meanings else ():
             yield from (one for one in self._steps[key].versions if one.blob and one.commit.id not in own)
 
 
-def _reread(step: Step, change: RecordChange) -> Correction:
+def _reread(step: FileStep, change: RecordChange) -> Correction:
     return replace(
         step.correction,
         changes=change.rows,

@@ -19,7 +19,7 @@ from generator.compare.corrections.correction_phrases import (
 from generator.compare.corrections.county_corrections import (
     CountyCorrection,
     CountyCorrections,
-    Section,
+    ReportPart,
 )
 from generator.compare.corrections.former_rows import listed_rows, omitted_lines, successor_lines
 from generator.compare.corrections.masked_corrections import without_named_facts
@@ -64,7 +64,7 @@ class WordedCorrection:
     why: str = ""
     is_waiting: bool = False
     has_more: bool = False
-    section: Section = Section.AMOUNTS
+    section: ReportPart = ReportPart.AMOUNTS
     decision: Decision | None = None
     # All commits that contributed; ``commit`` is the last.
     commits: tuple[str, ...] = ()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from generator.compare.changes.rows.file_diff import FileChanges, TableChange
-from generator.compare.changes.rows.household_pairs import ListEntry, compared_fields, pair_households
+from generator.compare.changes.rows.household_pairs import HouseholdRow, compared_fields, pair_households
 from generator.compare.changes.rows.manual_changes import find_manual_changes
 from generator.compare.changes.rows.match_columns import ColumnMatch
 from generator.compare.changes.rows.redaction import HIDDEN, redact_text
@@ -38,7 +38,7 @@ class ListComparer:
         manual = find_manual_changes(difference, EMPTY, EMPTY, self._schema, None)
         return FileChanges((TableChange("", self._schema, difference, manual),))
 
-    def _change(self, old: ListEntry, new: ListEntry) -> RowChange:
+    def _change(self, old: HouseholdRow, new: HouseholdRow) -> RowChange:
         before = self._row(old)
         after = self._row(new)
         hidden = translate_message(HIDDEN)
@@ -50,7 +50,7 @@ class ListComparer:
                 cells.append(CellChange(field.name, was, now))
         return RowChange(before, after, tuple(cells))
 
-    def _row(self, entry: ListEntry) -> RowAt:
+    def _row(self, entry: HouseholdRow) -> RowAt:
         return RowAt(entry.line, tuple(map(self._printed, self._fields, entry.cells)))
 
     def _printed(self, field: Field, text: str) -> str:

@@ -9,7 +9,7 @@ from generator.core.language import N_, NP_
 Kind = Literal["text", "address", "phone", "amount", "item", "income", "expense"]
 
 
-class Column(NamedTuple):
+class SettingBox(NamedTuple):
     """One box of a setting; it has a ``key`` and a ``label`` where a row has several."""
 
     kind: Kind = "text"
@@ -24,30 +24,30 @@ class Setting(NamedTuple):
     key: str
     label: str
     help: str = ""
-    columns: tuple[Column, ...] = (Column(),)
+    columns: tuple[SettingBox, ...] = (SettingBox(),)
     is_list: bool = False
     unset: str = N_("None")
 
 
 def _amount(name: str, label: str) -> Setting:
     return Setting(
-        f"thresholds.{name}", label, columns=(Column("amount"),), unset=N_("Not set by the county")
+        f"thresholds.{name}", label, columns=(SettingBox("amount"),), unset=N_("Not set by the county")
     )
 
 
 def _words(side: Kind, label: str) -> Setting:
     columns = (
-        Column("text", "word", N_("The description contains")),
-        Column(side, "category", N_("File under")),
+        SettingBox("text", "word", N_("The description contains")),
+        SettingBox(side, "category", N_("File under")),
     )
     return Setting(f"{side}_words", label, columns=columns, is_list=True)
 
 
-_ADDRESS = (Column("address"),)
+_ADDRESS = (SettingBox("address"),)
 _OFFICE = (
-    Column("text", "title", N_("Office")),
-    Column("phone", "phone", N_("Phone")),
-    Column("text", "hours", NP_("of a phone line", "Hours"), is_required=False),
+    SettingBox("text", "title", N_("Office")),
+    SettingBox("phone", "phone", N_("Phone")),
+    SettingBox("text", "hours", NP_("of a phone line", "Hours"), is_required=False),
 )
 _ON_POSTERS = N_(
     "QR codes and posters use it. If empty, the server's address is used. "
@@ -79,7 +79,7 @@ PAGES = {
             _OFFICE,
             is_list=True,
         ),
-        Setting("asking.sms", N_("Number for text messages"), columns=(Column("phone"),)),
+        Setting("asking.sms", N_("Number for text messages"), columns=(SettingBox("phone"),)),
         Setting("asking.email", N_("E-mail address for questions"), columns=_ADDRESS),
     ),
     "items": (
@@ -87,7 +87,7 @@ PAGES = {
             "items",
             N_("Items due from every village"),
             _OWED,
-            (Column("item"),),
+            (SettingBox("item"),),
             True,
             NP_("setting", "All items"),
         ),

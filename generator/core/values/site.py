@@ -63,7 +63,7 @@ class File:
 
 
 @dataclass(frozen=True, slots=True)
-class Edition:
+class SiteEdition:
     """One language of a site: its BCP 47 tag, its native name, and its URL prefix.
 
     ``prefix`` is below the output folder: "" for the county's main language, "en/" for another.
@@ -89,8 +89,8 @@ class Site:
     pages: tuple[Page, ...]
     files: tuple[File, ...] = ()
     is_public: bool = True
-    edition: Edition | None = None
-    editions: tuple[Edition, ...] = ()
+    edition: SiteEdition | None = None
+    editions: tuple[SiteEdition, ...] = ()
 
     @property
     def top(self) -> str:

@@ -32,7 +32,7 @@ from generator.desk.pages.board.published_view import (
     published_tables,
     revert_lag,
 )
-from generator.desk.pages.board.states import PublicationProof
+from generator.desk.pages.board.states import KnownPublication
 from generator.desk.pages.clerk.submitting.submission_accounts import note_handed_in
 from generator.desk.pages.reviewer.decision import show_signed
 from generator.desk.pages.reviewer.request_page import request_page
@@ -80,7 +80,7 @@ def _list_page(problem: str = "") -> str:
     unsent = None if context.county_desk else context.office.unsent()
     landed = [pair for pair in submissions if pair[1].state is SubmissionStatus.LANDED]
     closed = (SubmissionStatus.UNDONE, SubmissionStatus.RETURNED)
-    proof = PublicationProof.at(context) if context.county_desk else None
+    proof = KnownPublication.at(context) if context.county_desk else None
     return render_template(
         "done.html.j2",
         lags={name: proof and revert_lag(context, entry, proof) for name, entry in submissions},
@@ -121,7 +121,7 @@ def poster(name: str, number: int) -> Response:
     """Return the poster of one table of an approved submission."""
     context = current_context()
     submission = submission_named(context, name)
-    tables = published_tables(context, context.snapshot(), submission, PublicationProof.at(context))
+    tables = published_tables(context, context.snapshot(), submission, KnownPublication.at(context))
     table = next((table for table in tables if table.number == number), None)
     if table is None or submission.state is not SubmissionStatus.LANDED:
         raise NotFound

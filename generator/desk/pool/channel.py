@@ -124,7 +124,7 @@ class Channel:
         return message
 
 
-class Remote:
+class RemoteObject:
     """Stands in for the object that the other process offers, or for one of its attributes.
 
     Methods can be called through it. The value of an attribute cannot be read.
@@ -134,10 +134,10 @@ class Remote:
         self._channel = channel
         self._path = path
 
-    def __getattr__(self, name: str) -> Remote:
+    def __getattr__(self, name: str) -> RemoteObject:
         if name.startswith("_"):
             raise AttributeError(name)
-        return Remote(self._channel, f"{self._path}.{name}" if self._path else name)
+        return RemoteObject(self._channel, f"{self._path}.{name}" if self._path else name)
 
     def __call__(self, *arguments: object, **keywords: object) -> Any:
         """Call the method in the other process."""

@@ -15,10 +15,10 @@ from generator.admin.server.desk_gate import NICENESS
 from generator.core.language.languages import Language
 from generator.core.language.translate import lazy_messages, set_terminal_language, terminal_language
 from generator.core.system.parallel_map import exit_with_parent
-from generator.desk.pool.channel import Channel, Pipe, ProcessLostError, Remote
+from generator.desk.pool.channel import Channel, Pipe, ProcessLostError, RemoteObject
 
 # Runs in the new process. It takes what the parent offers, and returns the object whose methods jobs call.
-OpenWorker = Callable[[Remote], object]
+OpenWorker = Callable[[RemoteObject], object]
 _BELOW_NORMAL_PRIORITY_CLASS = 0x4000
 _THIS_PROCESS = -1
 
@@ -75,7 +75,7 @@ def _serve(pipe: Pipe, open_worker: OpenWorker, language: Language | None, encod
             stream.reconfigure(encoding=encoding, errors="backslashreplace")
     channel = Channel(pipe)
     with suppress(ProcessLostError), lazy_messages():
-        channel.offered = open_worker(Remote(channel))
+        channel.offered = open_worker(RemoteObject(channel))
         channel.serve()
 
 

@@ -22,7 +22,7 @@ _CHECK_SECONDS = 0.5
 _MOST_LOST = 2
 
 
-class ProcessPool:
+class RequestPool:
     """``size`` processes, each of which runs one job at a time on what ``open_worker`` returns.
 
     A job may call the methods of ``offered``, which run in this process. Every new process first runs the

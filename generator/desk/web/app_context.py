@@ -23,7 +23,7 @@ from generator.core.values.village import Village
 from generator.desk.accounts.account import Account
 from generator.desk.accounts.rights import Action, is_allowed
 from generator.desk.pool.job_queue import Job, QueueFullError
-from generator.desk.pool.process_pool import ProcessPool
+from generator.desk.pool.process_pool import RequestPool
 from generator.desk.retention.clean_up import (
     copy_expiry,
     delete_decided,
@@ -139,7 +139,7 @@ class AppContext:
     barred: KeyedCache[str] = field(default_factory=lambda: KeyedCache(_MAX_BARRED, lambda _reason: 1))
     # Fills the caches again in the background, after the settings have changed.
     warm_up_again: Callable[[], None] = field(default=lambda: None)
-    pool: ProcessPool | None = None
+    pool: RequestPool | None = None
     owner: AppContext | None = None
 
     @classmethod

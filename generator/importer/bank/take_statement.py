@@ -28,7 +28,7 @@ from generator.check.bank_marks.lines import (
     BankAccount,
     BankError,
     ColumnsError,
-    Line,
+    MoneyLine,
     Override,
     Statement,
 )
@@ -211,7 +211,7 @@ def _statements(account: BankAccount, export: CleanExport) -> Iterator[Statement
     balance = export.opening
     for month in export.months:
         lines = [
-            Line(line.day, line.amount, line.text, line.party, more=line.more)
+            MoneyLine(line.day, line.amount, line.text, line.party, more=line.more)
             for line in export.lines
             if month.start <= line.day <= month.end
         ]
@@ -279,7 +279,7 @@ def _require_joined(
     return before is not None, after is not None
 
 
-def _left(result: Reconciliation) -> tuple[list[date], list[Line]]:
+def _left(result: Reconciliation) -> tuple[list[date], list[MoneyLine]]:
     """Return the days of the bank's lines, and the month's rows that nothing matches."""
     unmatched = {item.line for item in result.outstanding if not item.later}
     days = [line.day for statement in result.statements for line in statement.lines]

@@ -40,8 +40,8 @@ from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.office.text_blocks import (
     Block,
     DocumentTable,
-    Omission,
     Paragraph,
+    UnreadPart,
     row_text,
 )
 
@@ -146,7 +146,7 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
 def _line(reading: DocumentReading, index: int, number: int) -> SourceLine:
     block = reading.blocks[index]
     if not isinstance(block, Paragraph):
-        is_open = isinstance(block, Omission) and block.may_matter
+        is_open = isinstance(block, UnreadPart) and block.may_matter
         disposition, why = (
             (OPEN, _("its words cannot be read")) if is_open else (LEFT_OUT, _("not part of the text"))
         )

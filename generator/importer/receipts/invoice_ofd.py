@@ -12,7 +12,7 @@ from generator.read.formats.invoices.invoice import Invoice, by_number
 from generator.read.formats.invoices.invoice_text import PlacedText, invoices_on_page
 from generator.read.formats.office.xml_parts import parse_xml
 from generator.read.formats.office.zip_reader import UnpackError, ZipMembers
-from generator.read.formats.text_piece import TOO_LARGE, Limits
+from generator.read.formats.text_piece import TOO_LARGE, ReadingLimits
 
 # An element's name, its attributes and the pieces of its text.
 _Element = tuple[str, dict[str, str], list[str]]
@@ -21,7 +21,7 @@ _Element = tuple[str, dict[str, str], list[str]]
 def invoices_of_ofd(content: bytes) -> tuple[Invoice, ...]:
     """Return the invoices in ``content``; raises FindingError. Its signature is not verified."""
     try:
-        pages = _pages(ZipMembers(content, Limits(unpacked_bytes=SIZE_LIMIT)))
+        pages = _pages(ZipMembers(content, ReadingLimits(unpacked_bytes=SIZE_LIMIT)))
         invoices = by_number(invoice for texts in pages for invoice in invoices_on_page(texts, ()))
     except (UnpackError, LookupError, ValueError, OverflowError) as problem:
         if isinstance(problem, UnpackError) and problem.reason == TOO_LARGE:

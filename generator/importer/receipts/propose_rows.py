@@ -40,7 +40,7 @@ _MOST_CHOICES = 100
 
 
 @dataclass(frozen=True, slots=True)
-class Payment:
+class PayingRow:
     """A row of the table ``stem`` that paid money; ``numbers`` are the invoices that it has."""
 
     stem: str
@@ -54,12 +54,12 @@ class Payment:
 
 
 @dataclass(frozen=True, slots=True)
-class Proposal:
+class ReceiptProposal:
     """The ``payment`` proposed for a file, if any, and ``why``; ``choices`` have the likeliest first."""
 
-    payment: Payment | None
+    payment: PayingRow | None
     why: str
-    choices: tuple[Payment, ...]
+    choices: tuple[PayingRow, ...]
     is_attached: bool = False
 
 
@@ -102,10 +102,10 @@ def payments_in(
     parties: bytes,
     known: Invoices,
     mappings: Sequence[ColumnMapping] = (),
-) -> list[Payment]:
+) -> list[PayingRow]:
     """Return the uncancelled payments of a ledger's bytes; ``parties`` is its private file of payees."""
     names = [field.name for field in schema.fields]
-    payments = list[Payment]()
+    payments = list[PayingRow]()
     keys = []
     roles = ("date", "lead", "expense", ROLE, "entity", "category")
     alike = dict[object, list[int]]()
@@ -128,7 +128,7 @@ def payments_in(
                 one for receipt in receipts_in(receipts) for one in known.get(receipt.sha256, ())
             )
             title = " · ".join(filter(None, (",".join(key), *row_words(schema, cells))))
-            payments.append(Payment(stem, key, title, day, amount, summary, numbers))
+            payments.append(PayingRow(stem, key, title, day, amount, summary, numbers))
             keys.append(EntryKey(key[0], day, summary, amount))
     lines = read_party_lines(parties, payments[0].day.year) if parties and payments else None
     for index, named in fit_lines(lines or (), keys)[0].items():
@@ -136,7 +136,7 @@ def payments_in(
     return [payment for at, payment in enumerate(payments) if at not in cancelled]
 
 
-def propose(files: Sequence[Sequence[Invoice]], payments: Sequence[Payment]) -> list[Proposal]:
+def propose(files: Sequence[Sequence[Invoice]], payments: Sequence[PayingRow]) -> list[ReceiptProposal]:
     """Return a proposal for the invoices of each file; no payment is proposed for two different ones."""
     proposals = [_proposal(invoices, payments) for invoices in files]
     claims = {
@@ -150,7 +150,7 @@ def propose(files: Sequence[Sequence[Invoice]], payments: Sequence[Payment]) -> 
     ]
 
 
-def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Proposal:
+def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> ReceiptProposal:
     whole = invoices[0]
     numbers = numbers_of(invoices)
     if len(invoices) > 1:
@@ -159,7 +159,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
             whole, total=sum(totals, Decimal(0)) if len(totals) == len(invoices) else None, net=None
         )
 
-    def distance(payment: Payment) -> tuple[bool, bool, bool, bool, int]:
+    def distance(payment: PayingRow) -> tuple[bool, bool, bool, bool, int]:
         days = abs((payment.day - whole.day).days) if whole.day else 0
         return (
             not whole.is_for(payment.amount),
@@ -171,11 +171,11 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
 
     choices = tuple(sorted(payments, key=distance)[:_MOST_CHOICES])
     if having := next((payment for payment in payments if numbers <= payment.numbers), None):
-        return Proposal(
+        return ReceiptProposal(
             None, _("Already attached to {row}").format(row=having.title), choices, is_attached=True
         )
     if doubted := next((one.doubted for one in invoices if one.doubts), ""):
-        return Proposal(
+        return ReceiptProposal(
             None,
             _("The invoice gives conflicting values for the {fields}; verify it first").format(
                 fields=doubted
@@ -188,8 +188,8 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
                 "This file holds {count} invoices, and no payment equals their total; "
                 "add them separately, or choose the payment manually"
             )
-            return Proposal(None, why.format(count=len(invoices)), choices)
-        return Proposal(
+            return ReceiptProposal(None, why.format(count=len(invoices)), choices)
+        return ReceiptProposal(
             None,
             _(
                 "No payment has this amount; "
@@ -199,7 +199,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
         )
     _other_amount, names_another, is_unnamed, has_invoice, days = best = distance(choices[0])
     if names_another:
-        return Proposal(
+        return ReceiptProposal(
             None,
             _(
                 "The amount is the same, but the seller differs from the ledger's; "
@@ -208,15 +208,15 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
             choices,
         )
     if len(choices) > 1 and (second := distance(choices[1]))[:4] == best[:4] and second[4] - days < _NEARER:
-        return Proposal(None, _("Several payments have this amount; choose one manually"), choices)
+        return ReceiptProposal(None, _("Several payments have this amount; choose one manually"), choices)
     if has_invoice:
-        return Proposal(
+        return ReceiptProposal(
             None,
             _("The payment of this amount already has another invoice; choose the payment manually"),
             choices,
         )
     if days > (_FARTHEST if is_unnamed else _FARTHEST_IF_NAMED):
-        return Proposal(
+        return ReceiptProposal(
             None,
             _(
                 "The payment with this amount is {days} days from the invoice date; "
@@ -233,16 +233,16 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
         if days
         else _("same day"),
     )
-    return Proposal(choices[0], _(", ").join(filter(None, reasons)), choices)
+    return ReceiptProposal(choices[0], _(", ").join(filter(None, reasons)), choices)
 
 
-def _names(payment: Payment, seller: str) -> bool:
+def _names(payment: PayingRow, seller: str) -> bool:
     """Return whether the seller is the payee, or where that is no firm stands in the summary."""
     is_payee = any(sameness(one, seller) is Sameness.CERTAIN for one in payees_named(payment.payee))
     return is_payee or (not is_firm(payment.payee) and stands_in(seller, payment.summary))
 
 
-def _names_another(payment: Payment, seller: str) -> bool:
+def _names_another(payment: PayingRow, seller: str) -> bool:
     """Return whether the row has a firm that is not shown to be the seller, so that the clerk must choose."""
     in_summary = has_legal_form(payment.summary) and not stands_in(seller, payment.summary)
     as_payee = is_firm(payment.payee) and not _names(payment, seller)

@@ -32,7 +32,7 @@ from generator.read.grids.answers import Series
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.row_data.book_balances import by_account, fill_balances
 from generator.read.grids.row_data.row_records import Record
-from generator.read.grids.rows.shared_books import BookRow, shared_books
+from generator.read.grids.rows.shared_books import FlowRow, shared_books
 from generator.read.grids.schema_roles import ledger_sides, opening_words
 
 
@@ -185,7 +185,7 @@ def _continue_unnamed_books(draft: ParsedTable, last: Mapping[Series, Decimal]) 
     fields = draft.item.schema.book_fields
     if not fields or not last or draft.opening is not None:
         return
-    rows = [BookRow(one.book, one.net_amount, one.balance, one.is_opening) for one in draft.records]
+    rows = [FlowRow(one.book, one.net_amount, one.balance, one.is_opening) for one in draft.records]
     shared = shared_books(rows, fields, last)
     for record in draft.records:
         if book := shared.get(record.book):

@@ -25,7 +25,7 @@ class StatementError(WordedError, ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class Statement:
+class RegisterStatement:
     """What somebody states about a record; what is empty stays as it is. A ``kind`` begins a new line."""
 
     kind: str = ""
@@ -54,7 +54,13 @@ class Statement:
 
 
 def with_statement(
-    before: bytes, file: str, *, item: DisclosureItem, stem: str, statement: Statement, catalogue: Catalogue
+    before: bytes,
+    file: str,
+    *,
+    item: DisclosureItem,
+    stem: str,
+    statement: RegisterStatement,
+    catalogue: Catalogue,
 ) -> bytes:
     """Return the register ``file`` with ``statement`` in a record's newest line; raises StatementError."""
     header = [column.name for column in catalogue.register.schema.columns_of(())]

@@ -14,7 +14,7 @@ from generator.core.values.finding import Severity
 from generator.core.values.resource import ONLINE, Package, RegisterKind, postings_of
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.recognise.identity.stated_scheme import UNKNOWN_SCHEME, repeats
-from generator.importer.register.edit_register import Statement, StatementError, with_statement
+from generator.importer.register.edit_register import RegisterStatement, StatementError, with_statement
 from generator.importer.staging.import_target import ImportState
 from generator.importer.staging.register_entry import register_path
 from generator.read.package_reader import PackageReader
@@ -105,7 +105,7 @@ def _require_same_list(table: ImportedTable, package: Package) -> None:
 
 def _statement(
     table: ImportedTable, package: Package, config: CountyConfig, today: date, until: date | None
-) -> Statement | None:
+) -> RegisterStatement | None:
     """Return what the register lacks of a list's display: the sheet's own days, or else days online."""
     draft, footer = table.draft, table.draft.footer
     lines = [one for one in package.publications if (one.item, one.stem) == (draft.item.name, draft.stem)]
@@ -114,10 +114,10 @@ def _statement(
         if until in (None, last.posted_to):
             return None
         if last.location == ONLINE and today <= last.posted_to and last is lines[-1]:
-            return Statement(posted_to=until)
+            return RegisterStatement(posted_to=until)
     start = max(today, footer.posted_from or today)
     days = least_display(draft.item, draft.village.kind, config, start)[0] or _USUAL_DAYS
-    online = Statement(
+    online = RegisterStatement(
         posted_from=start, posted_to=until or start + timedelta(days=days - 1), location=ONLINE
     )
     if last is not None:

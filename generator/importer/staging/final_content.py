@@ -26,7 +26,7 @@ FIRST_LINE = 2
 
 
 @dataclass(frozen=True, slots=True)
-class FileChanges:
+class DraftDifferences:
     """How a stored file differs from its draft. A cell is given by column and row.
 
     ``computed`` cells are left empty. So are the ``redundant`` ones, which the sheet states, unless the file
@@ -46,7 +46,7 @@ def can_be_marked(draft: ParsedTable) -> bool:
 
 
 def final_content(
-    draft: ParsedTable, target: TargetFile, changes: FileChanges
+    draft: ParsedTable, target: TargetFile, changes: DraftDifferences
 ) -> tuple[bytes, list[Finding]]:
     """Return the bytes to store, and the errors that reading them still gives."""
     reader = TableReader(draft.item.schema, hides_values=draft.item.is_private)

@@ -28,7 +28,7 @@ from generator.core.values.resource import Package, Publication, Resource, WordL
 from generator.core.values.table import Table
 from generator.core.values.village import Township, Village
 from generator.importer.recognise.parsed_table import ParsedTable
-from generator.importer.staging.final_content import FIRST_LINE, FileChanges, can_be_marked
+from generator.importer.staging.final_content import FIRST_LINE, DraftDifferences, can_be_marked
 from generator.importer.staging.import_target import ImportState, TargetFile
 from generator.importer.staging.title_cells import title_cells
 from generator.privacy.allowlist import Allowlist
@@ -128,7 +128,7 @@ def check_drafts(
     as_of: date,
     package: Package | None = None,
     waiting: Sequence[StagedTable] = (),
-) -> tuple[Package, list[list[CellFinding]], Mapping[str, FileChanges]]:
+) -> tuple[Package, list[list[CellFinding]], Mapping[str, DraftDifferences]]:
     """Return the village's current package, each draft's findings, and by path how its file differs.
 
     All drafts are checked together. A finding's place and message name the rows of the clerk's sheet.
@@ -167,17 +167,17 @@ def check_drafts(
     return package, found, changes
 
 
-def _file_changes(draft: ParsedTable, derivable: DerivableCells, *, is_shortened: bool) -> FileChanges:
+def _file_changes(draft: ParsedTable, derivable: DerivableCells, *, is_shortened: bool) -> DraftDifferences:
     # A stated closing could be computed too, but it is the proof of the entries above it.
     redundant = derivable.redundant - _closing_cells(draft) if is_shortened else frozenset()
     if not can_be_marked(draft):
         # Without remarks, only a balance can show that a doubtful row is an entry.
-        return FileChanges(
+        return DraftDifferences(
             frozenset(), redundant | (derivable.redundant & _computed_cells(draft)), frozenset()
         )
     computed = derivable.cells & _computed_cells(draft)
     unproved = derivable.rows_like_balances & {row for _name, row in computed}
-    return FileChanges(computed, redundant, unproved | _rows_to_mark(draft))
+    return DraftDifferences(computed, redundant, unproved | _rows_to_mark(draft))
 
 
 def _rows_to_mark(draft: ParsedTable) -> set[int]:

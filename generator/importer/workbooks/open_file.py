@@ -27,7 +27,7 @@ from generator.read.formats.cells.text_file import TextProblem, new_text, read_t
 from generator.read.formats.decode_text import has_common_characters
 from generator.read.formats.office.zip_reader import UnpackError, ZipMembers
 from generator.read.formats.sheets.stale_formulas import without_stale_results
-from generator.read.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
+from generator.read.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, ReadingLimits
 from generator.read.formats.yaml_table import as_csv, size_problem
 from generator.read.grids.cell_findings import CellFinding
 
@@ -154,7 +154,7 @@ def _open_zip(content: bytes, file: str) -> Workbook:
     from generator.read.formats.sheets.xlsx_details import read_structure
     from generator.read.formats.sheets.xlsx_package import read_workbook_parts
 
-    package = ZipMembers(content, Limits(unpacked_bytes=XML_LIMIT))
+    package = ZipMembers(content, ReadingLimits(unpacked_bytes=XML_LIMIT))
     names = package.names
     if _is_ods(package):
         if b"encryption-data" in (package.get("META-INF/manifest.xml") or b""):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import PurePath
 
 from generator.read.formats.cells.grid import BLANK, Grid, Merge, SheetDetails, Workbook, text_cell
-from generator.read.formats.office.text_blocks import DocumentTable, Omission, Paragraph
+from generator.read.formats.office.text_blocks import DocumentTable, Paragraph, UnreadPart
 from generator.read.formats.office.word_body import read_word_body
 from generator.read.formats.office.zip_reader import ZipMembers
 
@@ -34,6 +34,6 @@ def read_word_workbook(package: ZipMembers, file: str) -> Workbook | None:
     for merge in merges:
         for row in rows[merge.top + 1 : merge.bottom + 1]:
             row[merge.left] = BLANK
-    has_pictures = any(isinstance(block, Omission) and block.may_matter for block in blocks)
+    has_pictures = any(isinstance(block, UnreadPart) and block.may_matter for block in blocks)
     grid = Grid(name, rows, tuple(merges), widths=(width,) * len(rows))
     return Workbook(file, "docx", (grid,), has_pictures=has_pictures)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from operator import eq
 
-from generator.compare.changes.rows.renumbered_rows import Pairing
+from generator.compare.changes.rows.renumbered_rows import RowMatching
 from generator.compare.changes.rows.text_table import normalise_number
 from generator.core.values.item import DisclosureItem, Field
 from generator.importer.staging.table_csv import Row
@@ -36,7 +36,7 @@ def paired_rows(
     # The two placeholders differ, so that rows never match merely because both name nobody.
     old = _comparable_rows(item, compared, before, names[0], nobody="")
     new = _comparable_rows(item, compared, after, names[1], nobody=" ")
-    pairing = Pairing(old, new)
+    pairing = RowMatching(old, new)
     if is_own_file:
         at = schema.fields.index(key)
         numbered = {row[at]: index for index, row in enumerate(before)}
@@ -95,7 +95,7 @@ def _similar_neighbours(
     return [(index, former) for _share, index, former in in_place]
 
 
-def _pair_like_entries(pairing: Pairing, fields: Sequence[Field], *, has_parties: bool) -> None:
+def _pair_like_entries(pairing: RowMatching, fields: Sequence[Field], *, has_parties: bool) -> None:
     """Pair a ledger's rows where parties and vouchers tell those of one day and summary apart."""
     every = list(range(len(fields)))
     parties = len(fields)

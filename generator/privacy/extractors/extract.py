@@ -38,8 +38,8 @@ from generator.read.formats.text_piece import (
     TOO_LARGE,
     Extracted,
     IsClean,
-    Limits,
     Piece,
+    ReadingLimits,
     lines_of,
     never_clean,
     unreadable,
@@ -74,7 +74,7 @@ _ReadText = Callable[[str, str], Iterator[Extracted]]
 def read_file(
     name: str,
     content: bytes,
-    limits: Limits | None = None,
+    limits: ReadingLimits | None = None,
     *,
     clean_texts: CleanTextCache | None = None,
     parse_yaml: Callable[[str], YamlText] = read_yaml,
@@ -84,14 +84,14 @@ def read_file(
     Text that the cache ``clean_texts`` knows to be clean is skipped.
     """
     read_text = partial(_unscanned_text, clean_texts, parse_yaml)
-    extracted = _FileExtractor(limits or Limits(), read_text).read(name, content, 0)
+    extracted = _FileExtractor(limits or ReadingLimits(), read_text).read(name, content, 0)
     # A built site has only the rows of records, and these were scanned with their titles.
     yield from with_titles(name, extracted) if clean_texts is None else extracted
 
 
 def read_all_text(name: str, content: bytes, read_text: _ReadText) -> Iterator[Extracted]:
     """Yield the pieces of a file, with ``read_text`` as the extractor of every plain text in it."""
-    return _FileExtractor(Limits(), read_text).read(name, content, 0)
+    return _FileExtractor(ReadingLimits(), read_text).read(name, content, 0)
 
 
 def _unscanned_text(
@@ -108,7 +108,7 @@ def _unscanned_text(
 class _FileExtractor:
     """Extracts a file and the files nested inside it, to a limited depth."""
 
-    def __init__(self, limits: Limits, read_text: _ReadText) -> None:
+    def __init__(self, limits: ReadingLimits, read_text: _ReadText) -> None:
         self._limits = limits
         self._read_text = read_text
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.masking import may_need_mask
-from generator.read.formats.text_piece import Extracted, Piece, Row
+from generator.read.formats.text_piece import Extracted, Piece, PieceRow
 
 # Tags inside a line of text: a number goes on across them.
 _INLINE_NAMES = (
@@ -184,12 +184,12 @@ class _MarkupReader:
             self._tables[-1].column += 1
             self._tables[-1].is_heading = name == "th" and not self._tables[-1].has_rows
 
-    def _close_row(self) -> Iterator[Row]:
+    def _close_row(self) -> Iterator[PieceRow]:
         if not self._tables:
             return
         table = self._tables[-1]
         if table.cells:
-            yield Row(tuple(table.cells))
+            yield PieceRow(tuple(table.cells))
             table.cells = []
         table.has_rows = table.has_rows or table.column >= 0
         table.column = -1

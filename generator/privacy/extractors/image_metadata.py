@@ -20,9 +20,9 @@ from generator.read.formats.text_piece import (
     DAMAGED,
     TOO_LARGE,
     Extracted,
-    Limits,
     Notice,
     Piece,
+    ReadingLimits,
     unreadable,
     with_location,
 )
@@ -48,7 +48,7 @@ _COMMENT_CODES = {b"UNICODE\0": "utf-16", b"JIS\0\0\0\0\0": "iso2022_jp"}
 _PNG_MAGIC = b"\x89PNG\r\n\x1a\n"
 
 
-def read_image(content: bytes, limits: Limits) -> Iterator[Extracted]:
+def read_image(content: bytes, limits: ReadingLimits) -> Iterator[Extracted]:
     """Yield the texts in an image's metadata, and a notice when it says where it was taken."""
     try:
         with warnings.catch_warnings():
@@ -132,7 +132,7 @@ def _value(value: Any, location: str) -> Iterator[Extracted]:
                 yield Piece(text, where=location)
 
 
-def _png_texts(content: bytes, limits: Limits) -> Iterator[Extracted]:
+def _png_texts(content: bytes, limits: ReadingLimits) -> Iterator[Extracted]:
     """Yield the text chunks of a PNG, those behind the pixels too, which Pillow reads only with them."""
     position = len(_PNG_MAGIC)
     bytes_left = limits.unpacked_bytes

@@ -11,7 +11,7 @@ from generator.core.values.text_layout import styled_characters
 from generator.privacy.detectors.prefilter import is_suspicious
 from generator.privacy.extractors.html_text import hides_numbers, read_markup
 from generator.privacy.extractors.wrapped_text import wrapped_paragraphs
-from generator.read.formats.text_piece import Extracted, Piece, Row
+from generator.read.formats.text_piece import Extracted, Piece, PieceRow
 
 # One pair of marks around a stretch of one line; stars that mask a number stand four together and stay.
 _EMPHASIS = lazy_regex(
@@ -43,7 +43,7 @@ def _lines_and_rows(text: str) -> Iterator[Extracted]:
         cells = [_without_emphasis(cell.strip()) for cell in line.strip().strip("|").split("|")]
         is_heading = number < len(lines) and "-" in lines[number] and _RULER.match(lines[number]) is not None
         names = [] if is_heading else headings
-        yield Row(
+        yield PieceRow(
             tuple(
                 Piece(cell, number, (names[column] or None) if column < len(names) else None)
                 for column, cell in enumerate(cells)

@@ -30,9 +30,9 @@ from generator.read.formats.text_piece import (
     TOO_LARGE,
     UNSEEN,
     Extracted,
-    Limits,
     Notice,
     Piece,
+    ReadingLimits,
     unreadable,
     with_location,
 )
@@ -53,7 +53,7 @@ logging.getLogger("pypdf").setLevel(logging.CRITICAL)
 
 
 def read_pdf(
-    content: bytes, limits: Limits, read_member: Callable[[str, bytes], Iterator[Extracted]]
+    content: bytes, limits: ReadingLimits, read_member: Callable[[str, bytes], Iterator[Extracted]]
 ) -> Iterator[Extracted]:
     """Yield the texts of a PDF, and a notice for each page whose text cannot be read."""
     try:
@@ -70,7 +70,7 @@ def read_pdf(
 
 
 def _document(
-    reader: PdfReader, limits: Limits, read_member: Callable[[str, bytes], Iterator[Extracted]]
+    reader: PdfReader, limits: ReadingLimits, read_member: Callable[[str, bytes], Iterator[Extracted]]
 ) -> Iterator[Extracted]:
     for name, value in (reader.metadata or {}).items():
         yield Piece(str(value), where=f"property:{str(name).lstrip('/')}")

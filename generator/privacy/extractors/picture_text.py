@@ -24,7 +24,7 @@ from generator.read.formats.text_piece import (
     Extracted,
     Notice,
     Piece,
-    Row,
+    PieceRow,
     joined,
     unreadable,
 )
@@ -80,7 +80,7 @@ def pieces_of(text: PictureText) -> Iterator[Extracted]:
                 lines[index] = blanked(lines[index], hit.start, hit.end)
             reported += areas
         pieces = tuple(Piece(line.text, where=_place(row.view, line)) for line in lines)
-        yield Row(pieces) if len(pieces) > 1 else pieces[0]
+        yield PieceRow(pieces) if len(pieces) > 1 else pieces[0]
         for line in filter(is_unclear if row.view is text else holds_doubtful_number, lines):
             area = row.view.corners(line.box)
             is_reported = any(_is_centred_in(area, known) for known in reported)
@@ -163,7 +163,8 @@ def _is_harmless(text: PictureText) -> bool:
                 return False
             continue
         cells = [
-            ("", piece.text) for piece in (extracted.pieces if isinstance(extracted, Row) else (extracted,))
+            ("", piece.text)
+            for piece in (extracted.pieces if isinstance(extracted, PieceRow) else (extracted,))
         ]
         if any(hit.is_error for _index, hit in detect_row(cells)):
             return False

@@ -12,7 +12,7 @@ from generator.privacy.detectors.named_facts import TITLE
 from generator.privacy.leaks import FILENAME
 from generator.read.folders.stored_files import record_stem
 from generator.read.formats.csv_text import split_table
-from generator.read.formats.text_piece import Extracted, Piece, Row
+from generator.read.formats.text_piece import Extracted, Piece, PieceRow
 
 # Each title is compared with every row, so a file cannot have any number of them.
 _MOST_TITLES = 12
@@ -62,7 +62,7 @@ def with_titles(path: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
     # The last row before the first that has headings is the heading itself.
     above: tuple[Piece, ...] = ()
     for extracted in lifted:
-        if isinstance(extracted, Row) and extracted.pieces:
+        if isinstance(extracted, PieceRow) and extracted.pieces:
             if extracted.pieces[0].sheet != sheet:
                 sheet = extracted.pieces[0].sheet
                 titles = of_file + _title_pieces([Piece(sheet or "", sheet=sheet, where="sheet-name")])
@@ -70,12 +70,12 @@ def with_titles(path: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
             if not any(piece.column for piece in extracted.pieces):
                 titles = (titles + _title_pieces(above))[:_MOST_TITLES]
                 above = extracted.pieces
-                yield Row(extracted.pieces, of_file)
+                yield PieceRow(extracted.pieces, of_file)
                 continue
             if _is_list_heading(piece.text for piece in above):
                 titles = ()
             above = ()
-            yield Row(extracted.pieces, titles) if titles else extracted
+            yield PieceRow(extracted.pieces, titles) if titles else extracted
         elif is_named_record and isinstance(extracted, Piece) and extracted.column:
             yield replace(extracted, beside=(*extracted.beside, (TITLE, name)))
         else:

@@ -13,7 +13,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.masking import may_need_mask
 from generator.privacy.extractors.yaml_comments import comment_start, comments_by_subject
 from generator.read.formats.csv_layout import labels_of
-from generator.read.formats.text_piece import Extracted, Piece, Row, lines_of
+from generator.read.formats.text_piece import Extracted, Piece, PieceRow, lines_of
 from generator.read.formats.yaml_table import YamlTable
 
 # A mapping with more fields is no record, and comparing each with all others would take long.
@@ -51,10 +51,12 @@ def read_yaml_rows(text: str, table: YamlTable) -> Iterator[Extracted]:
     block_lines: set[int] = set()
     comments = comments_by_subject(text)
     if table.title:
-        yield Row((Piece(table.title, table.line_of(1)),))
+        yield PieceRow((Piece(table.title, table.line_of(1)),))
     labels = dict(zip(table.keys, labels_of(table.keys), strict=True))
     if labels:
-        yield Row(tuple(Piece(label, table.line_of(table.header_row, key)) for key, label in labels.items()))
+        yield PieceRow(
+            tuple(Piece(label, table.line_of(table.header_row, key)) for key, label in labels.items())
+        )
     for row, entry in enumerate(table.entries, table.header_row + 1):
         pieces = [
             _scalar(entry[key], table.line_of(row, key), label or None, lines, block_lines)
@@ -64,7 +66,7 @@ def read_yaml_rows(text: str, table: YamlTable) -> Iterator[Extracted]:
         if pieces:
             subjects = (table.line_of(row), *(piece.line or 0 for piece in pieces))
             pieces += _outside_blocks(_take_comments(comments, subjects), block_lines)
-            yield Row(tuple(pieces))
+            yield PieceRow(tuple(pieces))
     yield from _outside_blocks(chain.from_iterable(comments.values()), block_lines)
 
 

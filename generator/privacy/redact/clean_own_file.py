@@ -8,7 +8,7 @@ from pathlib import Path
 from generator.core.language import N_, WORDING, join_texts, translate_message
 from generator.core.values.finding import SetupError
 from generator.privacy.redact.receipt_format import PDF, ReceiptRejectedError, form_of
-from generator.read.formats.text_piece import Limits
+from generator.read.formats.text_piece import ReadingLimits
 
 
 def shown_content(path: Path) -> bytes:
@@ -38,7 +38,7 @@ def _cleaned(content: bytes, form: str) -> bytes:
         from generator.privacy.redact.clean_pdf import clean_pdf
 
         # A regulation is longer than a receipt: it may be as long as the privacy scan reads.
-        return clean_pdf(content, most_pages=Limits().pages, most_bytes=Limits().file_bytes)
+        return clean_pdf(content, most_pages=ReadingLimits().pages, most_bytes=ReadingLimits().file_bytes)
     from generator.privacy.redact.clean_image import clean_illustration
 
     return clean_illustration(content)

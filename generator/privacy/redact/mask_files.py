@@ -18,7 +18,7 @@ from generator.privacy.piece_hits import hits_in
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.csv_text import format_csv, rows_as_written, split_table
 from generator.read.formats.decode_text import decode_or_none, encoded_like
-from generator.read.formats.text_piece import Notice, Piece, Row
+from generator.read.formats.text_piece import Notice, Piece, PieceRow
 from generator.read.formats.yaml_table import YamlTable, yaml_table
 
 _BOM = "\ufeff"
@@ -130,7 +130,7 @@ def _hits(
         pieces = read_yaml_text(text)
     else:
         # In a record, a row of a Markdown table is one line of text. On a page, its cells have headings.
-        rows = (row for row in read_markdown(text) if isinstance(row, Row)) if "|" in text else ()
+        rows = (row for row in read_markdown(text) if isinstance(row, PieceRow)) if "|" in text else ()
         pieces = chain(read_markdown(text.replace("|", " ")), rows)
     for extracted in with_titles(name, pieces):
         if not isinstance(extracted, Notice):

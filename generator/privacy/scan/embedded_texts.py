@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.leaks import UNREADABLE
 from generator.read.formats.office.zip_reader import UnpackError, ZipMembers, gunzipped
-from generator.read.formats.text_piece import Limits, Notice, Piece
+from generator.read.formats.text_piece import Notice, Piece, ReadingLimits
 
 _ZIP = b"PK"
 _GZIP = b"\x1f\x8b"
@@ -15,7 +15,7 @@ _GZIP = b"\x1f\x8b"
 
 def embedded_texts(name: str, content: bytes) -> Iterator[str | None]:
     """Yield the texts packed into a file, and None for each part that cannot be read."""
-    limits = Limits()
+    limits = ReadingLimits()
     for extracted in read_file(name, content, limits):
         if isinstance(extracted, Notice):
             if extracted.kind == UNREADABLE:

@@ -32,7 +32,7 @@ from generator.read.formats.text_piece import (
     Extracted,
     Notice,
     Piece,
-    Row,
+    PieceRow,
     joined,
 )
 
@@ -173,7 +173,7 @@ class LeakScanner:
 
     def _scan_piece_or_row(
         self,
-        extracted: Piece | Row,
+        extracted: Piece | PieceRow,
         redacted_path: str,
         found: list[Leak],
         reported: set[tuple[str, str]],
@@ -183,7 +183,7 @@ class LeakScanner:
         if self._prefilter is not None and not self._prefilter(_as_table(extracted)):
             return False
         has_hits = False
-        titles = extracted.titles if isinstance(extracted, Row) else ()
+        titles = extracted.titles if isinstance(extracted, PieceRow) else ()
         for piece, hit in hits_in(extracted, self._offices):
             has_hits = True
             key = (hit.kind, _matched_value(piece, hit))
@@ -198,7 +198,7 @@ class LeakScanner:
             if not hit.mask or found[-1:] != [leak]:
                 found.append(leak)
         is_masked = self._collect_masks(
-            redacted_path, extracted.pieces if isinstance(extracted, Row) else (extracted,)
+            redacted_path, extracted.pieces if isinstance(extracted, PieceRow) else (extracted,)
         )
         self._masked += is_masked
         return is_masked or has_hits
@@ -259,17 +259,17 @@ def _stops_file(notice: Notice, *, is_content: bool, is_new: IsNew) -> bool:
     return not notice.where.endswith(ENCODING) or is_new(notice.where)
 
 
-def _as_table(extracted: Piece | Row) -> str:
+def _as_table(extracted: Piece | PieceRow) -> str:
     """Return a piece or a row below its headings, as a prefilter would see them in a file."""
-    pieces = extracted.pieces if isinstance(extracted, Row) else (extracted,)
+    pieces = extracted.pieces if isinstance(extracted, PieceRow) else (extracted,)
     headings = ",".join([piece.column or "" for piece in pieces])
     texts = ",".join([piece.text for piece in pieces])
     return f"{headings}\n{texts}\n"
 
 
-def _hash_of(extracted: Piece | Row) -> int:
+def _hash_of(extracted: Piece | PieceRow) -> int:
     """Return a hash of all that the detectors receive of a piece or a row."""
-    if isinstance(extracted, Row):
+    if isinstance(extracted, PieceRow):
         return hash(tuple([(piece.column, piece.text) for piece in extracted.pieces + extracted.titles]))
     return hash((extracted.column, extracted.text, extracted.beside))
 

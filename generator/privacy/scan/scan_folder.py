@@ -40,7 +40,7 @@ from generator.read.formats.text_piece import (
     TOO_LARGE,
     TOO_MANY_ROWS,
     Extracted,
-    Limits,
+    ReadingLimits,
     unreadable,
 )
 
@@ -50,7 +50,7 @@ _GIT_FOLDER = ".git"
 PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
 # The program writes these itself, and they grow with the county. SQLite reads at most 2 GB from memory.
 _DOWNLOADS = ("downloads/county.sqlite", "downloads/county.zip")
-_DOWNLOAD_LIMITS = Limits(file_bytes=2_000_000_000, unpacked_bytes=2_000_000_000)
+_DOWNLOAD_LIMITS = ReadingLimits(file_bytes=2_000_000_000, unpacked_bytes=2_000_000_000)
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +66,7 @@ def scan_path(
     *,
     exclude: Sequence[str] = (),
     tally: Tally | None = None,
-    limits: Limits | None = None,
+    limits: ReadingLimits | None = None,
     progress: Callable[[int, int], None] = lambda done, total: None,
 ) -> Iterator[Leak]:
     """Yield the leaks in the files at or below ``path``, in order of file and position.
@@ -74,7 +74,9 @@ def scan_path(
     File names are relative to ``path``. Folders matching ``exclude`` are skipped. Symbolic links are
     reported, not followed. Pictures are read first, on all cores, with calls of ``progress(done, total)``.
     """
-    entries = [_limited(entry, limits or Limits(), PUBLISHED_LIMITS) for entry in _entries(path, exclude)]
+    entries = [
+        _limited(entry, limits or ReadingLimits(), PUBLISHED_LIMITS) for entry in _entries(path, exclude)
+    ]
     context = read_county_context(
         (entry.display_path, Path(entry.path).read_bytes())
         for entry in entries
@@ -82,7 +84,9 @@ def scan_path(
     )
     yield from _refused_files(entries)
     picture_leaks = _scanned_pictures(entries, context, limits, progress)
-    yield from _scan(entries, context, tally or Tally(), limits or Limits(), picture_leaks=picture_leaks)
+    yield from _scan(
+        entries, context, tally or Tally(), limits or ReadingLimits(), picture_leaks=picture_leaks
+    )
 
 
 def _refused_files(entries: Sequence[_Entry]) -> Iterator[Leak]:
@@ -90,7 +94,7 @@ def _refused_files(entries: Sequence[_Entry]) -> Iterator[Leak]:
     paths = {entry.display_path: entry.path for entry in entries if not entry.problem}
 
     def read(name: str) -> bytes:
-        return (_read(paths[name], Limits()) or b"") if name in paths else b""
+        return (_read(paths[name], ReadingLimits()) or b"") if name in paths else b""
 
     layout = CountyLayout((name, read(name)) for name in filter(is_setup, paths))
     admission = Admission(layout, read, paths.keys)
@@ -103,7 +107,7 @@ def _refused_files(entries: Sequence[_Entry]) -> Iterator[Leak]:
 def _scanned_pictures(
     entries: Iterable[_Entry],
     context: CountyContext,
-    limits: Limits | None,
+    limits: ReadingLimits | None,
     progress: Callable[[int, int], None],
 ) -> Mapping[str, Sequence[Leak]]:
     pictures = [entry for entry in entries if not entry.problem and entry.path.lower().endswith(PICTURES)]
@@ -141,11 +145,13 @@ def scan_entries(
     read = {path for path, file in sources.items() if file.is_record and isinstance(file.read(), bytes)}
     # A custom page may be longer than a village's record.
     limits = LIMITS if listing else PUBLISHED_LIMITS
-    entries = [entry if entry.path in read else _limited(entry, Limits(), limits) for entry in entries]
+    entries = [entry if entry.path in read else _limited(entry, ReadingLimits(), limits) for entry in entries]
     entries = [
         replace(one, problem=TOO_MANY_ROWS) if one.display_path in long_tables else one for one in entries
     ]
-    return list(_scan(entries, CountyContext(offices, ("",)), tally or Tally(), Limits(), sources=sources))
+    return list(
+        _scan(entries, CountyContext(offices, ("",)), tally or Tally(), ReadingLimits(), sources=sources)
+    )
 
 
 def scan_output(
@@ -173,7 +179,7 @@ def scan_output(
     downloads = [entry for entry in entries if entry.display_path in _DOWNLOADS]
     others = [entry for entry in entries if entry.display_path not in _DOWNLOADS]
     tally = tally or Tally()
-    leaks = list(_scan(others, context, tally, Limits(), site_filter=prefilter))
+    leaks = list(_scan(others, context, tally, ReadingLimits(), site_filter=prefilter))
     return [*leaks, *_scan(downloads, context, tally, _DOWNLOAD_LIMITS)] if downloads else leaks
 
 
@@ -187,7 +193,7 @@ def _scan(
     entries: Sequence[_Entry],
     context: CountyContext,
     tally: Tally,
-    limits: Limits,
+    limits: ReadingLimits,
     *,
     site_filter: Callable[[str], bool] | None = None,
     picture_leaks: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
@@ -224,7 +230,7 @@ def _scan(
 
 
 def _extract(
-    entry: _Entry, source: SourceFile | None, limits: Limits, clean_cache: CleanTextCache | None
+    entry: _Entry, source: SourceFile | None, limits: ReadingLimits, clean_cache: CleanTextCache | None
 ) -> Iterable[Extracted]:
     if entry.problem:
         return [unreadable(entry.problem)]
@@ -237,7 +243,7 @@ def _extract(
     return read_file(_name(entry.path), stored, limits, clean_texts=clean_cache)
 
 
-def _limited(entry: _Entry, limits: Limits, of_records: ReadLimits) -> _Entry:
+def _limited(entry: _Entry, limits: ReadingLimits, of_records: ReadLimits) -> _Entry:
     """Return ``entry`` with a problem if its file is too large to be opened."""
     with suppress(OSError):
         if not entry.problem and os.lstat(entry.path).st_size > size_limit(
@@ -247,7 +253,7 @@ def _limited(entry: _Entry, limits: Limits, of_records: ReadLimits) -> _Entry:
     return entry
 
 
-def _read(path: str, limits: Limits) -> bytes | None:
+def _read(path: str, limits: ReadingLimits) -> bytes | None:
     try:
         with FileIO(path) as file:
             # read(n) allocates n bytes, so the limit is passed only for a file that exceeds it.

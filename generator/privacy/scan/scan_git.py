@@ -49,7 +49,7 @@ from generator.privacy.scan.stored_names import IsNew, always_new, never_new, ne
 from generator.privacy.scan.tally import Tally
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX
 from generator.read.formats.cells.text_file import has_too_many_rows
-from generator.read.formats.text_piece import Limits, joined, with_location
+from generator.read.formats.text_piece import ReadingLimits, joined, with_location
 
 _SHORT_HASH = 7
 # With more files than this, scanning them twice would cost more than reading the context first.
@@ -294,7 +294,7 @@ def _opened(root: Path, changes: Iterable[AddedBlob]) -> Iterator[tuple[AddedBlo
 
 
 def _bytes_of(root: Path, blobs: Iterable[str]) -> Iterator[bytes | None]:
-    with BlobReader(root, most=Limits().file_bytes, in_hook=True) as reader:
+    with BlobReader(root, most=ReadingLimits().file_bytes, in_hook=True) as reader:
         yield from reader.read_all(blobs)
 
 
@@ -324,7 +324,7 @@ def _scan_files(
     for name, change in names.items():
         is_new = _new_in(root, change, additions.is_coming)
         yield from scanner.scan_name(name, _location("commit", change.commit), is_new)
-    limits = Limits()
+    limits = ReadingLimits()
     for change, content in _opened(root, changes):
         name = printable(change.path)
         location = _location("commit", change.commit)

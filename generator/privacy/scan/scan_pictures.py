@@ -20,7 +20,7 @@ from generator.privacy.extractors.extract import read_file
 from generator.privacy.leaks import Leak
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.read.formats.ocr.reader import models_folder, ocr_cache_folder, ocr_problem, use_models
-from generator.read.formats.text_piece import Limits
+from generator.read.formats.text_piece import ReadingLimits
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +39,7 @@ def scan_pictures(
     pictures: Sequence[Picture],
     offices: frozenset[str],
     progress: Callable[[int, int], None],
-    limits: Limits | None = None,
+    limits: ReadingLimits | None = None,
 ) -> dict[str, list[Leak]]:
     """Return the leaks of each picture by its path; the leaks name no file.
 
@@ -53,7 +53,7 @@ def scan_pictures(
         picture.path: _cached_leaks(folder, picture, picture.sha256) for picture in pictures if picture.sha256
     }
     uncached = [picture for picture in pictures if leaks_by_path.get(picture.path) is None]
-    make_state = partial(_PictureScanner, models_folder(), folder, offices, limits or Limits())
+    make_state = partial(_PictureScanner, models_folder(), folder, offices, limits or ReadingLimits())
     results = parallel_map(_PictureScanner.scan, uncached, make_state=make_state)
     for done, (picture, leaks) in enumerate(zip(uncached, results, strict=True), start=1):
         leaks_by_path[picture.path] = leaks
@@ -64,7 +64,9 @@ def scan_pictures(
 class _PictureScanner:
     """Scans pictures one by one in a worker process."""
 
-    def __init__(self, models: Path | None, folder: Path, offices: frozenset[str], limits: Limits) -> None:
+    def __init__(
+        self, models: Path | None, folder: Path, offices: frozenset[str], limits: ReadingLimits
+    ) -> None:
         use_models(models)
         self._folder = folder
         self._offices = offices

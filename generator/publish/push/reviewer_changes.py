@@ -23,7 +23,7 @@ _KEY = re.compile(r"ssh-ed25519 [A-Za-z0-9+/]{68}")
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class ListedReviewer:
     """A ``person`` in the list ``kind`` of people.yaml, or a ``line`` of allowed_signers."""
 
     kind: str
@@ -36,7 +36,7 @@ class Entry:
         return re.split(r"[ \t]", self.line)[0]
 
 
-Entries = frozenset[Entry]
+Entries = frozenset[ListedReviewer]
 
 
 def signer_line(name: str, public: str) -> str:
@@ -48,11 +48,11 @@ def read_entries(repository: Repository, commit: str, files: Sequence[str]) -> E
     """Return what the two ``files`` list at ``commit``; raises SetupError for a broken people.yaml."""
     people, signers = repository.read([f"{commit}:{name}" for name in files])
     lines = (line.strip(" \t\r") for line in (signers or b"").decode("utf-8", "replace").split("\n"))
-    entries = {Entry(_SIGNER, line=line) for line in lines if line and not line.startswith("#")}
+    entries = {ListedReviewer(_SIGNER, line=line) for line in lines if line and not line.startswith("#")}
     if people is not None:
         staff = staff_in(people)
         lists = {"editor": staff.editors, "keeper": staff.keepers, _REVIEWER: staff.reviewers}
-        entries |= {Entry(kind, person) for kind, members in lists.items() for person in members}
+        entries |= {ListedReviewer(kind, person) for kind, members in lists.items() for person in members}
     return frozenset(entries)
 
 
@@ -137,8 +137,8 @@ class _ListChanges:
         """Return whether these are reviewers with a key each, none with another's name, account or key."""
         people = {e.person.name: e.person for e in new if e.person and e.kind == _REVIEWER}
         keys = {e.principals: match[0] for e in new if (match := _KEY.search(e.line))}
-        expected = {Entry(_REVIEWER, person) for person in people.values()}
-        expected |= {Entry(_SIGNER, line=signer_line(name, key)) for name, key in keys.items()}
+        expected = {ListedReviewer(_REVIEWER, person) for person in people.values()}
+        expected |= {ListedReviewer(_SIGNER, line=signer_line(name, key)) for name, key in keys.items()}
         return (
             new == expected
             and people.keys() == keys.keys()

@@ -6,7 +6,7 @@ import os
 from datetime import date
 from pathlib import Path
 
-from generator.check.reports.brought_findings import Proposal, brought_findings
+from generator.check.reports.brought_findings import ProposedMerge, brought_findings
 from generator.core.config.county_config import load_config
 from generator.core.config.settings import load_settings
 from generator.core.git.git_log import is_shallow
@@ -21,7 +21,7 @@ from generator.publish.review.request_review import RequestReview
 from generator.read.formats.ocr.reader import use_models
 
 
-def check_request(proposal: Proposal, *, day: date, workers: int) -> tuple[list[Finding], Review]:
+def check_request(proposal: ProposedMerge, *, day: date, workers: int) -> tuple[list[Finding], Review]:
     """Return the findings that a request brings, and the other parts of its comment."""
     review = _start_review(proposal, day)
     if isinstance(review, Review):
@@ -30,7 +30,7 @@ def check_request(proposal: Proposal, *, day: date, workers: int) -> tuple[list[
     return brought.findings, review.finish(brought.readings)
 
 
-def _start_review(proposal: Proposal, day: date) -> RequestReview | Review:
+def _start_review(proposal: ProposedMerge, day: date) -> RequestReview | Review:
     """Return the review to run, or a finished one that says why no change is shown."""
     if not proposal.is_related or proposal.base is None:
         if is_shallow(proposal.root):

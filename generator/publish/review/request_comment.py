@@ -21,7 +21,7 @@ _ROOM_FOR_FINDINGS = 15_000
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class CommentedFile:
     """One file in the comment, as plain text. ``is_unexplained`` means that a change lacks a reason."""
 
     title: str
@@ -35,8 +35,8 @@ class Entry:
 class Review:
     """The files that a request changes and adds. ``unread`` counts the new records that have no entry."""
 
-    changed: Sequence[Entry] = ()
-    new: Sequence[Entry] = ()
+    changed: Sequence[CommentedFile] = ()
+    new: Sequence[CommentedFile] = ()
     unread: int = 0
     # A reason for removing a name may well repeat the name.
     removes_text: bool = False
@@ -69,7 +69,7 @@ def request_comment(review: Review, findings: Findings, title: str, summary: str
     return "\n".join(lines).rstrip() + "\n"
 
 
-def _total_lines(entries: Sequence[Entry]) -> Iterator[str]:
+def _total_lines(entries: Sequence[CommentedFile]) -> Iterator[str]:
     """Yield the sum of the amounts, if several entries have one."""
     amounts = [entry.amount for entry in entries if entry.amount]
     if len(amounts) > 1:
@@ -95,7 +95,7 @@ def _fitting(blocks: Sequence[list[str]], room: int, omitted: int) -> Iterator[s
         yield ""
 
 
-def _entry_lines(entry: Entry, review: Review) -> Iterator[str]:
+def _entry_lines(entry: CommentedFile, review: Review) -> Iterator[str]:
     yield f"#### {quoted(entry.title)}"
     yield ""
     for line in entry.lines:

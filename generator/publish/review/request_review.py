@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 
-from generator.check.reports.brought_findings import Proposal
+from generator.check.reports.brought_findings import ProposedMerge
 from generator.compare.changes.record_change import ChangeKind, RecordChange
 from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.changes.village_state import VillageState
@@ -23,7 +23,7 @@ from generator.publish.review.change_lines import ChangeLines, removes_text, row
 from generator.publish.review.quoted_meanings import quoted_title
 from generator.publish.review.quoted_readings import quoted_reading
 from generator.publish.review.registered_reasons import REGISTER, RegisteredReasons
-from generator.publish.review.request_comment import Entry, Review
+from generator.publish.review.request_comment import CommentedFile, Review
 from generator.publish.review.request_reasons import RequestReasons
 from generator.publish.review.staged_changes import StagedChanges
 from generator.publish.review.staged_snapshots import StagedSnapshots
@@ -47,7 +47,7 @@ class RequestReview:
     Pass ``readings.of_village`` to the check, which reads the villages anyway, and the result to ``finish``.
     """
 
-    def __init__(self, proposal: Proposal, base: str, config: CountyConfig, day: date) -> None:
+    def __init__(self, proposal: ProposedMerge, base: str, config: CountyConfig, day: date) -> None:
         self._proposal = proposal
         self._base = base
         self._config = config
@@ -66,11 +66,11 @@ class RequestReview:
     def finish(self, readings: Iterable[Reading]) -> Review:
         """Return the entries of the comment."""
         by_record = {self.readings.identity(reading.path): reading for reading in readings}
-        changed: list[Entry] = []
-        new: list[Entry] = []
+        changed: list[CommentedFile] = []
+        new: list[CommentedFile] = []
         has_removed_text = False
         if any(is_below(path, SET_UP_PATHS) for path in self._proposal.changed):
-            changed.append(Entry(_("Site settings"), (_("Changed; see the file's diff"),)))
+            changed.append(CommentedFile(_("Site settings"), (_("Changed; see the file's diff"),)))
         with self._reader:
             reasons = RequestReasons(self._config, self._base, self._proposal.head, self._reader)
             for changes, after in self._staged.by_village():
@@ -89,20 +89,22 @@ class RequestReview:
         has_reading = change.key in self._new and change.key not in self._unread
         return has_reading and (change.kind is ChangeKind.ADDED or bool(change.first_rows))
 
-    def _new_record(self, change: RecordChange, readings: Mapping[tuple[str, str, str], Reading]) -> Entry:
+    def _new_record(
+        self, change: RecordChange, readings: Mapping[tuple[str, str, str], Reading]
+    ) -> CommentedFile:
         """Return a new record's reading, or the figures of a few rows if that cannot be quoted."""
         subject = change.subject
         reading = readings.get(self.readings.identity(change.key))
         if reading and reading.figures:
             lines = (reading.sentence, *reading.earnings, reading.encoding_note)
-            return Entry(self._title(subject), tuple(filter(None, lines)))
+            return CommentedFile(self._title(subject), tuple(filter(None, lines)))
         if reading is None and not (subject.item and subject.item.is_private):
             return self._unchecked(subject)
         rows = change.first_rows or change.rows
-        return Entry(self._title(subject), list(row_lines(rows, subject.item, _ROWS_OF_NEW_TABLE)))
+        return CommentedFile(self._title(subject), list(row_lines(rows, subject.item, _ROWS_OF_NEW_TABLE)))
 
-    def _unchecked(self, subject: RecordPath) -> Entry:
-        return Entry(self._title(subject), (_("Not shown, because it did not pass the check"),))
+    def _unchecked(self, subject: RecordPath) -> CommentedFile:
+        return CommentedFile(self._title(subject), (_("Not shown, because it did not pass the check"),))
 
     def _listed(self, changes: Iterable[RecordChange]) -> Iterator[tuple[RecordChange, str]]:
         """Yield each change to an existing record, since publication if possible, with a note on its base."""
@@ -136,7 +138,7 @@ class RequestReview:
         changes: Sequence[RecordChange],
         after: VillageState,
         reasons: RequestReasons,
-    ) -> Iterator[Entry]:
+    ) -> Iterator[CommentedFile]:
         """Yield the entries for ``listed``. ``changes`` are all that the request makes in their village."""
         village = after.reader.village if after.reader else None
         register = RegisteredReasons(changes, village, self._config) if village else None
@@ -149,9 +151,11 @@ class RequestReview:
                     is_unexplained and change.needs_reason and not (carried and carried.explain(change))
                 )
                 lines += filter(None, [note])
-                yield Entry(self._title(change.subject), lines, _masked(reason), lacks_reason, change.amount)
+                yield CommentedFile(
+                    self._title(change.subject), lines, _masked(reason), lacks_reason, change.amount
+                )
 
-    def _other_file(self, change: RecordChange) -> Iterator[Entry]:
+    def _other_file(self, change: RecordChange) -> Iterator[CommentedFile]:
         """Yield an entry if a file that is not a record may alter published pages."""
         name = change.key.rpartition("/")[2]
         title = f"{self._village_name(change.subject)} {name}"
@@ -159,9 +163,9 @@ class RequestReview:
             # New rows come with every publication.
             differences = (table.difference for table in change.rows.tables)
             if change.rows.refusal or any(one.changed or one.removed for one in differences):
-                yield Entry(title, list(row_lines(change.rows, None, self._most_rows)))
+                yield CommentedFile(title, list(row_lines(change.rows, None, self._most_rows)))
         elif (name in (WORDS, MAPPING_FILE) and change.rows) or (name == "village.yaml" and change.before):
-            yield Entry(title, (_("Changed; see the file's diff"),))
+            yield CommentedFile(title, (_("Changed; see the file's diff"),))
 
     def _village_name(self, subject: RecordPath) -> str:
         village = self._villages.get(subject.village)

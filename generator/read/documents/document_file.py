@@ -27,7 +27,7 @@ from generator.core.values.size_limits import (
 )
 from generator.core.values.table import Table
 from generator.core.values.village import Village
-from generator.read.documents.document_keys import Row, main_list
+from generator.read.documents.document_keys import KeyedRow, main_list
 from generator.read.folders.stored_files import format_of
 from generator.read.tables.csv_file import decode_csv
 from generator.read.tables.row_doubts import PUNCTUATION, as_note, limit_notes
@@ -219,7 +219,7 @@ def _needs_tally_reader(
     candidates = record.get(main, ())
     if later_round(record, candidates, parts, file):
         return True
-    return any(count_label(Row(cells, {}, 1), head, parts) for cells in candidates)
+    return any(count_label(KeyedRow(cells, {}, 1), head, parts) for cells in candidates)
 
 
 def _read_tables(

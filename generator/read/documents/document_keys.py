@@ -15,7 +15,7 @@ from generator.read.formats.cells.simplified import simplified
 REMARKS = "备注"
 
 
-class Row(NamedTuple):
+class KeyedRow(NamedTuple):
     """A document's top-level fields, or one entry of a list.
 
     ``cells`` and ``lines`` give the value and the line number of each key. ``line`` is where the row starts.
@@ -101,13 +101,13 @@ def main_list(parts: Mapping[str, TableSchema]) -> str:
     return next((name for name, one in parts.items() if one.short.ask and not one.short.in_head), "")
 
 
-def row_of(written: Mapping[str, Any], lines: Mapping[str, int], line: int, schema: TableSchema) -> Row:
+def row_of(written: Mapping[str, Any], lines: Mapping[str, int], line: int, schema: TableSchema) -> KeyedRow:
     """Return a row with its keys replaced by field names and its values in canonical spelling.
 
     Empty fields are dropped. An unknown key, or a second key for the same field, is kept as written. The
     exception is an election's winners, which are joined if they appear under several keys.
     """
-    row = Row({}, {}, line)
+    row = KeyedRow({}, {}, line)
     for key, value in written.items():
         field = field_for(key, schema, value)
         if field and field.role == "outcome" and field.is_optional:
@@ -128,7 +128,7 @@ def row_of(written: Mapping[str, Any], lines: Mapping[str, int], line: int, sche
     return row
 
 
-def row_about(row: Row, rows: list[Row], schema: TableSchema) -> Row | None:
+def row_about(row: KeyedRow, rows: list[KeyedRow], schema: TableSchema) -> KeyedRow | None:
     """Return the row in ``rows`` that has the same primary key as ``row``, appending one if necessary.
 
     Returns None if ``row`` lacks part of that key.
@@ -138,11 +138,11 @@ def row_about(row: Row, rows: list[Row], schema: TableSchema) -> Row | None:
         return None
     found = next((one for one in rows if key.items() <= one.cells.items()), None)
     if found is None:
-        rows.append(found := Row(key, {}, row.line if rows else 1))
+        rows.append(found := KeyedRow(key, {}, row.line if rows else 1))
     return found
 
 
-def add_note(top: Row, head: TableSchema, note: str) -> None:
+def add_note(top: KeyedRow, head: TableSchema, note: str) -> None:
     """Append a line to the free text among a document's top-level fields, ``top``."""
     name = head.name_of("text") or ""
     top.cells[name] = f"{top.cells.get(name, '')}\n{note}".strip()

@@ -15,7 +15,7 @@ from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, Ya
 from generator.core.values.english_names import english_name
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import (
-    Row,
+    KeyedRow,
     field_for,
     is_english_name,
     main_list,
@@ -42,7 +42,7 @@ from generator.read.formats.cells.article_numbers import is_article
 from generator.read.formats.cells.normalise_label import listed_word
 
 _Parts = Mapping[str, TableSchema]
-_Lists = dict[str, list[Row]]
+_Lists = dict[str, list[KeyedRow]]
 
 
 def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = "") -> YamlText:
@@ -140,7 +140,7 @@ def _unwrapped(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText
 
 def _take_list(
     rest: dict[str, Any], name: str, entries: ListEntries, head: TableSchema, parts: _Parts
-) -> list[Row]:
+) -> list[KeyedRow]:
     """Return the rows of the list ``name``, and remove its keys from ``rest``, the unread top-level keys.
 
     Raises ShapeError if the list's value cannot be read as rows.
@@ -185,7 +185,7 @@ def _article_keys(rest: Mapping[str, Any], head: TableSchema, parts: _Parts) -> 
     return [key for key in rest if not field_for(key, head) and is_rule(key, rest[key], head)]
 
 
-def _head(written: Mapping[str, Any], document: YamlText, head: TableSchema, parts: _Parts) -> Row:
+def _head(written: Mapping[str, Any], document: YamlText, head: TableSchema, parts: _Parts) -> KeyedRow:
     """Return the document's top-level fields as a row.
 
     Some lists allow the fields of their only row to be written at the top level. A key whose value is one of
@@ -200,10 +200,10 @@ def _head(written: Mapping[str, Any], document: YamlText, head: TableSchema, par
         if (field := field_for(key, schema)) and listed_word(str(value), field)
     }
     top = row_of({key: value for key, value in written.items() if key not in listed}, lines, 1, head)
-    return Row(top.cells | listed, lines | top.lines, 1)
+    return KeyedRow(top.cells | listed, lines | top.lines, 1)
 
 
-def _take_from_head(top: Row, head: TableSchema, schema: TableSchema) -> Iterator[Row]:
+def _take_from_head(top: KeyedRow, head: TableSchema, schema: TableSchema) -> Iterator[KeyedRow]:
     """Remove a list's fields from the top level of the document, and yield them as the list's only row."""
     own = {field.name for field in head.fields}
     cells = {key: top.cells.pop(key) for key in list(top.cells) if key not in own and field_for(key, schema)}
@@ -227,7 +227,7 @@ def _fill_defaults(lists: _Lists, parts: _Parts) -> None:
                     row.cells.setdefault(name, named[0] if named and usual not in named else usual)
 
 
-def _share_with_head(rows: list[Row], schema: TableSchema, top: Row) -> None:
+def _share_with_head(rows: list[KeyedRow], schema: TableSchema, top: KeyedRow) -> None:
     """Copy the election's date to its first round, or the other way round, whichever lacks it."""
     firsts = [row for row in rows if len(rows) == 1 or schema.short.defaults.items() <= row.cells.items()]
     if len(firsts) != 1:
@@ -238,7 +238,7 @@ def _share_with_head(rows: list[Row], schema: TableSchema, top: Row) -> None:
             top.cells.setdefault(source, cell)
 
 
-def _lines(top: Row, lists: Mapping[str, list[Row]]) -> Lines:
+def _lines(top: KeyedRow, lists: Mapping[str, list[KeyedRow]]) -> Lines:
     lines: Lines = {(key,): line for key, line in top.lines.items()}
     for name, rows in lists.items():
         for index, row in enumerate(rows):

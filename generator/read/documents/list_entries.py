@@ -11,7 +11,7 @@ from generator.core.config.strict_yaml.yaml_result import YamlProblem, YamlText
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import (
-    Row,
+    KeyedRow,
     field_for,
     in_schema_script,
     leaves,
@@ -146,7 +146,7 @@ class ListEntries:
         # and the unknown keys of a chapter.
         self.for_head: dict[str, Any] = {}
 
-    def rows(self, at: _Path, value: Any) -> Iterator[Row]:
+    def rows(self, at: _Path, value: Any) -> Iterator[KeyedRow]:
         """Yield a row for each article, candidate or other entry in ``value``, flattening nested groups.
 
         ``value`` may be a list, a mapping, the prose of village rules, or a text with names and votes. ``at``
@@ -168,7 +168,7 @@ class ListEntries:
             for index, entry in enumerate(value):
                 yield from self._entry((*at, index), entry, styles)
 
-    def _entry(self, at: _Path, entry: Any, styles: Sequence[str]) -> Iterator[Row]:
+    def _entry(self, at: _Path, entry: Any, styles: Sequence[str]) -> Iterator[KeyedRow]:
         """Yield the rows of one list entry, which is a mapping or the text of an article."""
         schema = self._schema
         line = self._document.line_of(*at)
@@ -185,7 +185,7 @@ class ListEntries:
         elif entry:
             raise ShapeError
 
-    def _mapping(self, at: _Path, entry: Mapping[str, Any], styles: Sequence[str]) -> Iterator[Row]:
+    def _mapping(self, at: _Path, entry: Mapping[str, Any], styles: Sequence[str]) -> Iterator[KeyedRow]:
         """Yield the rows of a mapping: a group of candidates, key-value pairs, a chapter or a single row."""
         schema = self._schema
         lines = {key: self._document.line_of(*at, key) for key in entry}
@@ -204,7 +204,7 @@ class ListEntries:
         else:
             yield row_of(entry, lines, self._document.line_of(*at), schema)
 
-    def _grouped(self, at: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[Row]:
+    def _grouped(self, at: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[KeyedRow]:
         """Yield the candidates of a post or round, copying the group's shared values into each row."""
         schema = self._schema
         name = self._schema.name_of("candidate") or ""
@@ -222,9 +222,9 @@ class ListEntries:
             for row in self.rows((*at, key), entry[key]):
                 is_name = isinstance(entry[key], dict) and name not in row.cells
                 caption = {} if is_list else {name: key} if is_name else caption_cell(key, schema)
-                yield Row(caption | given | shared.cells | row.cells, shared.lines | row.lines, row.line)
+                yield KeyedRow(caption | given | shared.cells | row.cells, shared.lines | row.lines, row.line)
 
-    def _under_key(self, at: _Path, key: str, value: Any, styles: Sequence[str]) -> Iterator[Row]:
+    def _under_key(self, at: _Path, key: str, value: Any, styles: Sequence[str]) -> Iterator[KeyedRow]:
         """Yield the rows for a key that is the start of an article, its title, or a chapter heading.
 
         ``styles`` are the numbering styles of the neighbouring articles.
@@ -234,11 +234,11 @@ class ListEntries:
         if style_of(key) in (NAMED, *styles) or (is_text and style_of(key)) or self._heads_points(key, value):
             colon = ": " if key.isascii() else "："
             text = colon + value if is_text else "\n".join((colon.strip(), *leaves(value)))
-            yield Row({self._text: key + text}, {}, line)
+            yield KeyedRow({self._text: key + text}, {}, line)
         elif is_text and not CHAPTER.fullmatch(key):
-            yield Row({self._schema.name_of("lead") or key: key, self._text: value}, {}, line)
+            yield KeyedRow({self._schema.name_of("lead") or key: key, self._text: value}, {}, line)
         else:
-            yield Row({self._chapter: key}, {}, line)
+            yield KeyedRow({self._chapter: key}, {}, line)
             yield from self.rows(at, value)
 
     def _heads_points(self, key: str, value: object) -> bool:
@@ -250,7 +250,7 @@ class ListEntries:
         """Return the numbering styles of the texts in all the document's lists."""
         return set(map(style_of, _listed_texts(self._document.value))) - {""}
 
-    def _with_list(self, at: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[Row]:
+    def _with_list(self, at: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[KeyedRow]:
         """Yield the rows for a chapter or an article of the village rules that contains a nested YAML list.
 
         A chapter gives a heading row, then the rows of its articles. An article gives a single row, with its
@@ -268,7 +268,7 @@ class ListEntries:
         if not is_chapter:
             yield row_of(self._with_joined_text(entry, texts), lines, line, schema)
             return
-        yield Row({self._chapter: " ".join(entry[key] for key in titles)}, {}, line)
+        yield KeyedRow({self._chapter: " ".join(entry[key] for key in titles)}, {}, line)
         for key, value in entry.items():
             if key in titles:
                 continue
@@ -286,7 +286,7 @@ class ListEntries:
         text = "\n".join(leaves([entry[key] for key in text_keys]))
         return dict((self._text, text) if key in text_keys else (key, entry[key]) for key in entry)
 
-    def _running_text(self, at: _Path, value: str | list[str]) -> Iterator[Row]:
+    def _running_text(self, at: _Path, value: str | list[str]) -> Iterator[KeyedRow]:
         from generator.read.documents.prose.rules_text import articles_in
 
         def line_of(number: int) -> int:
@@ -299,7 +299,7 @@ class ListEntries:
         self.has_unnumbered_prose |= text.was_numbered
         self.positions = text.positions
         for number, cells in text.rows:
-            yield Row(cells, {}, line_of(number))
+            yield KeyedRow(cells, {}, line_of(number))
 
 
 def _listed_texts(value: object) -> Iterator[str]:

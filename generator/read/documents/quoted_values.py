@@ -10,11 +10,11 @@ from collections.abc import Iterator, Mapping
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field, TableSchema
-from generator.read.documents.document_keys import REMARKS, Row, field_for, leaves
+from generator.read.documents.document_keys import REMARKS, KeyedRow, field_for, leaves
 from generator.read.documents.prose.days import DAY
 
 _Parts = Mapping[str, TableSchema]
-_Lists = Mapping[str, list[Row]]
+_Lists = Mapping[str, list[KeyedRow]]
 _Path = tuple[str | int, ...]
 # A Chinese character that is not part of a number or a date, or two English words. A value without either,
 # such as 8OO or 2026年13月1日, is a typo.
@@ -22,7 +22,7 @@ _WORDS = lazy_regex(r"(?![〇零一二两三四五六七八九十百千万年月
 _PARTIAL_DATE = lazy_regex(r"\d{4}年\d{1,2}月|\d{1,2}月\d{1,2}[日号]")
 
 
-def quote_values_in_words(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> set[_Path]:
+def quote_values_in_words(top: KeyedRow, lists: _Lists, head: TableSchema, parts: _Parts) -> set[_Path]:
     """Move the dates, counts and secondary lists that are written in words to the document's remarks.
 
     Returns the paths of the dates and counts, which the document now omits.
@@ -54,7 +54,7 @@ def quote_values_in_words(top: Row, lists: _Lists, head: TableSchema, parts: _Pa
     return paths
 
 
-def quote_undated_votes(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> None:
+def quote_undated_votes(top: KeyedRow, lists: _Lists, head: TableSchema, parts: _Parts) -> None:
     """Move each vote without a date of its own to the remarks of amended rules.
 
     The record does not say whether such a vote adopted the first text or the amendment.
@@ -67,14 +67,14 @@ def quote_undated_votes(top: Row, lists: _Lists, head: TableSchema, parts: _Part
             _add_remarks(top, head, list(leaves({key: row.cells[key] for key in keys})))
 
 
-def _add_remarks(top: Row, head: TableSchema, quotes: list[str]) -> None:
+def _add_remarks(top: KeyedRow, head: TableSchema, quotes: list[str]) -> None:
     has_remarks = any(field.name == REMARKS for field in head.fields)
     name = REMARKS if has_remarks else head.name_of("text")
     if name and quotes:
         top.cells[name] = "\n".join((top.cells.get(name, ""), *quotes)).strip()
 
 
-def _take_lists(top: Row, parts: _Parts) -> Iterator[str]:
+def _take_lists(top: KeyedRow, parts: _Parts) -> Iterator[str]:
     """Remove each list that is written as sentences, such as the stages of adoption, and yield its lines.
 
     A text that begins with one of the list's fields is a mistyped row, and is left for validation to report.
@@ -90,7 +90,7 @@ def _take_lists(top: Row, parts: _Parts) -> Iterator[str]:
         yield from leaves(top.cells.pop(name))
 
 
-def _keys_in_words(row: Row, schema: TableSchema) -> Iterator[str]:
+def _keys_in_words(row: KeyedRow, schema: TableSchema) -> Iterator[str]:
     """Yield the name of each optional date or count that is written in words.
 
     If one count is of households, the bare figures beside it may be too, so none is published as people.
@@ -105,7 +105,7 @@ def _keys_in_words(row: Row, schema: TableSchema) -> Iterator[str]:
             yield field.name
 
 
-def _times_of_day(top: Row, head: TableSchema) -> list[str]:
+def _times_of_day(top: KeyedRow, head: TableSchema) -> list[str]:
     """Return each second key for a date, such as 时间 (time), that has words but no date of its own."""
     keys = []
     for key, text in top.cells.items():

@@ -11,7 +11,7 @@ from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
 from generator.core.values.surnames import SURNAMES
-from generator.read.documents.document_keys import Row, leaves
+from generator.read.documents.document_keys import KeyedRow, leaves
 from generator.read.documents.prose.frame import organisations
 from generator.read.formats.cells.article_numbers import (
     CHAPTER,
@@ -55,13 +55,13 @@ def _belongs_to_article(key: str, value: object, head: TableSchema) -> bool:
     return bool(text) and not _PERSONAL.search(text)
 
 
-def passage(key: str, value: object, line: int, schema: TableSchema, role: str = "lead") -> Row:
+def passage(key: str, value: object, line: int, schema: TableSchema, role: str = "lead") -> KeyedRow:
     """Return the row for an unnumbered passage, with ``key`` as its heading in the column of ``role``."""
     cells = {role: key, "label": UNNUMBERED, "text": "\n".join(leaves(value))}
-    return Row({schema.name_of(one) or key: cell for one, cell in cells.items()}, {}, line)
+    return KeyedRow({schema.name_of(one) or key: cell for one, cell in cells.items()}, {}, line)
 
 
-def take_own_keys(top: Row, rows: list[Row], head: TableSchema, schema: TableSchema) -> None:
+def take_own_keys(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, schema: TableSchema) -> None:
     """Move the text of rules from keys that the schema lacks into the articles.
 
     Such a key inside an article is merged into that article's text. At the top level, it becomes an
@@ -106,7 +106,7 @@ def take_chapters(rows: Sequence[Cells], schema: TableSchema) -> None:
             headings = []
 
 
-def mark_unnumbered(rows: Sequence[Row], schema: TableSchema) -> Iterator[YamlProblem]:
+def mark_unnumbered(rows: Sequence[KeyedRow], schema: TableSchema) -> Iterator[YamlProblem]:
     """If the author numbered only some entries, mark the others as passages, so that we number none.
 
     If those numbers do not form one run, all entries are passages, and a problem is yielded.

@@ -9,8 +9,8 @@ from decimal import Decimal
 
 from generator.core.values.english_names import english_columns, offered_choice
 from generator.core.values.item import Field, TableSchema
-from generator.read.editing.layout import Entry, EntryList, Layout
-from generator.read.editing.sheet import Sheet, SheetRow
+from generator.read.editing.layout import EntryList, PlacedEntry, SheetLayout
+from generator.read.editing.sheet import EditedRow, Sheet
 from generator.read.formats.cells.normalise_label import listed_word
 from generator.read.formats.cells.own_notation import Notation, date_like, number_in
 from generator.read.grids.schema_roles import ledger_sides
@@ -28,23 +28,23 @@ def choice_in_english(field: Field, cell: str) -> str:
 class CellWriter:
     """Writes into the ``sheet`` whose stored version has ``layout``."""
 
-    def __init__(self, sheet: Sheet, layout: Layout, schema: TableSchema) -> None:
+    def __init__(self, sheet: Sheet, layout: SheetLayout, schema: TableSchema) -> None:
         self._sheet = sheet
         self._layout = layout
         self._schema = schema
         self._sides = ledger_sides(schema) or ()
         # New cells imitate the stored ones, so those are copied before any of them changes.
-        self._stored = {entry: SheetRow(dict(entry.row.cells)) for entry in layout.entries}
+        self._stored = {entry: EditedRow(dict(entry.row.cells)) for entry in layout.entries}
         first = layout.lists[0]
         headings = [first.heading.cell(column) for column in first.columns.values()]
         self._is_english = all(map(str.isascii, headings))
         self.notation = Notation.of(self._written_numbers())
-        self._models: dict[tuple[int | None, str], Entry] = {}
+        self._models: dict[tuple[int | None, str], PlacedEntry] = {}
         self._spellings: dict[tuple[int, str, str], str] = {}
         for entry in layout.entries:
             self._learn_from(entry)
 
-    def column_of(self, entry: Entry, name: str) -> int | None:
+    def column_of(self, entry: PlacedEntry, name: str) -> int | None:
         """Return the column in which a stored entry has the field ``name``; None if it has no such cell."""
         columns = entry.entry_list.columns
         if self._stored[entry].cell(columns.get(name)) and (entry.cell(name) or name not in self._sides):
@@ -64,7 +64,7 @@ class CellWriter:
         is_split_date = entry_list.month_and_day is not None and name == self._schema.name_of("date")
         return is_split_date or name in entry_list.columns
 
-    def write(self, entry: Entry, name: str, cell: str, stored: Entry | None = None) -> None:
+    def write(self, entry: PlacedEntry, name: str, cell: str, stored: PlacedEntry | None = None) -> None:
         """Write ``cell`` like the cell of the ``stored`` entry that it replaces, or else like its column."""
         field = self._schema.field_named(name)
         model = stored if stored and self.column_of(stored, name) is not None else None
@@ -80,7 +80,7 @@ class CellWriter:
                 spelt = self._like(model, field, cell, entry.entry_list)
             entry.row.cells[column] = spelt or entry.row.cells[column]
 
-    def write_plainly(self, entry: Entry, name: str, cell: str, column: int | None = None) -> None:
+    def write_plainly(self, entry: PlacedEntry, name: str, cell: str, column: int | None = None) -> None:
         """Write ``cell`` in its plainest spelling, and add its column if the sheet lacks one."""
         entry_list = entry.entry_list
         if entry_list.month_and_day and name == self._schema.name_of("date"):
@@ -109,7 +109,7 @@ class CellWriter:
             )
         return choice_in_english(field, cell) if self._is_english else cell
 
-    def _like(self, model: Entry, field: Field, cell: str, entry_list: EntryList) -> str | None:
+    def _like(self, model: PlacedEntry, field: Field, cell: str, entry_list: EntryList) -> str | None:
         """Return ``cell`` in the notation of the same field of ``model``; None if that has none."""
         text = self._stored[model].cell(self.column_of(model, field.name))
         if field.type == "date":
@@ -142,7 +142,7 @@ class CellWriter:
             other.columns[name] = column
             other.span.append(column)
 
-    def _learn_from(self, entry: Entry) -> None:
+    def _learn_from(self, entry: PlacedEntry) -> None:
         """Remember how an entry spells its dates, numbers and choices."""
         for name, column in entry.entry_list.columns.items():
             text = self._stored[entry].cell(column)

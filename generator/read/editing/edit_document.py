@@ -13,7 +13,7 @@ from generator.read.documents.document_keys import field_for, names_list, outer_
 from generator.read.documents.document_yaml import document_text, rows_of
 from generator.read.editing.cell_writer import choice_in_english
 from generator.read.editing.pairing import Cells, paired_rows
-from generator.read.editing.sheet import SheetRow
+from generator.read.editing.sheet import EditedRow
 from generator.read.editing.yaml_sheet import YamlSheet
 from generator.read.formats.yaml_table import YamlTable, with_one_spelling
 
@@ -88,7 +88,7 @@ def _edited_list(
             row = stored[pairs[index]]
             former = before[pairs[index]]
         else:
-            row = SheetRow({})
+            row = EditedRow({})
             former = {name: cell for name, cell in implied.items() if cells.get(name) == cell}
         sheet.rows.append(row)
         for own, cell in _changed_cells(schema, former, cells, own_keys, is_english=is_english).items():

@@ -16,9 +16,9 @@ from itertools import product
 from generator.core.values.finding import Finding
 from generator.core.values.item import TableSchema
 from generator.core.values.table import ZERO
-from generator.read.editing.layout import Entry, Layout
+from generator.read.editing.layout import PlacedEntry, SheetLayout
 from generator.read.editing.ledger_figures import Book, LedgerFigures
-from generator.read.editing.sheet import SheetRow
+from generator.read.editing.sheet import EditedRow
 from generator.read.formats.cells.own_notation import Notation, number_in
 from generator.read.formats.cells.row_words import Role
 from generator.read.formats.cells.sums_in_capitals import with_sum_in_capitals
@@ -26,16 +26,16 @@ from generator.read.grids.row_data.claim import Claim
 from generator.read.grids.schema_roles import ledger_sides
 
 # The entries between two rows of the sheet. None stands for the top or the bottom of the sheet.
-_Span = tuple[SheetRow | None, SheetRow | None]
+_Span = tuple[EditedRow | None, EditedRow | None]
 _WHOLE: _Span = (None, None)
 
 
 @dataclass
-class Version:
+class SheetVersion:
     """The rows and entries of a sheet, before or after an edit."""
 
-    rows: Sequence[SheetRow]
-    entries: Sequence[Entry]
+    rows: Sequence[EditedRow]
+    entries: Sequence[PlacedEntry]
     ledger: LedgerFigures
 
     def __post_init__(self) -> None:
@@ -67,14 +67,19 @@ class Version:
         return sum((amount for own, amount in self.ledger.openings.items() if book in (None, own)), ZERO)
 
 
-_Figure = Callable[[Version], Decimal]
+_Figure = Callable[[SheetVersion], Decimal]
 
 
-class Totals:
+class StatedTotals:
     """Computes the new value of each figure that the sheet of ``layout`` states outside its entries."""
 
     def __init__(
-        self, schema: TableSchema, layout: Layout, old: Version, new: Version, notation: Notation
+        self,
+        schema: TableSchema,
+        layout: SheetLayout,
+        old: SheetVersion,
+        new: SheetVersion,
+        notation: Notation,
     ) -> None:
         self._schema = schema
         self._layout = layout
@@ -102,7 +107,7 @@ class Totals:
         """Return whether the sheet states a closing balance outside its entries and totals."""
         return any(self._closings())
 
-    def _closings(self) -> Iterator[tuple[SheetRow, Claim]]:
+    def _closings(self) -> Iterator[tuple[EditedRow, Claim]]:
         # The balance in a row of totals is one of those totals.
         totals = self._layout.totals | self._layout.running_totals
         for row, _column, claim in self._layout.claims:
@@ -140,7 +145,7 @@ class Totals:
         """Return the new value of the first of ``figures`` that equalled ``stated``."""
         return next((figure(self._new) for figure in figures if figure(self._old) == stated), stated)
 
-    def _write_claim(self, row: SheetRow, column: int | None, old: Decimal, new: Decimal) -> bool:
+    def _write_claim(self, row: EditedRow, column: int | None, old: Decimal, new: Decimal) -> bool:
         """Replace a figure in ``row``, preferably in ``column``, and return whether it was found."""
         before = dict(row.cells)
         for place, text in before.items():
@@ -156,7 +161,7 @@ class Totals:
                 break
         return row.cells != before
 
-    def _claimed(self, row: SheetRow, claim: Claim) -> Iterator[_Figure]:
+    def _claimed(self, row: EditedRow, claim: Claim) -> Iterator[_Figure]:
         """Yield the figures that a title, a note or a balance row may state, likeliest first."""
         if self._sides is None:
             yield from map(_count, self._spans(row))
@@ -174,7 +179,7 @@ class Totals:
                 yield from (_sum(span, signs, book) for book in self._books)
         yield lambda version: sum(filter(None, version.ledger.balances), ZERO)
 
-    def _spans(self, row: SheetRow) -> list[_Span]:
+    def _spans(self, row: EditedRow) -> list[_Span]:
         """Return the runs of entries that a total in ``row`` may add up, likeliest first."""
         positions = self._old.positions
         above = [other for other in reversed(self._dividers) if positions[other] < positions[row]]
@@ -184,7 +189,7 @@ class Totals:
         spans += [*((row, other) for other in below[:1]), _WHOLE]
         return [span for span in spans if self._old.within(span)] or [_WHOLE]
 
-    def _follow_sums(self, row: SheetRow, claimed: set[int]) -> None:
+    def _follow_sums(self, row: EditedRow, claimed: set[int]) -> None:
         """Update the sums in a row of totals. They all add up the same run of entries."""
         cells = [
             (column, number.size)
@@ -215,7 +220,7 @@ class Totals:
         for column, figure in best.items():
             self._write_sum(row, column, figure(self._old), figure(self._new))
 
-    def _write_sum(self, row: SheetRow, column: int, old: Decimal, new: Decimal) -> None:
+    def _write_sum(self, row: EditedRow, column: int, old: Decimal, new: Decimal) -> None:
         if old != new:
             row.cells[column] = self._notation.replaced(row.cells[column], old, new) or row.cells[column]
 
@@ -247,8 +252,8 @@ class Totals:
 
 
 def _wrong_figures(
-    findings: Sequence[Finding], version: Version
-) -> Iterator[tuple[SheetRow, str, Decimal, Decimal]]:
+    findings: Sequence[Finding], version: SheetVersion
+) -> Iterator[tuple[EditedRow, str, Decimal, Decimal]]:
     """Yield the row, the field and both figures of each finding that compares a figure with the rows."""
     for finding in findings:
         facts = finding.facts

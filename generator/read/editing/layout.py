@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from generator.core.values.finding import Finding
 from generator.core.values.table import Table
-from generator.read.editing.sheet import Sheet, SheetRow
+from generator.read.editing.sheet import EditedRow, Sheet
 from generator.read.formats.cells.amounts import is_money
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import Role, is_running_total
@@ -33,7 +33,7 @@ class EntryList:
     """
 
     number: int
-    heading: SheetRow
+    heading: EditedRow
     columns: dict[str, int]
     span: list[int]
     factors: Mapping[str, Decimal] = field(default_factory=dict)
@@ -48,14 +48,14 @@ class EntryList:
 
 
 @dataclass(eq=False)
-class Entry:
+class PlacedEntry:
     """A row of the table: its canonical ``cells`` by field, and its place in the sheet.
 
     ``account`` is the category as the file spells it, if that has a code or a sub-account.
     """
 
     cells: Mapping[str, str]
-    row: SheetRow
+    row: EditedRow
     entry_list: EntryList
     account: str = ""
 
@@ -65,7 +65,7 @@ class Entry:
 
 
 @dataclass
-class Layout:
+class SheetLayout:
     """A sheet as the reader sees it. ``is_canonical`` means that the sheet has nothing but the table.
 
     ``totals`` are the rows that add up entries, and ``running_totals`` those that include earlier periods.
@@ -75,11 +75,11 @@ class Layout:
     table: Table
     findings: Sequence[Finding]
     lists: list[EntryList] = field(default_factory=list)
-    entries: list[Entry] = field(default_factory=list)
+    entries: list[PlacedEntry] = field(default_factory=list)
     is_canonical: bool = False
-    totals: set[SheetRow] = field(default_factory=set)
-    running_totals: set[SheetRow] = field(default_factory=set)
-    claims: list[tuple[SheetRow, int, Claim]] = field(default_factory=list)
+    totals: set[EditedRow] = field(default_factory=set)
+    running_totals: set[EditedRow] = field(default_factory=set)
+    claims: list[tuple[EditedRow, int, Claim]] = field(default_factory=list)
 
     @property
     def errors(self) -> list[Finding]:
@@ -92,11 +92,11 @@ class Layout:
         return len(self.lists) == 1 and not self.lists[0].has_captions
 
 
-def read_layout(sheet: Sheet, file: str, reader: TableReader) -> Layout:
+def read_layout(sheet: Sheet, file: str, reader: TableReader) -> SheetLayout:
     """Read the sheet as it is now. If its headings cannot be read, the layout has no lists."""
     text = sheet.csv_text()
     table, findings = read_csv(text.encode(), file, reader)
-    layout = Layout(table, findings)
+    layout = SheetLayout(table, findings)
     if table.written is None and len(table) == len(sheet.rows) - 1 > 0:
         return _with_plain_rows(layout, sheet)
     saved = read_committed(text, file, reader)
@@ -109,19 +109,19 @@ def read_layout(sheet: Sheet, file: str, reader: TableReader) -> Layout:
     return layout
 
 
-def _with_plain_rows(layout: Layout, sheet: Sheet) -> Layout:
+def _with_plain_rows(layout: SheetLayout, sheet: Sheet) -> SheetLayout:
     heading, *rows = sheet.rows
     columns = {heading.cell(column): column for column in sheet.columns}
     entry_list = EntryList(0, heading, columns, list(sheet.columns))
     layout.lists.append(entry_list)
     for row in rows:
         cells = {name: row.cells.get(column, "") for name, column in columns.items()}
-        layout.entries.append(Entry(cells, row, entry_list))
+        layout.entries.append(PlacedEntry(cells, row, entry_list))
     layout.is_canonical = True
     return layout
 
 
-def _add_lists(layout: Layout, sheet: Sheet, saved: SavedTable) -> None:
+def _add_lists(layout: SheetLayout, sheet: Sheet, saved: SavedTable) -> None:
     list_of_record = {}
     for reading in saved.readings:
         first = len(layout.lists)
@@ -132,7 +132,7 @@ def _add_lists(layout: Layout, sheet: Sheet, saved: SavedTable) -> None:
     for index, record in enumerate(saved.records):
         cells = {name: texts[index] for name, texts in saved.columns.items()}
         account = record.account.text if record.account else ""
-        layout.entries.append(Entry(cells, sheet.rows[record.row], list_of_record[id(record)], account))
+        layout.entries.append(PlacedEntry(cells, sheet.rows[record.row], list_of_record[id(record)], account))
 
 
 def _entry_list(number: int, sheet: Sheet, reading: TableReading, block: TableBlock) -> EntryList:
@@ -163,7 +163,7 @@ def _entry_list(number: int, sheet: Sheet, reading: TableReading, block: TableBl
     return entry_list
 
 
-def _add_figures(layout: Layout, sheet: Sheet, reading: TableReading) -> None:
+def _add_figures(layout: SheetLayout, sheet: Sheet, reading: TableReading) -> None:
     for skipped in reading.rows.skipped:
         if skipped.row is None:
             continue

@@ -6,16 +6,18 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from generator.core.values.item import TableSchema
-from generator.read.editing.layout import Entry, EntryList, Layout
+from generator.read.editing.layout import EntryList, PlacedEntry, SheetLayout
 from generator.read.editing.ledger_figures import LedgerFigures
 from generator.read.editing.pairing import Cells, meaning, paired_rows, rows_in_order
-from generator.read.editing.sheet import Sheet, SheetRow
+from generator.read.editing.sheet import EditedRow, Sheet
 
 
 class RowPlacer:
     """Arranges the ``sheet`` of ``layout`` for the ``wanted`` rows. It writes none of their cells."""
 
-    def __init__(self, sheet: Sheet, layout: Layout, schema: TableSchema, wanted: Sequence[Cells]) -> None:
+    def __init__(
+        self, sheet: Sheet, layout: SheetLayout, schema: TableSchema, wanted: Sequence[Cells]
+    ) -> None:
         self._sheet = sheet
         self._layout = layout
         self._schema = schema
@@ -25,25 +27,25 @@ class RowPlacer:
         rows = [entry.row.origin or 0 for entry in layout.entries]
         self._is_newest_first = len(rows) > 1 and rows == sorted(set(rows), reverse=True)
 
-    def place(self) -> list[tuple[Entry, Entry | None]]:
+    def place(self) -> list[tuple[PlacedEntry, PlacedEntry | None]]:
         """Return the entry of each wanted row, with the stored entry that it continues."""
         stored = self._layout.entries
         pairs = paired_rows(self._schema, [entry.cells for entry in stored], self._wanted)
         pairs = {now: was for now, was in pairs.items() if self._can_stay(stored[was], self._wanted[now])}
         staying = rows_in_order(pairs) if self._layout.is_one_list else set(pairs)
         entries = {
-            now: Entry(self._wanted[now], stored[was].row, stored[was].entry_list)
+            now: PlacedEntry(self._wanted[now], stored[was].row, stored[was].entry_list)
             for now, was in pairs.items()
         }
         anchors = {now: entries[now] for now in staying}
-        above: dict[SheetRow, list[SheetRow]] = {}
-        below: dict[SheetRow, list[SheetRow]] = {}
+        above: dict[EditedRow, list[EditedRow]] = {}
+        below: dict[EditedRow, list[EditedRow]] = {}
         for now, cells in enumerate(self._wanted):
             if now in staying:
                 continue
             anchor, is_later = self._anchor(now, anchors)
             entry_list = anchor.entry_list if anchor else self._layout.lists[0]
-            entries.setdefault(now, Entry(cells, _blank_row(entry_list), entry_list))
+            entries.setdefault(now, PlacedEntry(cells, _blank_row(entry_list), entry_list))
             if anchor is None:
                 below.setdefault(self._layout.lists[0].heading, []).append(entries[now].row)
             elif not self._is_newest_first:
@@ -52,7 +54,7 @@ class RowPlacer:
                 (above if is_later else below).setdefault(anchor.row, []).insert(0, entries[now].row)
         gone = self._vacate([stored[was] for was in set(range(len(stored))) - set(pairs.values())], entries)
         gone |= {entries[now].row for now in pairs.keys() - staying}
-        rows: list[SheetRow] = []
+        rows: list[EditedRow] = []
         for row in self._sheet.rows:
             rows += above.get(row, ())
             if row not in gone:
@@ -63,7 +65,7 @@ class RowPlacer:
             (entries[now], stored[pairs[now]] if now in pairs else None) for now in range(len(self._wanted))
         ]
 
-    def _can_stay(self, entry: Entry, cells: Cells) -> bool:
+    def _can_stay(self, entry: PlacedEntry, cells: Cells) -> bool:
         """Return whether a stored entry's row can take ``cells``."""
         if not self._layout.is_one_list and self._kind(entry.cells) != self._kind(cells):
             return False
@@ -91,7 +93,7 @@ class RowPlacer:
         columns = self._schema.ledger_columns
         return columns.income in entry_list.columns and columns.expense in entry_list.columns
 
-    def _anchor(self, now: int, anchors: Mapping[int, Entry]) -> tuple[Entry | None, bool]:
+    def _anchor(self, now: int, anchors: Mapping[int, PlacedEntry]) -> tuple[PlacedEntry | None, bool]:
         """Return the entry next to which a row goes, and whether the row comes later than that entry."""
         kind = self._kind(self._wanted[now])
         earlier = (anchors[index] for index in range(now - 1, -1, -1) if index in anchors)
@@ -108,7 +110,7 @@ class RowPlacer:
                 return entry, is_later
         return next(((entry, is_later) for entry, is_later in candidates if entry), (None, True))
 
-    def _vacate(self, removed: Sequence[Entry], entries: Mapping[int, Entry]) -> set[SheetRow]:
+    def _vacate(self, removed: Sequence[PlacedEntry], entries: Mapping[int, PlacedEntry]) -> set[EditedRow]:
         """Empty the cells of ``removed`` entries in rows that others still use; return the remaining rows."""
         used = {entry.row for entry in entries.values()}
         for entry in removed:
@@ -121,5 +123,5 @@ class RowPlacer:
         return {entry.row for entry in removed} - used
 
 
-def _blank_row(entry_list: EntryList) -> SheetRow:
-    return SheetRow(dict.fromkeys(entry_list.heading.cells, ""))
+def _blank_row(entry_list: EntryList) -> EditedRow:
+    return EditedRow(dict.fromkeys(entry_list.heading.cells, ""))

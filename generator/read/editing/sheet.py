@@ -11,7 +11,7 @@ from generator.read.formats.csv_text import format_csv, rows_as_written
 
 
 @dataclass(eq=False)
-class SheetRow:
+class EditedRow:
     """One row. ``cells`` are keyed by a column's id, which does not change when columns are added.
 
     ``origin`` is the row's index in the stored file, or None for a new row.
@@ -30,10 +30,10 @@ class Sheet(ABC):
 
     def __init__(self, rows: Sequence[Sequence[str]]) -> None:
         self._stored = rows
-        self.rows = [SheetRow(dict(enumerate(cells)), index) for index, cells in enumerate(rows)]
+        self.rows = [EditedRow(dict(enumerate(cells)), index) for index, cells in enumerate(rows)]
         self.columns = list(range(max(map(len, rows), default=0)))
 
-    def add_column(self, heading: str, heading_rows: Iterable[SheetRow], position: int) -> int:
+    def add_column(self, heading: str, heading_rows: Iterable[EditedRow], position: int) -> int:
         """Insert a column at ``position``, and return its id."""
         column = max(self.columns) + 1
         filled = [row for row in self.rows if self.columns[max(position - 1, 0)] in row.cells]
@@ -50,14 +50,14 @@ class Sheet(ABC):
         for row in self.rows:
             row.cells.pop(column, None)
 
-    def _columns_of(self, row: SheetRow) -> list[int]:
+    def _columns_of(self, row: EditedRow) -> list[int]:
         """Return the ids of a row's columns up to its last cell; a title may be shorter than the table."""
         columns = list(self.columns)
         while columns and columns[-1] not in row.cells:
             columns.pop()
         return columns
 
-    def _is_unchanged(self, row: SheetRow) -> bool:
+    def _is_unchanged(self, row: EditedRow) -> bool:
         return row.origin is not None and row.cells == dict(enumerate(self._stored[row.origin]))
 
     @abstractmethod
@@ -94,7 +94,7 @@ class CsvSheet(Sheet):
         """Return the text of the file."""
         return self.csv_text()
 
-    def _line(self, row: SheetRow) -> str:
+    def _line(self, row: EditedRow) -> str:
         stored: Sequence[str] = ()
         sources: Sequence[str] = ()
         if row.origin is not None:

@@ -14,13 +14,13 @@ from generator.core.language import _
 from generator.core.values.finding import Finding
 from generator.core.values.item import Field
 from generator.read.editing.cell_writer import CellWriter
-from generator.read.editing.follow_totals import Totals, Version
-from generator.read.editing.layout import Entry, Layout, read_layout
+from generator.read.editing.follow_totals import SheetVersion, StatedTotals
+from generator.read.editing.layout import PlacedEntry, SheetLayout, read_layout
 from generator.read.editing.ledger_figures import Book, LedgerFigures
 from generator.read.editing.next_version import EditError, NextVersion
 from generator.read.editing.pairing import meaning
 from generator.read.editing.place_rows import RowPlacer
-from generator.read.editing.sheet import Sheet, SheetRow
+from generator.read.editing.sheet import EditedRow, Sheet
 from generator.read.formats.cells.own_notation import number_in
 from generator.read.tables.table_reader import TableReader
 
@@ -32,7 +32,7 @@ class TableEditor:
     """Edits the ``sheet`` of the ``file`` that has ``layout``."""
 
     def __init__(
-        self, sheet: Sheet, layout: Layout, version: NextVersion, file: str, reader: TableReader
+        self, sheet: Sheet, layout: SheetLayout, version: NextVersion, file: str, reader: TableReader
     ) -> None:
         self._sheet = sheet
         self._layout = layout
@@ -51,14 +51,14 @@ class TableEditor:
             if field.is_derived and self._is_filled_throughout(field.name)
         }
         self._closed_books = self._books_closed_in_entry()
-        self._placed: list[tuple[Entry, Entry | None]] = []
+        self._placed: list[tuple[PlacedEntry, PlacedEntry | None]] = []
 
-    def edit(self) -> Layout:
+    def edit(self) -> SheetLayout:
         """Edit the sheet, and return how it reads afterwards. Raises EditError."""
-        stored = Version(list(self._sheet.rows), self._layout.entries, self._old)
+        stored = SheetVersion(list(self._sheet.rows), self._layout.entries, self._old)
         self._placed = RowPlacer(self._sheet, self._layout, self._schema, self._version.rows).place()
-        edited = Version(self._sheet.rows, [entry for entry, _stored in self._placed], self._new)
-        totals = Totals(self._schema, self._layout, stored, edited, self._writer.notation)
+        edited = SheetVersion(self._sheet.rows, [entry for entry, _stored in self._placed], self._new)
+        totals = StatedTotals(self._schema, self._layout, stored, edited, self._writer.notation)
         if self._version.keeps_closing and (
             closing := totals.changed_closing() or self._changed_last_balance()
         ):
@@ -145,7 +145,7 @@ class TableEditor:
                 entry_list.span.remove(column)
                 del entry_list.columns[name]
 
-    def _proved(self, totals: Totals) -> Layout:
+    def _proved(self, totals: StatedTotals) -> SheetLayout:
         """Write out what the reader misreads, until the sheet reads as the next version."""
         corrects = self._version.must_be_valid and not (self._version.keeps_closing and totals.has_closing)
         for _pass in range(_PASSES):
@@ -175,11 +175,11 @@ class TableEditor:
             field = self._schema.field_named(name)
             self._writer.write_plainly(entry, name, entry.cell(name) or self._derived_cell(index, field))
 
-    def _entries_as_read(self, result: Layout) -> list[Entry] | None:
+    def _entries_as_read(self, result: SheetLayout) -> list[PlacedEntry] | None:
         """Return how each placed entry was read; None if the reader found other entries."""
         if len(result.entries) != len(self._placed):
             return None
-        by_place: dict[tuple[SheetRow, int], list[Entry]] = {}
+        by_place: dict[tuple[EditedRow, int], list[PlacedEntry]] = {}
         for entry in result.entries:
             by_place.setdefault((entry.row, entry.entry_list.number), []).append(entry)
         read = []
@@ -190,7 +190,7 @@ class TableEditor:
             read.append(candidates.pop(0))
         return read
 
-    def _misread_cells(self, read: Sequence[Entry], result: Layout) -> Iterator[tuple[int, str]]:
+    def _misread_cells(self, read: Sequence[PlacedEntry], result: SheetLayout) -> Iterator[tuple[int, str]]:
         """Yield the index and field of each cell that does not read as the next version has it."""
         ledger = LedgerFigures(self._schema, [entry.cells for entry in result.entries])
         balances = dict(zip(result.entries, ledger.balances, strict=True))
@@ -219,7 +219,9 @@ class TableEditor:
         is_blank = not entry.row.cell(entry.entry_list.columns.get(field.name))
         return field.is_derived or (is_blank and field.type != "date" and not field.is_numeric)
 
-    def _is_balance_right(self, index: int, actual: Entry, balance: Decimal | None, result: Layout) -> bool:
+    def _is_balance_right(
+        self, index: int, actual: PlacedEntry, balance: Decimal | None, result: SheetLayout
+    ) -> bool:
         wanted = number_in(self._placed[index][0].cell(self._new.column))
         stated = number_in(actual.cell(self._new.column))
         is_last = index in self._new.last_rows
@@ -230,7 +232,7 @@ class TableEditor:
             return False
         return stated is None or self._new.balances[index] in (None, stated)
 
-    def _new_error(self, result: Layout) -> Finding | None:
+    def _new_error(self, result: SheetLayout) -> Finding | None:
         """Return an error that the edit would cause, or leave in a file that it should correct."""
         known = Counter(error.code for error in self._layout.errors if not self._version.must_be_valid)
         added = Counter(error.code for error in result.errors) - known
@@ -248,11 +250,11 @@ class TableEditor:
         return EditError(self._file, why.format(stated=f"{stated:,.2f}", computed=f"{computed:,.2f}"), hint)
 
 
-def _is_zero(entry: Entry, field: Field) -> bool:
+def _is_zero(entry: PlacedEntry, field: Field) -> bool:
     return meaning(field, entry.cell(field.name)) in ("", 0)
 
 
-def _says(entry: Entry | None, field: Field, cell: str) -> bool:
+def _says(entry: PlacedEntry | None, field: Field, cell: str) -> bool:
     """Return whether an entry already has ``cell``. A row that does not exist yet has only empty cells."""
     if entry is None:
         return not cell

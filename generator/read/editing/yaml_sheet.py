@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from generator.core.config.strict_yaml.yaml_edit import entry_text, with_entries
 from generator.core.config.strict_yaml.yaml_reader import read_spans
 from generator.core.config.strict_yaml.yaml_result import Span
-from generator.read.editing.sheet import Sheet, SheetRow
+from generator.read.editing.sheet import EditedRow, Sheet
 from generator.read.formats.csv_text import format_csv
 from generator.read.formats.yaml_table import YamlTable
 
@@ -47,7 +47,7 @@ class YamlSheet(Sheet):
             text = text[:start] + text[start:].replace(self._stored[0][0], self.rows[0].cells[0], 1)
         return text
 
-    def _changed_cells(self, row: SheetRow, origin: int) -> dict[str, str]:
+    def _changed_cells(self, row: EditedRow, origin: int) -> dict[str, str]:
         stored = dict(enumerate(self._stored[origin]))
         cells = {
             self._keys.cells[column]: row.cell(column)
@@ -60,7 +60,7 @@ class YamlSheet(Sheet):
             cells[stored_keys[column]] = ""
         return self._table.as_written(origin - self._first, cells)
 
-    def _rearranged(self, text: str, rows: Sequence[SheetRow]) -> str:
+    def _rearranged(self, text: str, rows: Sequence[EditedRow]) -> str:
         """Return ``text`` with the entries of ``rows``, in their order."""
         spans, comments = read_spans(text)
         whole = spans[self._list_path]
@@ -98,7 +98,7 @@ class YamlSheet(Sheet):
             parts.append(f"{indent or ' ' * len(self._list_path)}[]{self._end}")
         return "".join([*parts, text[bounds[-1] :]])
 
-    def _first_entries(self, text: str, empty_list: Span, rows: Sequence[SheetRow]) -> str:
+    def _first_entries(self, text: str, empty_list: Span, rows: Sequence[EditedRow]) -> str:
         """Return the text of a list without entries, in which ``rows`` replace the brackets."""
         start = text.rindex("[", 0, empty_list.end)
         end = text.index("\n", empty_list.end) + 1
@@ -108,7 +108,7 @@ class YamlSheet(Sheet):
         rest = text[line_start:start].rstrip(" ") + text[empty_list.end : end]
         return text[:line_start] + (rest if rest.strip() else "") + entries + text[end:]
 
-    def _new_entry(self, row: SheetRow, indent: str, *, is_block: bool, has_dash: bool) -> str:
+    def _new_entry(self, row: EditedRow, indent: str, *, is_block: bool, has_dash: bool) -> str:
         cells = {self._keys.cells[column]: row.cell(column) for column in self.columns if row.cell(column)}
         entry = entry_text(cells, f"{self._end}{indent}  " if is_block else None)
         return f"{indent}- {entry}{self._end}" if has_dash else f"{indent}{entry},{self._end}"

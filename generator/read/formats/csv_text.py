@@ -12,7 +12,7 @@ from generator.read.formats.cells.swallowed_rows import swallows_rows
 from generator.read.formats.cells.text_file import delimiter_of
 from generator.read.formats.csv_layout import SEPARATORS, find_heading, labels_of
 from generator.read.formats.decode_text import decode_or_none
-from generator.read.formats.text_piece import Extracted, Piece, Row, lines_of
+from generator.read.formats.text_piece import Extracted, Piece, PieceRow, lines_of
 
 if TYPE_CHECKING:
     from _csv import Reader
@@ -102,7 +102,7 @@ def read_masks(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
                     yield Piece(cell, number, heading)
 
 
-def cells_under_headings(rows: Sequence[Sequence[str]], position: int | None = None) -> Iterator[Row]:
+def cells_under_headings(rows: Sequence[Sequence[str]], position: int | None = None) -> Iterator[PieceRow]:
     """Yield the filled rows of a table, each cell under its heading, which is the row at ``position``."""
     position = heading_row(rows) if position is None else position
     headings = rows[position] if position >= 0 else ()
@@ -114,7 +114,7 @@ def cells_under_headings(rows: Sequence[Sequence[str]], position: int | None = N
             if cell
         )
         if pieces:
-            yield Row(pieces)
+            yield PieceRow(pieces)
 
 
 def heading_row(rows: Sequence[Sequence[str]]) -> int:

@@ -28,7 +28,7 @@ UNSEEN = "unseen"
 
 
 @dataclass(frozen=True, slots=True)
-class Limits:
+class ReadingLimits:
     """How much of a file is read, so that no file can exhaust the machine; beyond it a notice says so."""
 
     file_bytes: int = FILE_LIMIT
@@ -66,7 +66,7 @@ class Piece:
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class PieceRow:
     """The pieces of one row, scanned together because a name makes the words beside it personal.
 
     ``titles``, such as the name of the file, say something about every row, as a column would.
@@ -84,7 +84,7 @@ class Notice:
     where: str
 
 
-Extracted = Piece | Row | Notice
+Extracted = Piece | PieceRow | Notice
 # Whether a text below a heading, with nothing beside it, is known to hold neither a leak nor a mask.
 IsClean = Callable[[str | None, str], bool]
 
@@ -102,8 +102,8 @@ def unreadable(reason: str) -> Notice:
 def with_location(location: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
     """Yield the pieces extracted from a part of a file, with ``location`` prefixed to their positions."""
     for extracted in lifted:
-        if isinstance(extracted, Row):
-            yield Row(_located(location, extracted.pieces), _located(location, extracted.titles))
+        if isinstance(extracted, PieceRow):
+            yield PieceRow(_located(location, extracted.pieces), _located(location, extracted.titles))
         else:
             yield replace(extracted, where=joined(location, extracted.where))
 

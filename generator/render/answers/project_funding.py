@@ -13,7 +13,7 @@ from generator.core.values.table import ZERO
 from generator.render.answers.answer import Answer, AnswerLine
 from generator.render.answers.ledger_payments import file_of
 from generator.render.answers.village_answers import thing_answer
-from generator.render.data.lookups.thing_finder import Entry, Thing, ThingId
+from generator.render.data.lookups.thing_finder import Thing, ThingId, ThingMention
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import YUAN, money_text
 from generator.subjects.finance.rows import LedgerEntry
@@ -201,5 +201,5 @@ def _paid(payments: Sequence[LedgerEntry]) -> Decimal:
     return sum((payment.amount for payment in payments), ZERO)
 
 
-def _spent(rows: Sequence[Entry]) -> Decimal:
+def _spent(rows: Sequence[ThingMention]) -> Decimal:
     return sum((row.value("expense") or ZERO for row in rows), ZERO)

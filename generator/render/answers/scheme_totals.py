@@ -12,7 +12,7 @@ from generator.render.answers.time_spans import months_of, months_text
 from generator.render.data.village_data import VillageData
 from generator.render.parts.links import ListLink
 from generator.render.parts.number_text import money_text
-from generator.subjects.subsidies.scheme import Scheme, Total
+from generator.subjects.subsidies.scheme import Scheme, SchemeTotal
 
 _DIGEST_LENGTH = 8
 
@@ -57,7 +57,7 @@ def scheme_contents(scheme: Scheme) -> str:
     return _("Payment history")
 
 
-def covered_text(total: Total) -> str:
+def covered_text(total: SchemeTotal) -> str:
     """Return the months that a total covers, such as "January–March, July 2026"."""
     first = total.covered[0]
     if len(total.covered) == 1:
@@ -71,7 +71,7 @@ def covered_text(total: Total) -> str:
     return _("{months} {year}").format(year=first.start.year, months=months_text(months))
 
 
-def total_sentence(total: Total | None) -> str:
+def total_sentence(total: SchemeTotal | None) -> str:
     """Return what a scheme's records add up to and which months they cover, or that there is no sum."""
     if total is None:
         return _("These records may overlap or need checking, so they are not added up.")

@@ -17,7 +17,7 @@ from generator.render.answers.time_spans import awaiting_remark
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import money_text
 from generator.subjects.subsidies.batch import TOTALS
-from generator.subjects.subsidies.scheme import Scheme, Total, total_of_all
+from generator.subjects.subsidies.scheme import Scheme, SchemeTotal, total_of_all
 
 
 def has_own_lists(scheme: Scheme) -> bool:
@@ -61,7 +61,7 @@ def _year_statement(village_data: VillageData, year: Period) -> Answer:
     ).noting(_remarks(village_data, schemes, year))
 
 
-def _headline(schemes: Sequence[Scheme], year: Period, total: Total | None) -> str:
+def _headline(schemes: Sequence[Scheme], year: Period, total: SchemeTotal | None) -> str:
     count = len(schemes)
     wording = ngettext("{count} subsidy in {year}", "{count} subsidies in {year}", count)
     title = wording.format(count=count, year=year.title)

@@ -13,7 +13,7 @@ from generator.core.config.settings import Settings
 from generator.core.config.translations import load_language
 from generator.core.language import _, use_language
 from generator.core.language.languages import SOURCE
-from generator.core.values.site import Edition, File, NavEntry, Page, Site
+from generator.core.values.site import File, NavEntry, Page, Site, SiteEdition
 from generator.render.mkdocs.assets import linked_files, theme_files
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.mkdocs.theme_folder import published_name, words_file
@@ -93,7 +93,7 @@ SECTIONS = {
     "internals": ("architecture", "developers", "threat-model", "performance"),
 }
 CHAPTERS = ("index", "index.en", *(name for names in SECTIONS.values() for name in names))
-_ENGLISH = Edition("en", "English")
+_ENGLISH = SiteEdition("en", "English")
 _STYLE = "assets/manual.css"
 _GENERATED = re.compile(
     r"^<!-- generated: ([a-z.-]+) -->$(?:(?:(?!<!-- generated: ).)*?^<!-- /generated -->$)?",

@@ -19,7 +19,7 @@ from generator.core.language import translate_term
 from generator.core.language.languages import SOURCE
 from generator.core.system.cache_file import read_cache, write_cache
 from generator.core.values.period import month_name
-from generator.core.values.site import Edition, File, Page, Site
+from generator.core.values.site import File, Page, Site, SiteEdition
 from generator.render.mkdocs.mkdocs_config import NOTHING, short_name, site_address, with_names
 from generator.render.mkdocs.site_menu import (
     FEED,
@@ -201,7 +201,7 @@ class PageRenderer:
         )
 
     def _language_variables(
-        self, edition: Edition | None, editions: Sequence[Edition], plain: str
+        self, edition: SiteEdition | None, editions: Sequence[SiteEdition], plain: str
     ) -> Mapping[str, object]:
         """Return the template variables of a page that exists in several languages.
 
@@ -312,7 +312,7 @@ def feed_addresses(site: Site) -> frozenset[str]:
     return frozenset(file.path for file in site.files if file.path.endswith(f"/{FEED}") or file.path == FEED)
 
 
-def main_language_url(page: Page, edition: Edition | None) -> str:
+def main_language_url(page: Page, edition: SiteEdition | None) -> str:
     """Return the address of ``page`` in the main language, below the folder of each other language too."""
     if page.url == NOT_FOUND_PAGE:
         return ""

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from generator.core.values.site import Edition, NavEntry, Page, Site
+from generator.core.values.site import NavEntry, Page, Site, SiteEdition
 
 NOT_FOUND_PAGE = "404.html"
 FEED = "feed.xml"
@@ -30,8 +30,8 @@ class Menu:
     entries: tuple[NavEntry, ...]
     is_portal: bool
     is_public: bool = True
-    edition: Edition | None = None
-    editions: tuple[Edition, ...] = ()
+    edition: SiteEdition | None = None
+    editions: tuple[SiteEdition, ...] = ()
 
     @classmethod
     def of(cls, site: Site) -> Menu:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from markupsafe import Markup, escape
 
 from generator.core.values.text_layout import BULLET, Style, styled_characters
-from generator.subjects.rules.article import Line
+from generator.subjects.rules.article import ArticleLine
 
 
 class TableRow(NamedTuple):
@@ -37,23 +37,23 @@ class Block(NamedTuple):
     entries: tuple[ListItem, ...] = ()
 
 
-def text_blocks(lines: Sequence[Line]) -> list[Block]:
+def text_blocks(lines: Sequence[ArticleLine]) -> list[Block]:
     """Return the blocks of an article. If the article is itself a list item, its text is not indented."""
     is_item = bool(lines) and not lines[0].layout.starts_item
     return _blocks(lines, lines[0].layout.depth if is_item else 0)
 
 
-def is_row(line: Line) -> bool:
+def is_row(line: ArticleLine) -> bool:
     """Return whether a line has the form of a table's row, ``| a | b |``."""
     return line.text.startswith("|")
 
 
-def cell_texts(line: Line) -> tuple[str, ...]:
+def cell_texts(line: ArticleLine) -> tuple[str, ...]:
     """Return the cells of a table's row."""
     return tuple(cell.strip() for cell in _written_cells(line))
 
 
-def flat_blocks(lines: Sequence[Line]) -> Iterator[Block]:
+def flat_blocks(lines: Sequence[ArticleLine]) -> Iterator[Block]:
     """Yield paragraphs and tables. Consecutive rows form a table if they have a header or equal widths."""
     for are_rows, group in groupby(lines, key=is_row):
         run = list(group)
@@ -64,12 +64,12 @@ def flat_blocks(lines: Sequence[Line]) -> Iterator[Block]:
             yield from map(_paragraph, run)
 
 
-def _paragraph(line: Line) -> Block:
+def _paragraph(line: ArticleLine) -> Block:
     html = _html(styled_characters(*line)) if line.layout.styles else escape(line.text)
     return Block(line.text, html)
 
 
-def _blocks(lines: Sequence[Line], depth: int) -> list[Block]:
+def _blocks(lines: Sequence[ArticleLine], depth: int) -> list[Block]:
     blocks = []
     for is_nested, group in groupby(lines, key=lambda line: line.layout.depth > depth):
         if is_nested:
@@ -79,8 +79,8 @@ def _blocks(lines: Sequence[Line], depth: int) -> list[Block]:
     return blocks
 
 
-def _items(lines: Sequence[Line], depth: int) -> Iterator[ListItem]:
-    items: list[list[Line]] = []
+def _items(lines: Sequence[ArticleLine], depth: int) -> Iterator[ListItem]:
+    items: list[list[ArticleLine]] = []
     for line in lines:
         if not items or (line.layout.starts_item and line.layout.depth == depth):
             items.append([])
@@ -91,11 +91,11 @@ def _items(lines: Sequence[Line], depth: int) -> Iterator[ListItem]:
         yield ListItem(has_bullet, _blocks([first._replace(text=text), *others], depth))
 
 
-def _written_cells(line: Line) -> list[str]:
+def _written_cells(line: ArticleLine) -> list[str]:
     return line.text.removeprefix("|").removesuffix("|").split("|")
 
 
-def _row(line: Line) -> TableRow:
+def _row(line: ArticleLine) -> TableRow:
     characters = list(styled_characters(*line))
     cells = []
     start = 1

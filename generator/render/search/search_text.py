@@ -65,7 +65,7 @@ _ADDED_WORDS = {
 }
 
 
-class Wording(NamedTuple):
+class IndexWording(NamedTuple):
     """How an index writes a heading or a standard value, and a figure with its unit."""
 
     term: Callable[[str], str]
@@ -76,8 +76,8 @@ def _translated_term(text: str) -> str:
     return translate_message(_ADDED_WORDS[text]) if text in _ADDED_WORDS else translate_term(text)
 
 
-AS_WRITTEN = Wording(str, "{} {}".format)
-TRANSLATED = Wording(_translated_term, in_unit)
+AS_WRITTEN = IndexWording(str, "{} {}".format)
+TRANSLATED = IndexWording(_translated_term, in_unit)
 
 
 def names_officials(field: Field) -> bool:
@@ -98,7 +98,7 @@ def _sentence_html(content: str) -> Iterator[str]:
         start = content.find(_SENTENCE_START, end)
 
 
-def document_texts(resource: Resource, wording: Wording = AS_WRITTEN) -> Iterator[Group]:
+def document_texts(resource: Resource, wording: IndexWording = AS_WRITTEN) -> Iterator[Group]:
     """Yield what a document says outside tables: its text, its header fields, its articles and steps."""
     if not resource.item.is_document or not len(resource.table):
         return
@@ -116,7 +116,7 @@ def document_texts(resource: Resource, wording: Wording = AS_WRITTEN) -> Iterato
 
 
 def published_rows(
-    resource: Resource, table: Table, summary: LedgerSummary | None = None, wording: Wording = AS_WRITTEN
+    resource: Resource, table: Table, summary: LedgerSummary | None = None, wording: IndexWording = AS_WRITTEN
 ) -> Iterator[Group]:
     """Yield the rows of a resource's tables as they follow one another on its page."""
     if not resource.item.is_document and (rule := resource.item.entitlement) is not None:
@@ -144,7 +144,7 @@ def _without_lone_round(resource: Resource, table: Table) -> Table:
     return table.with_words({column: [""] * len(table)})
 
 
-def _rate_lines(table: Table, rule: EntitlementRule, wording: Wording) -> Iterator[str]:
+def _rate_lines(table: Table, rule: EntitlementRule, wording: IndexWording) -> Iterator[str]:
     """Yield each standard as its name, who gets how much, and then its other cells."""
     schema = table.schema
     lead = schema.name_of("lead") or ""
@@ -159,7 +159,7 @@ def _rate_lines(table: Table, rule: EntitlementRule, wording: Wording) -> Iterat
         yield one_line(CELL.join(wording.term(str(cell)) for cell in cells if cell))
 
 
-def searchable_rows(table: Table, wording: Wording = AS_WRITTEN) -> list[str]:
+def searchable_rows(table: Table, wording: IndexWording = AS_WRITTEN) -> list[str]:
     """Return each row as one line: what its folded row shows, or when, what and how much; then the rest.
 
     A table that names persons yields no lines.
@@ -168,7 +168,7 @@ def searchable_rows(table: Table, wording: Wording = AS_WRITTEN) -> list[str]:
 
 
 def _row_lines(
-    table: Table, transfers: Sequence[bool], wording: Wording, *, is_neutral: bool = False
+    table: Table, transfers: Sequence[bool], wording: IndexWording, *, is_neutral: bool = False
 ) -> list[str]:
     fields = [field for field in _columns(table.schema) if field.name in table.texts]
     if not fields:
@@ -228,7 +228,7 @@ def _is_unindexed(field: Field, schema: TableSchema) -> bool:
 
 
 def _cells(
-    field: Field, table: Table, transfers: Sequence[bool], wording: Wording, *, is_neutral: bool
+    field: Field, table: Table, transfers: Sequence[bool], wording: IndexWording, *, is_neutral: bool
 ) -> Sequence[str]:
     texts = table.texts[field.name]
     if field.has_foreign_numbers:
@@ -261,7 +261,7 @@ def _cells(
     return cells
 
 
-def _figures(field: Field, table: Table, wording: Wording) -> list[str]:
+def _figures(field: Field, table: Table, wording: IndexWording) -> list[str]:
     """Return a column of numbers with their units. A row may state its own unit, as in 3个月 or 80元/工."""
     if table.schema.name_of("measure") and (not field.unit or field.role == "standard"):
         return list(map(unescape, figure_cells(table, field)))
@@ -275,7 +275,7 @@ def _needs_heading(field: Field) -> bool:
     return any(word in field.constraints.get("enum", ()) for word in _NOES)
 
 
-def _labelled(field: Field, text: str, wording: Wording) -> str:
+def _labelled(field: Field, text: str, wording: IndexWording) -> str:
     """Return a cell with its heading if it says nothing without it."""
     return f"{wording.term(field.name)} {wording.term(text)}" if text and _needs_heading(field) else text
 
@@ -285,7 +285,7 @@ def _article_lines(table: Table) -> Iterator[str]:
         yield one_line(f"{article.cited} {article.title}{CELL}{' '.join(article.texts)}")
 
 
-def _step_lines(table: Table, wording: Wording) -> Iterator[str]:
+def _step_lines(table: Table, wording: IndexWording) -> Iterator[str]:
     fields = _columns(table.schema)
     for record in table.records():
         yield CELL.join(
@@ -295,7 +295,7 @@ def _step_lines(table: Table, wording: Wording) -> Iterator[str]:
         )
 
 
-def _header_lines(table: Table, wording: Wording) -> Iterator[str]:
+def _header_lines(table: Table, wording: IndexWording) -> Iterator[str]:
     if lists_persons(table.schema):
         return
     record = next(table.records())

@@ -28,7 +28,7 @@ from generator.render.search.search_text import (
     PLAIN,
     TRANSLATED,
     Group,
-    Wording,
+    IndexWording,
     document_texts,
     published_rows,
     sentences_of,
@@ -140,7 +140,7 @@ def english_index_files(village_data: VillageData, pages: Sequence[Page]) -> Ite
 
 
 def _index_files(
-    village_data: VillageData, pages: Sequence[Page], prefix: str, wording: Wording
+    village_data: VillageData, pages: Sequence[Page], prefix: str, wording: IndexWording
 ) -> Iterator[File]:
     folder = search_url(village_data.url)
     chunks = list(_chunks(_page_entries(village_data, pages, wording), _rows(village_data, pages, wording)))
@@ -285,7 +285,9 @@ def compact(value: object) -> bytes:
     return json.dumps(value, ensure_ascii=False, check_circular=False, separators=(",", ":")).encode("utf-8")
 
 
-def _page_entries(village_data: VillageData, pages: Sequence[Page], wording: Wording) -> Iterator[_Entry]:
+def _page_entries(
+    village_data: VillageData, pages: Sequence[Page], wording: IndexWording
+) -> Iterator[_Entry]:
     page_by_url = {page.url: page for page in _searchable_pages(village_data, pages)}
     items = {village_data.item_url(name): name for name in village_data.items}
     resources = {village_data.resource_url(resource): resource for resource in searchable(village_data)}
@@ -325,7 +327,9 @@ def _item_lines(village_data: VillageData, name: str) -> Iterator[str]:
         )
 
 
-def _rows(village_data: VillageData, pages: Sequence[Page], wording: Wording) -> Iterator[tuple[str, Group]]:
+def _rows(
+    village_data: VillageData, pages: Sequence[Page], wording: IndexWording
+) -> Iterator[tuple[str, Group]]:
     urls = {page.url for page in pages if not page.is_passing}
     for resource in searchable(village_data):
         url = village_data.resource_url(resource)

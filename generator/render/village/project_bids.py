@@ -8,7 +8,7 @@ from typing import NamedTuple
 from generator.core.language import _, translate_term
 from generator.core.values.resource import Resource
 from generator.render.answers.documents import dated_title, head_cell, title_notes
-from generator.render.data.lookups.thing_finder import Entry, Thing
+from generator.render.data.lookups.thing_finder import Thing, ThingMention
 from generator.render.data.village_data import VillageData
 
 
@@ -36,7 +36,7 @@ def tenders_of(village_data: VillageData, project: Thing) -> Iterator[Tender]:
     for tender in village_data.items.get("tenders", ()):
         table = tender.parts.get("报价")
         if table and tender.path in village_data.tables and _is_for(village_data, tender, project):
-            bids = [_bid(Entry(tender, table, index, "")) for index in range(len(table))]
+            bids = [_bid(ThingMention(tender, table, index, "")) for index in range(len(table))]
             bids.sort(key=lambda bid: not bid.is_chosen)
             notes = tuple(title_notes(village_data, tender))
             yield Tender(dated_title(tender), village_data.resource_url(tender), tuple(bids), notes)
@@ -51,7 +51,7 @@ def _is_for(village_data: VillageData, tender: Resource, project: Thing) -> bool
     return bool(is_same_date and head_cell(tender, "lead") == project.title)
 
 
-def _bid(row: Entry) -> Bid:
+def _bid(row: ThingMention) -> Bid:
     verdict = translate_term("不合格") if row.cell("是否合格") == "不合格" else ""
     note = _(": ").join(filter(None, (verdict, row.cell("原因"))))
     return Bid(row.text("lead"), row.figure("报价"), row.cell("结果") == "中选", note)

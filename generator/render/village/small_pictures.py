@@ -13,7 +13,7 @@ from typing import NamedTuple
 from generator.core.values.receipt import ROLE, Stored, receipts_in
 from generator.core.values.site import File
 from generator.privacy.redact.receipt_format import ReceiptRejectedError
-from generator.render.data.lookups.thing_finder import Entry
+from generator.render.data.lookups.thing_finder import ThingMention
 from generator.render.data.public_receipts import receipt_file, receipt_path
 from generator.render.data.village_data import VillageData
 
@@ -48,7 +48,7 @@ class SmallPicture(NamedTuple):
         return f"{self.original.url.removesuffix('.jpg')}-w{self.width}.jpg"
 
 
-def attachments_of(village_data: VillageData, entry: Entry) -> Iterator[Attachment]:
+def attachments_of(village_data: VillageData, entry: ThingMention) -> Iterator[Attachment]:
     """Yield the files attached to a row, except those that are missing, changed or erased."""
     # Only the receipts of a record's main table are published.
     if entry.table is not village_data.tables.get(entry.resource.path):

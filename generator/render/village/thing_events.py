@@ -13,7 +13,7 @@ from generator.core.language import _, pgettext, translate_term
 from generator.core.values.spoken_references import is_sayable
 from generator.render.answers.documents import head_cell, meetings_named, title_notes
 from generator.render.data.lookups.question_replies import row_anchor
-from generator.render.data.lookups.thing_finder import Entry, Thing, ThingId
+from generator.render.data.lookups.thing_finder import Thing, ThingId, ThingMention
 from generator.render.data.lookups.thing_states import untaken_steps
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import (
@@ -81,7 +81,7 @@ def has_period_events(thing: Thing) -> bool:
     return not thing.rule.steps and thing.newest.table.schema.name_of("closing") is not None
 
 
-def questions_about(village_data: VillageData, entry: Entry) -> Iterator[Question]:
+def questions_about(village_data: VillageData, entry: ThingMention) -> Iterator[Question]:
     """Yield the answered questions about one row or document."""
     for reply in village_data.replies.get(entry.resource.path, ()):
         if reply.row == entry.row.lower():
@@ -113,7 +113,7 @@ def _dated_events(village_data: VillageData, thing: Thing) -> Iterator[_Dated]:
             yield when, _record_event(village_data, entry, title)
 
 
-def _sharing_notes(village_data: VillageData, thing: Thing, entry: Entry) -> list[str]:
+def _sharing_notes(village_data: VillageData, thing: Thing, entry: ThingMention) -> list[str]:
     """Return a note if a ledger entry also covers other things of the same item, such as a second project."""
     if not entry.resource.item.is_ledger:
         return []
@@ -133,18 +133,18 @@ def _period_events(village_data: VillageData, thing: Thing) -> Iterator[_Dated]:
             yield period.end, replace(event, when=period.title)
 
 
-def _cited_minutes(village_data: VillageData, thing: Thing, step: str, when: date) -> Entry | None:
+def _cited_minutes(village_data: VillageData, thing: Thing, step: str, when: date) -> ThingMention | None:
     """Return the minutes that the thing's row cites for ``step``, if exactly one record matches."""
     if step != translate_term(thing.rule.steps.get(_RESOLUTION, "")):
         return None
     meetings = meetings_named(village_data, str(thing.newest.cell(_RESOLUTION)), when)
     if len(meetings) != 1 or any(entry.resource.path == meetings[0].path for entry in thing.others):
         return None
-    minutes = Entry(meetings[0], village_data.tables[meetings[0].path], 0, "")
+    minutes = ThingMention(meetings[0], village_data.tables[meetings[0].path], 0, "")
     return minutes if entry_day(minutes) == when else None
 
 
-def _record_event(village_data: VillageData, entry: Entry, title: str, stated: str = "") -> ThingEvent:
+def _record_event(village_data: VillageData, entry: ThingMention, title: str, stated: str = "") -> ThingEvent:
     """Return the event of a row or a document, still without its date."""
     return ThingEvent(
         when="",
@@ -159,19 +159,19 @@ def _record_event(village_data: VillageData, entry: Entry, title: str, stated: s
     )
 
 
-def _side(entry: Entry) -> str:
+def _side(entry: ThingMention) -> str:
     if not entry.resource.item.is_ledger or bool(entry.value("income")) == bool(entry.value("expense")):
         return ""
     return "in" if entry.value("income") else "out"
 
 
-def _labelled_count(vote: Entry, column: str) -> str:
+def _labelled_count(vote: ThingMention, column: str) -> str:
     unit = vote.table.schema.field_named(column).unit
     count = vote.cell(column) if is_implied_by_label(unit) else vote.figure(column)
     return f"{translate_term(column)} {count}"
 
 
-def _votes(entry: Entry) -> Iterator[str]:
+def _votes(entry: ThingMention) -> Iterator[str]:
     """Yield the counts of each vote in the minutes that contain ``entry``."""
     # The votes in favour of a whole resolution would read as support for the one request that it refused.
     if len(entry.table) > 1 and entry.text("result") == Result.REFUSED:
@@ -182,7 +182,7 @@ def _votes(entry: Entry) -> Iterator[str]:
             continue
         columns = [table.schema.name_of(role) or "" for role in ("yes", "no", "abstained")]
         for index in range(len(table)):
-            vote = Entry(minutes, table, index, "")
+            vote = ThingMention(minutes, table, index, "")
             counts = [_labelled_count(vote, name) for name in columns if vote.figure(name)]
             body = translate_term(vote.text("body"))
             # A vote is on the meeting's topic, which may be wider than one of several decisions.
@@ -206,7 +206,7 @@ def _with_thumbnails(events: Sequence[ThingEvent]) -> tuple[ThingEvent, ...]:
     return tuple(result)
 
 
-def _document_note(village_data: VillageData, entry: Entry, stated: str = "") -> str:
+def _document_note(village_data: VillageData, entry: ThingMention, stated: str = "") -> str:
     """Return what a meeting decided on the thing; of another document what is ``stated``, or its counts."""
     note = stated or _part_counts(entry)
     if result := entry.text("result"):
@@ -220,7 +220,7 @@ def _document_note(village_data: VillageData, entry: Entry, stated: str = "") ->
     return _("; ").join(filter(None, (note, *title_notes(village_data, entry.resource))))
 
 
-def _part_counts(entry: Entry) -> str:
+def _part_counts(entry: ThingMention) -> str:
     """Return the length of each list for which the document states a count: 各家报价 4 家."""
     counts = []
     for rule in entry.resource.item.rules(Counts):
@@ -264,7 +264,7 @@ def remaining_steps(thing: Thing) -> Iterator[str]:
         yield from (word for _when, word, _note in steps[taken[-1] + 1 :])
 
 
-def entry_title(thing: Thing, entry: Entry) -> str:
+def entry_title(thing: Thing, entry: ThingMention) -> str:
     """Return what a row says, without the name and number of the thing whose page it is on."""
     if _is_document(entry):
         return translate_term(entry.resource.item.title)
@@ -278,16 +278,16 @@ def entry_title(thing: Thing, entry: Entry) -> str:
     return text.removeprefix(thing.title).strip() or text
 
 
-def entry_url(village_data: VillageData, entry: Entry) -> str:
+def entry_url(village_data: VillageData, entry: ThingMention) -> str:
     url = village_data.resource_url(entry.resource)
     return f"{url}#{row_anchor(entry.row)}" if entry.row else url
 
 
-def entry_day(entry: Entry) -> date | None:
+def entry_day(entry: ThingMention) -> date | None:
     is_head = _is_document(entry)
     when = head_cell(entry.resource, "date") if is_head else entry.cell(entry.table.schema.name_of("date"))
     return when if isinstance(when, date) else None
 
 
-def _is_document(entry: Entry) -> bool:
+def _is_document(entry: ThingMention) -> bool:
     return entry.resource.item.is_document

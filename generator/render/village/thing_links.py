@@ -14,7 +14,7 @@ from generator.core.values.resource import Resource, publishable
 from generator.core.values.table import Table
 from generator.render.answers.remarks.in_force import standing_of
 from generator.render.answers.time_spans import begun
-from generator.render.data.lookups.thing_finder import Entry, Thing, ThingId
+from generator.render.data.lookups.thing_finder import Thing, ThingId, ThingMention
 from generator.render.data.village_data import VillageData
 from generator.render.parts.html_tables import format_cell
 from generator.render.parts.links import ListLink
@@ -93,7 +93,7 @@ def _arrears(village_data: VillageData, resource: Resource) -> Iterator[ListLink
                 yield ListLink(entry.text("lead"), note, None, village_data.resource_url(entry.resource))
 
 
-def owed_on(village_data: VillageData, thing: Thing) -> Iterator[tuple[Entry, str]]:
+def owed_on(village_data: VillageData, thing: Thing) -> Iterator[tuple[ThingMention, str]]:
     """Yield a thing's unpaid rows in other registers' newest records, with a note of record and amount."""
     for entry in thing.others:
         other = entry.resource
@@ -101,7 +101,7 @@ def owed_on(village_data: VillageData, thing: Thing) -> Iterator[tuple[Entry, st
             yield entry, _("{record}: {title}").format(record=other.title, title=amounts_text(entry))
 
 
-def amounts_text(entry: Entry) -> str:
+def amounts_text(entry: ThingMention) -> str:
     """Return a row's non-zero amounts with their column names; a dated row's only amount without name."""
     schema = entry.table.schema
     amounts = []

@@ -17,7 +17,7 @@ from generator.core.values.spoken_references import is_sayable
 from generator.render.answers.answer import Answer
 from generator.render.answers.project_funding import PROJECTS
 from generator.render.answers.village_answers import thing_answer
-from generator.render.data.lookups.thing_finder import Entry, Thing, ThingId
+from generator.render.data.lookups.thing_finder import Thing, ThingId, ThingMention
 from generator.render.data.village_data import VillageData
 from generator.render.guides.question_panel import AskingView, row_asking
 from generator.render.parts.charts import BarChart, bar_chart
@@ -267,7 +267,7 @@ def _is_named_in(thing: Thing, cell: str) -> bool:
     return any(key == thing.key for _word, key in cited)
 
 
-def _field_values(entry: Entry) -> Iterator[tuple[str, str]]:
+def _field_values(entry: ThingMention) -> Iterator[tuple[str, str]]:
     for column in entry.table.schema.fields:
         value = entry.cell(column.name)
         if value is not None and column.role not in ("lead", "receipts"):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from generator.core.config.catalogue.statutes import Article
+from generator.core.config.catalogue.statutes import StatuteArticle
 
 Keys = tuple[str, ...]
 
@@ -80,7 +80,7 @@ RECALL_ARTICLES: Mapping[str, Mapping[str, tuple[str, ...]]] = {
 class Threshold:
     """The share of ``whole`` voters or ballots that an article requires."""
 
-    article: Article
+    article: StatuteArticle
     whole: int
 
     @property
@@ -101,7 +101,7 @@ def mode_of(kind: str, word: str | None) -> Mode | None:
     return modes.get(word or EVERYBODY, modes.get(EVERYBODY))
 
 
-def reaches(article: Article, part: int, whole: int) -> bool:
+def reaches(article: StatuteArticle, part: int, whole: int) -> bool:
     """Return whether ``part`` of ``whole`` reaches the share that ``article`` requires, without rounding."""
     numerator, denominator = map(int, article.share.split("/"))
     margin = denominator * part - numerator * whole

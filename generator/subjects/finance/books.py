@@ -21,7 +21,7 @@ class Owner(NamedTuple):
     kind: OwnerKind
 
 
-class Account(NamedTuple):
+class MoneyAccount(NamedTuple):
     """A place where money is kept, under the village's own ``name``. The name is "" if no file states it."""
 
     name: str
@@ -32,7 +32,7 @@ class Book(NamedTuple):
     """The money of one owner in one account."""
 
     owner: Owner
-    account: Account
+    account: MoneyAccount
 
     @property
     def is_deposit(self) -> bool:
@@ -57,7 +57,7 @@ class BookTotals(NamedTuple):
 @lru_cache(maxsize=1_024)
 def book_named(owner: str, account: str) -> Book:
     """Return the book with these names, and the kinds that the names state."""
-    return Book(Owner(owner, owner_kind(owner)), Account(account, account_kind(account)))
+    return Book(Owner(owner, owner_kind(owner)), MoneyAccount(account, account_kind(account)))
 
 
 def book_in(fields: Iterable[Field], cells: Iterable[object]) -> Book:

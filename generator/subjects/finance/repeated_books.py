@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.core.values.book_kinds import AccountKind, owner_identity
-from generator.subjects.finance.books import Account, Book, Owner
+from generator.subjects.finance.books import Book, MoneyAccount, Owner
 
 
 class BookFigures(NamedTuple):
@@ -45,7 +45,7 @@ def _may_be_one_owner(first: Owner, other: Owner) -> bool:
     return first.kind is other.kind and first.kind.value in (first.name, other.name)
 
 
-def _may_be_one_account(first: Account, other: Account) -> bool:
+def _may_be_one_account(first: MoneyAccount, other: MoneyAccount) -> bool:
     if AccountKind.UNKNOWN in (first.kind, other.kind) or first == other:
         return True
     return first.kind is other.kind and first.kind.value in (first.name, other.name)

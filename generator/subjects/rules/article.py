@@ -13,7 +13,7 @@ from generator.core.values.text_layout import NO_LAYOUT, Layout, Layouts, layout
 from generator.read.formats.cells.article_numbers import UNNUMBERED, usual_label
 
 
-class Line(NamedTuple):
+class ArticleLine(NamedTuple):
     """A paragraph, a list item or a table's row, as plain text with its layout."""
 
     text: str
@@ -31,7 +31,7 @@ class Article:
     # The number as it was printed, such as （三）. It is empty if the usual form of ``number`` applies.
     written_label: str
     title: str
-    lines: tuple[Line, ...]
+    lines: tuple[ArticleLine, ...]
     chapter: tuple[str, ...]
     # The headings directly above the article.
     opens: tuple[str, ...]
@@ -86,17 +86,17 @@ def articles_in_records(schema: TableSchema, records: Iterable[Mapping[str, obje
             is_numbered=label != UNNUMBERED,
             written_label="" if label == UNNUMBERED else label,
             title=title,
-            lines=tuple(map(Line, _paragraphs(text))),
+            lines=tuple(map(ArticleLine, _paragraphs(text))),
             chapter=chapter,
             opens=opens,
             former=former,
         )
 
 
-def lines_in(cell: str, row_line: int, layouts: Layouts) -> tuple[Line, ...]:
+def lines_in(cell: str, row_line: int, layouts: Layouts) -> tuple[ArticleLine, ...]:
     """Return the paragraphs of a cell whose row begins at ``row_line`` of the file."""
     return tuple(
-        Line(text, layouts.get(layout_key(row_line, index, text), NO_LAYOUT))
+        ArticleLine(text, layouts.get(layout_key(row_line, index, text), NO_LAYOUT))
         for index, text in enumerate(_paragraphs(cell))
     )
 

@@ -15,7 +15,7 @@ from generator.read.documents.edition_titles import says_draft, subject_in
 from generator.read.documents.prose.frame import is_annex
 from generator.read.documents.prose.rules_dates import Amendment, latest_amendment, mentions_adoption
 from generator.read.formats.cells.article_numbers import is_article
-from generator.subjects.rules.article import Article, Line, articles_in_table, lines_in
+from generator.subjects.rules.article import Article, ArticleLine, articles_in_table, lines_in
 
 RULES = "village_rules"
 
@@ -36,7 +36,7 @@ class Edition:
         return tuple(articles_in_table(self.table, self.resource.table.layouts))
 
     @property
-    def preamble(self) -> tuple[Line, ...]:
+    def preamble(self) -> tuple[ArticleLine, ...]:
         """Return the text above the first article."""
         head = self.resource.table
         cell = "".join(head.texts.get(head.schema.name_of("text") or "", ()))

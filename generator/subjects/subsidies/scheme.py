@@ -15,7 +15,7 @@ from generator.subjects.subsidies.batch import Batch, batches_of
 
 
 @dataclass(frozen=True, slots=True)
-class Total:
+class SchemeTotal:
     """The sum of some batches. ``covered`` are their periods, which may leave gaps in a quarter or year."""
 
     paid: Decimal
@@ -33,7 +33,7 @@ class Comparison:
     """A ``committed`` total, and the sum of the lists of its period."""
 
     committed: Batch
-    listed: Total
+    listed: SchemeTotal
 
     @property
     def agrees(self) -> bool:
@@ -85,7 +85,7 @@ class Scheme:
         listed = _sum(self.lists_within(committed.period))
         return Comparison(committed, listed) if listed and listed.paid else None
 
-    def total(self, period: Period) -> Total | None:
+    def total(self, period: Period) -> SchemeTotal | None:
         """Return the sum of the batches within ``period``; None if there are none, or the sum is uncertain.
 
         A committed total that agrees with its lists is counted once. Any other is never added to a list that
@@ -129,14 +129,14 @@ def schemes_of(
     }
 
 
-def total_of_all(schemes: Sequence[Scheme], period: Period) -> Total | None:
+def total_of_all(schemes: Sequence[Scheme], period: Period) -> SchemeTotal | None:
     """Return what ``schemes`` paid within ``period``; None unless no money can be counted twice."""
     totals = [total for scheme in schemes if (total := scheme.total(period))]
     if not totals or len(totals) < len(schemes):
         return None
     if any(_may_be_same(first, second, period) for first, second in combinations(schemes, 2)):
         return None
-    return Total(
+    return SchemeTotal(
         sum((total.paid for total in totals), ZERO),
         sum((total.recovered for total in totals), ZERO),
         tuple(sorted({part for total in totals for part in total.covered})),
@@ -167,7 +167,7 @@ def _may_count_twice(batches: Sequence[Batch]) -> bool:
     return any(first.may_repeat(second) for first, second in combinations(batches, 2))
 
 
-def _sum(batches: Sequence[Batch]) -> Total | None:
+def _sum(batches: Sequence[Batch]) -> SchemeTotal | None:
     if not batches or _may_count_twice(batches):
         return None
     paid = ZERO
@@ -179,4 +179,4 @@ def _sum(batches: Sequence[Batch]) -> Total | None:
             recovered += batch.amount
         else:
             paid += batch.amount
-    return Total(paid, recovered, tuple(sorted({batch.period for batch in batches})))
+    return SchemeTotal(paid, recovered, tuple(sorted({batch.period for batch in batches})))

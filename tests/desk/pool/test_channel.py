@@ -10,7 +10,7 @@ from multiprocessing import Pipe
 
 import pytest
 
-from generator.desk.pool.channel import Channel, ProcessLostError, Remote
+from generator.desk.pool.channel import Channel, ProcessLostError, RemoteObject
 from generator.desk.stores.uploads import EditConflictError, Upload
 from tests.support.desk.clerks import NOW
 
@@ -35,7 +35,7 @@ class Offered:
 
 
 @pytest.fixture
-def remote() -> Iterator[Remote]:
+def remote() -> Iterator[RemoteObject]:
     ours, theirs = Pipe()
 
     def serve() -> None:
@@ -44,14 +44,14 @@ def remote() -> Iterator[Remote]:
 
     threading.Thread(target=serve, daemon=True).start()
     with ours:
-        yield Remote(Channel(ours))
+        yield RemoteObject(Channel(ours))
 
 
-def test_a_closure_runs_where_it_was_made_and_may_call_again(remote: Remote):
+def test_a_closure_runs_where_it_was_made_and_may_call_again(remote: RemoteObject):
     assert remote.call_back(lambda name: name + remote.names()[1]) == "甲乙丙"
 
 
-def test_an_error_arrives_with_its_facts(remote: Remote):
+def test_an_error_arrives_with_its_facts(remote: RemoteObject):
     with pytest.raises(EditConflictError) as conflict:
         remote.conflict()
     with pytest.raises(OSError, match="full") as full:
@@ -60,6 +60,6 @@ def test_an_error_arrives_with_its_facts(remote: Remote):
     assert (conflict.value.current, full.value.errno) == (UPLOAD, errno.ENOSPC)
 
 
-def test_a_call_whose_other_end_goes_away_does_not_wait_for_ever(remote: Remote):
+def test_a_call_whose_other_end_goes_away_does_not_wait_for_ever(remote: RemoteObject):
     with pytest.raises(ProcessLostError):
         remote.close()

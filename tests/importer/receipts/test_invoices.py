@@ -17,7 +17,7 @@ from pypdf import PdfReader, PdfWriter
 
 from generator.importer.receipts import propose_rows
 from generator.importer.receipts.invoice_xml import text_pdf
-from generator.importer.receipts.propose_rows import Payment, invoice_files, propose
+from generator.importer.receipts.propose_rows import PayingRow, invoice_files, propose
 from generator.importer.receipts.read_invoices import UploadedFile
 from generator.read.formats.invoices.invoice import Invoice
 from generator.read.formats.invoices.invoice_text import PlacedText, as_seen
@@ -149,8 +149,10 @@ def test_a_machine_that_reads_no_codes_says_so(monkeypatch: pytest.MonkeyPatch):
     assert read(a_jpg=photograph()) == ([], ["invoice-no-reader"])
 
 
-def payment(key: str, day: int, summary: str = "修路灯", payee: str = "", amount: Decimal = TOTAL) -> Payment:
-    return Payment("2026-02", (key,), key, date(2026, 2, day), amount, summary, frozenset(), payee)
+def payment(
+    key: str, day: int, summary: str = "修路灯", payee: str = "", amount: Decimal = TOTAL
+) -> PayingRow:
+    return PayingRow("2026-02", (key,), key, date(2026, 2, day), amount, summary, frozenset(), payee)
 
 
 @pytest.mark.parametrize(

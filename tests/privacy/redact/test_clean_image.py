@@ -11,7 +11,7 @@ from PIL.PngImagePlugin import PngInfo
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.redact.clean_image import LONGEST_SIDE, clean_image
 from generator.privacy.redact.receipt_format import ReceiptRejectedError
-from generator.read.formats.text_piece import UNSEEN, Limits, Notice
+from generator.read.formats.text_piece import UNSEEN, Notice, ReadingLimits
 from tests.support.privacy.bombs import bomb
 from tests.support.receipts import photograph, picture, saved
 
@@ -40,11 +40,11 @@ def segments(content: bytes) -> list[int]:
 
 def test_nothing_of_what_the_telephone_wrote_is_left():
     before = photograph(800, 600, turn=6, colours=True)
-    assert list(read_file("a.jpg", before, Limits()))
+    assert list(read_file("a.jpg", before, ReadingLimits()))
 
     after = clean_image(before)
 
-    assert list(read_file("a.jpg", after, Limits())) == [Notice(UNSEEN, "")]
+    assert list(read_file("a.jpg", after, ReadingLimits())) == [Notice(UNSEEN, "")]
     assert set(segments(after)) <= {0xE0, 0xDB, 0xC2, 0xC4}
     for secret in (b"PhoneMaker", b"home", b"remark", b"Exif", b"xmpmeta", b"ICC_PROFILE"):
         assert secret not in after

@@ -12,7 +12,7 @@ from pypdf import PdfReader
 from generator.privacy.extractors.pdf_text import read_pdf
 from generator.privacy.redact.clean_pdf import PAGE_LIMIT, clean_pdf
 from generator.privacy.redact.receipt_format import ReceiptRejectedError
-from generator.read.formats.text_piece import Limits
+from generator.read.formats.text_piece import ReadingLimits
 from tests.support.receipts import paper, photograph, scan
 
 pytestmark = pytest.mark.slow
@@ -36,7 +36,7 @@ def test_the_text_stays_and_all_that_is_not_drawn_goes():
 
 def test_removed_content_is_gone_for_the_guard_too():
     def told(content: bytes) -> str:
-        return repr(list(read_pdf(content, Limits(), lambda _name, _inner: iter(()))))
+        return repr(list(read_pdf(content, ReadingLimits(), lambda _name, _inner: iter(()))))
 
     assert "SECRET" in told(paper())
     assert "SECRET" not in told(clean_pdf(paper()))

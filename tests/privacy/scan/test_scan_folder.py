@@ -17,7 +17,7 @@ from generator.privacy.extractors import extract
 from generator.privacy.extractors.extract import extract_text
 from generator.privacy.scan.scan_folder import scan_entries, scan_output, scan_path
 from generator.privacy.scan.tally import Tally
-from generator.read.formats.text_piece import Extracted, Limits
+from generator.read.formats.text_piece import Extracted, ReadingLimits
 from tests.support.privacy import files
 from tests.support.privacy.generators import citizen, landline, mobile
 from tests.support.sample import ROOT, copy_sample
@@ -152,7 +152,7 @@ def test_an_uncheckable_file_is_an_error_among_records_and_a_warning_elsewhere(t
 def test_a_file_beyond_the_limit_is_named_and_not_opened(tmp_path: Path):
     write(tmp_path, a_dot_txt=f"{PHONE} " + "x" * 5_000)
 
-    assert places(tmp_path, limits=Limits(file_bytes=1_000)) == [
+    assert places(tmp_path, limits=ReadingLimits(file_bytes=1_000)) == [
         ("a.txt", None, None, "too-large", "unreadable")
     ]
 

@@ -9,7 +9,7 @@ import pytest
 
 from generator.check.reports.report_formats import quoted
 from generator.core.values.finding import Finding, Place
-from generator.publish.review.request_comment import Entry, Review, request_comment
+from generator.publish.review.request_comment import CommentedFile, Review, request_comment
 from tests.support.cli import cunwu
 from tests.support.counties import AS_OF, EXAMPLES, changed, county_at
 from tests.support.git.repositories import Repo, copy_of
@@ -208,8 +208,8 @@ def test_a_shallow_clone_says_that_it_cannot_show_the_changes(county: Repo, tmp_
 
 
 def test_a_long_comment_counts_what_it_omits_and_keeps_its_findings():
-    entries = [Entry(f"村{number}", ["改" * 500], "写错了") for number in range(299)]
-    entries.append(Entry("最后一个村", ["改" * 500], is_unexplained=True))
+    entries = [CommentedFile(f"村{number}", ["改" * 500], "写错了") for number in range(299)]
+    entries.append(CommentedFile("最后一个村", ["改" * 500], is_unexplained=True))
     findings = [Finding.of("setup-broken", Place("a.yaml"), problem="坏了")] * 5000
 
     comment = request_comment(Review(entries), findings, "检查", "")

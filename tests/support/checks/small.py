@@ -12,7 +12,7 @@ from generator.check.check import run_checks
 from generator.check.check_context import CheckContext
 from generator.check.registry import CHECK_BY_NAME
 from generator.core.config.catalogue.due_dates import load_workdays
-from generator.core.config.catalogue.statutes import Article, Statutes
+from generator.core.config.catalogue.statutes import StatuteArticle, Statutes
 from generator.core.values.finding import Finding
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.period import Period
@@ -87,14 +87,14 @@ def resource_of(
     return Resource(VILLAGE, described, Period.parse(period), slug, path, "", table, parts or {})
 
 
-def article(key: str = "T-1", *, share: str = "", province: str = "", **numbers: int) -> Article:
+def article(key: str = "T-1", *, share: str = "", province: str = "", **numbers: int) -> StatuteArticle:
     """Return an article in force since 2020 that sets ``numbers``."""
     since = date(2020, 1, 1)
-    return Article(key, "试行办法", "试行办法", "第一条", "", since, None, numbers, share, province)
+    return StatuteArticle(key, "试行办法", "试行办法", "第一条", "", since, None, numbers, share, province)
 
 
 def context_of(
-    *articles: Article,
+    *articles: StatuteArticle,
     as_of: date = AS_OF,
     thresholds: Mapping[str, int] | None = None,
     others: Sequence[Resource] = (),

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from generator.core.config.catalogue.statutes import Article
+from generator.core.config.catalogue.statutes import StatuteArticle
 from tests.support.checks.small import LAW, article
 
 
@@ -16,7 +16,7 @@ class Trial:
 
     law: str
     rule: Mapping[str, Any]
-    articles: tuple[Article, ...] = ()
+    articles: tuple[StatuteArticle, ...] = ()
     thresholds: Mapping[str, int] = field(default_factory=dict)
 
 

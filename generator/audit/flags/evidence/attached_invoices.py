@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from generator.audit.flags.evidence.invoice_cover import Limits, overpaid, sharing
-from generator.audit.flags.evidence.packed_rows import Use
+from generator.audit.flags.evidence.packed_rows import ReceiptUse
 from generator.check.books.links import words_in
 from generator.check.books.village_books import LEDGER, Books
 from generator.check.receipt_checks import receipts_of
@@ -26,9 +26,9 @@ class Invoiced:
     unread: tuple[Receipt, ...]
 
     @property
-    def use(self) -> Use:
+    def use(self) -> ReceiptUse:
         """Return its row, day and amount."""
-        return Use(self.entry.row, self.entry.day, self.entry.amount, self.entry)
+        return ReceiptUse(self.entry.row, self.entry.day, self.entry.amount, self.entry)
 
     @property
     def limits(self) -> Limits:

@@ -17,7 +17,7 @@ from generator.audit.bank.sheets import side_of
 from generator.audit.flags.flagged_rows import flagged_row
 from generator.audit.flags.red_flag import LARGE_EXPENSE, RedFlag
 from generator.check.bank_marks.bank_ledger import LedgerMonth, bank_ledger, book_title
-from generator.check.bank_marks.lines import CHARGES, BankError, Line, Statement, size_of
+from generator.check.bank_marks.lines import CHARGES, BankError, MoneyLine, Statement, size_of
 from generator.check.books.officers import officers_named
 from generator.check.books.village_books import LEDGER, Books
 from generator.check.figures import money
@@ -61,7 +61,7 @@ def _is_overdue(books: Books, result: Reconciliation) -> bool:
     return following in books.months or books.as_of > following.end + _USUAL_DELAY
 
 
-def _said(result: Reconciliation, line: Line) -> str:
+def _said(result: Reconciliation, line: MoneyLine) -> str:
     return _("The account of {entity} has a transaction of ¥{amount} on {day}: {side}. ").format(
         entity=book_title(result.ledger.name or result.entity),
         day=line.day,
@@ -177,7 +177,7 @@ class OnlyAtBank(_BankFlag):
                     )
                 )
 
-    def _on(self, books: Books, result: Reconciliation, lines: Sequence[Line], said: str) -> Flag:
+    def _on(self, books: Books, result: Reconciliation, lines: Sequence[MoneyLine], said: str) -> Flag:
         day = lines[0].day
         rows = tuple(_row_of(books, line) for line in lines)
         subject = f"{result.entity}/{day}/{lines[0].amount:.2f}"
@@ -291,7 +291,7 @@ class BankBalanceDiffers(_BankFlag):
         yield Flag(self.name, books.village.slug, subject, day, amount, said, rows, is_likely, is_dated=False)
 
 
-def _said_of_officer(books: Books, lines: Sequence[Line]) -> tuple[str, ...]:
+def _said_of_officer(books: Books, lines: Sequence[MoneyLine]) -> tuple[str, ...]:
     """Return the sentence that the bank names somebody like an officer of any time, if it does."""
     said = _(
         "The other party on the statement has the same name as a current or former official, "
@@ -300,7 +300,7 @@ def _said_of_officer(books: Books, lines: Sequence[Line]) -> tuple[str, ...]:
     return (said,) * any(x.party and not x.row and officers_named(books, x.party, None) for x in lines)
 
 
-def _row_of(books: Books, line: Line) -> FlaggedRow:
+def _row_of(books: Books, line: MoneyLine) -> FlaggedRow:
     """Return where a line of either side stands."""
     if line.row:
         return flagged_row(line.row)
@@ -309,7 +309,7 @@ def _row_of(books: Books, line: Line) -> FlaggedRow:
     return _statement_row(books, next(own), line)
 
 
-def _statement_row(books: Books, statement: Statement, line: Line | None = None) -> FlaggedRow:
+def _statement_row(books: Books, statement: Statement, line: MoneyLine | None = None) -> FlaggedRow:
     """Return a line of a statement, or its balance, without the bank's words."""
     cells = [("余额", f"{statement.closing:.2f}")]
     if line is not None:

@@ -15,7 +15,7 @@ from generator.core.values.spoken_references import row_keys
 from generator.subjects.finance.rows import LedgerEntry, Row
 
 
-class Use(NamedTuple):
+class ReceiptUse(NamedTuple):
     """A row with the money that it rests on a paper; ``entry`` is None outside the ledger."""
 
     row: Row
@@ -44,7 +44,7 @@ class SharedUse(NamedTuple):
     papers: Mapping[str, str]
 
 
-def packed(books: Books, uses: Iterable[tuple[Use, Mapping[str, object]]]) -> Iterator[PackedRows]:
+def packed(books: Books, uses: Iterable[tuple[ReceiptUse, Mapping[str, object]]]) -> Iterator[PackedRows]:
     """Yield ``uses``, each with what is known of its papers, table by table."""
     for path, grouped in groupby(uses, lambda one: one[0].row.resource.path):
         own = list(grouped)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from generator.audit.bank.reconcile import reconciliations
 from generator.audit.flags.evidence.attached_invoices import invoiced
-from generator.check.bank_marks.lines import BankError, Line, LineKind
+from generator.check.bank_marks.lines import BankError, LineKind, MoneyLine
 from generator.check.books.village_books import Books
 from generator.subjects.finance.rows import LedgerEntry, Row
 
@@ -33,17 +33,17 @@ def shown_payees(books: Books) -> dict[LedgerEntry, list[ShownPayee]]:
     return found
 
 
-def bank_lines(books: Books, row: Row) -> Sequence[Line]:
+def bank_lines(books: Books, row: Row) -> Sequence[MoneyLine]:
     """Return the bank's lines that a row of the ledger is matched with."""
     return books.once(_matched).get((row.resource.path, row.index), ())
 
 
-def _matched(books: Books) -> dict[tuple[str, int], list[Line]]:
+def _matched(books: Books) -> dict[tuple[str, int], list[MoneyLine]]:
     try:
         results = books.once(reconciliations) if books.package.bank_files else ()
     except BankError:  # the red flags on statements report it
         return {}
-    found: dict[tuple[str, int], list[Line]] = {}
+    found: dict[tuple[str, int], list[MoneyLine]] = {}
     for match in (match for result in results for match in result.matches):
         at_bank = [line for line in match if not line.row]
         found |= {(line.row.resource.path, line.row.index): at_bank for line in match if line.row}

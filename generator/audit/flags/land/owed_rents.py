@@ -16,7 +16,7 @@ from generator.check.books.newest_rows import current_rows
 from generator.check.books.table_sums import (
     drawn_up,
 )
-from generator.check.books.things import Thing, things_of
+from generator.check.books.things import CitedThing, things_of
 from generator.check.books.village_books import Books
 from generator.check.phrases.wording import party_of
 from generator.core.values.nature import Nature
@@ -30,7 +30,7 @@ class OwedRent(NamedTuple):
     """The ``amount`` that ``rows`` show as owed on ``things``. It ``is_dated`` if a cell says when."""
 
     rows: list[Row]
-    things: list[Thing]
+    things: list[CitedThing]
     amount: Decimal
     due: date
     is_dated: bool
@@ -72,7 +72,7 @@ def owed_rents(books: Books) -> Sequence[OwedRent]:
     return sorted(found, key=lambda one: one.due)
 
 
-def _owed(row: Row, things: list[Thing], amount: Decimal, column: str) -> OwedRent:
+def _owed(row: Row, things: list[CitedThing], amount: Decimal, column: str) -> OwedRent:
     due = row.day(column) or min(row.resource.period.end, row.day("到期日") or date.max)
     return OwedRent([row], things, amount, due, row.day(column) is not None)
 

@@ -9,8 +9,8 @@ from decimal import Decimal
 from generator.audit.flags.accounted import accounted
 from generator.audit.flags.likeness import total_of
 from generator.check.books.links import is_about, links_of
-from generator.check.books.meetings import Decision, Meeting, Result
-from generator.check.books.things import Thing
+from generator.check.books.meetings import Meeting, MeetingDecision, Result
+from generator.check.books.things import CitedThing
 from generator.check.books.village_books import Books
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import LedgerEntry, Row
@@ -27,7 +27,7 @@ class Matter:
     ``named`` is the text that names its meeting, on record or not.
     """
 
-    projects: tuple[Thing, ...]
+    projects: tuple[CitedThing, ...]
     named: str
     meetings: dict[Meeting, None] = field(default_factory=dict)
     entries: list[LedgerEntry] = field(default_factory=list)
@@ -63,7 +63,7 @@ def matters_of(books: Books) -> list[Matter]:
     return list(found.values())
 
 
-def allowed_by(meeting: Meeting, projects: Sequence[Thing] = ()) -> Decimal | None:
+def allowed_by(meeting: Meeting, projects: Sequence[CitedThing] = ()) -> Decimal | None:
     """Return the most that a meeting allowed, leaving out other projects than these; None if it set no sum.
 
     Lacking decisions, it is all sums of its minutes together.
@@ -102,7 +102,7 @@ def may_cover(books: Books, meeting: Meeting, matter: Matter) -> bool:
     return allowed is None or used + matter.total <= allowed * OVERRUN or is_about(first, meeting)
 
 
-def _has_room(books: Books, decision: Decision, matter: Matter) -> bool:
+def _has_room(books: Books, decision: MeetingDecision, matter: Matter) -> bool:
     """Return whether a decision is large enough, and on nothing that such money cannot belong to."""
     link = links_of(books)[matter.entries[0]]
     fits = (

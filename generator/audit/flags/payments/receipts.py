@@ -13,8 +13,8 @@ from generator.audit.flags.evidence.attached_invoices import (
 )
 from generator.audit.flags.evidence.packed_rows import (
     PackedRows,
+    ReceiptUse,
     SharedUse,
-    Use,
     packed,
     shared_uses,
 )
@@ -57,7 +57,7 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each receipt that one village has used twice; the last payment comes first."""
-        by_receipt: dict[str, list[Use]] = {}
+        by_receipt: dict[str, list[ReceiptUse]] = {}
         for use, papers in books.once(_uses):
             for digest, is_read in papers.items():
                 if not (is_read and use.entry in books.once(paid_in_parts)):
@@ -114,10 +114,10 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
                 )
 
 
-def _uses(books: Books) -> list[tuple[Use, dict[str, str]]]:
+def _uses(books: Books) -> list[tuple[ReceiptUse, dict[str, str]]]:
     """Return projects and then payments, each with its receipts and whether these were read as invoices."""
     projects = (thing.row for thing in things_of(books).of_item("projects") if thing.row.receipts)
-    uses = [Use(row, row.resource.period.end, row.number("已付") or ZERO, None) for row in projects]
+    uses = [ReceiptUse(row, row.resource.period.end, row.number("已付") or ZERO, None) for row in projects]
     uses += (one.use for one in books.once(with_receipts))
     found = []
     for use in uses:
@@ -128,7 +128,7 @@ def _uses(books: Books) -> list[tuple[Use, dict[str, str]]]:
     return found
 
 
-def _is_same_money(books: Books, first: Use, second: Use) -> bool:
+def _is_same_money(books: Books, first: ReceiptUse, second: ReceiptUse) -> bool:
     if second.entry and not first.entry:
         return things_of(books).of_row(first.row) in links_of(books)[second.entry].things
     is_one_voucher = first.day == second.day and first.row.role("voucher") == second.row.role("voucher") != ""

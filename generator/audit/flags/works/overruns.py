@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from generator.audit.flags.red_flag import RedFlag
 from generator.audit.flags.works.projects import Project, is_letting, projects_of
-from generator.check.books.meetings import Decision, Result, meetings_of
+from generator.check.books.meetings import MeetingDecision, Result, meetings_of
 from generator.check.books.things import things_of
 from generator.check.books.village_books import Books
 from generator.check.figures import money
@@ -149,7 +149,7 @@ def _offered(lots: Sequence[Row]) -> Decimal:
     return sum((lot.number("中选价") or ZERO for lot in lots), ZERO)
 
 
-def _allowed_price(project: Project, first: Decimal, decisions: Iterable[Decision]) -> Decimal:
+def _allowed_price(project: Project, first: Decimal, decisions: Iterable[MeetingDecision]) -> Decimal:
     """Return the price that the decisions on a project allow, starting from its ``first`` price."""
     allowed = first
     for decision in decisions:

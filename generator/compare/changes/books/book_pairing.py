@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Mapping
 
 from generator.compare.changes.books.book_rows import BookName, BookRow, FiledBook
-from generator.compare.changes.rows.renumbered_rows import Pairing
+from generator.compare.changes.rows.renumbered_rows import RowMatching
 from generator.core.values.item import TableSchema
 
 Books = Mapping[BookName, FiledBook]
@@ -75,7 +75,7 @@ class BookPairing:
     def _pair_entries(self) -> None:
         old = [row for book in self.old.values() for row in book.entries]
         new = [row for book in self.new.values() for row in book.entries]
-        pairing = Pairing(
+        pairing = RowMatching(
             {
                 index: self._cells(row, self.books.get(row.book.identity, row.book.identity))
                 for index, row in enumerate(old)

@@ -13,7 +13,7 @@ from generator.compare.changes.rows.text_table import Row, TextTable, normalise_
 from generator.core.values.item import Field, TableSchema
 
 
-class ListEntry(NamedTuple):
+class HouseholdRow(NamedTuple):
     """A row of a list. ``values`` are its ``cells`` as they are compared, and ``payment`` omits the group."""
 
     line: int
@@ -26,12 +26,12 @@ class ListEntry(NamedTuple):
 class HouseholdPairs(NamedTuple):
     """The rows that ``left``, both versions of those that ``stayed``, and those that ``joined``."""
 
-    left: list[ListEntry]
-    stayed: list[tuple[ListEntry, ListEntry]]
-    joined: list[ListEntry]
+    left: list[HouseholdRow]
+    stayed: list[tuple[HouseholdRow, HouseholdRow]]
+    joined: list[HouseholdRow]
 
     @property
-    def changed(self) -> list[tuple[ListEntry, ListEntry]]:
+    def changed(self) -> list[tuple[HouseholdRow, HouseholdRow]]:
         """Return the households that stayed, and have other values."""
         return [(old, new) for old, new in self.stayed if old.values != new.values]
 
@@ -54,7 +54,7 @@ def pair_households(before: TextTable, after: TextTable, schema: TableSchema) ->
     new = list(_entries(after, fields))
     pairs = []
     for key in _PAIRED_BY:
-        waiting: dict[Row, deque[ListEntry]] = defaultdict(deque)
+        waiting: dict[Row, deque[HouseholdRow]] = defaultdict(deque)
         for entry in old:
             waiting[key(entry)].append(entry)
         unpaired = []
@@ -68,7 +68,7 @@ def pair_households(before: TextTable, after: TextTable, schema: TableSchema) ->
     return HouseholdPairs(old, sorted(pairs, key=lambda pair: pair[1].line), new)
 
 
-def _entries(table: TextTable, fields: Sequence[Field]) -> Iterator[ListEntry]:
+def _entries(table: TextTable, fields: Sequence[Field]) -> Iterator[HouseholdRow]:
     has_persons = any(field.role == "person" for field in fields)
     for line, row in zip(table.lines, table.rows(), strict=True):
         by_column = dict(zip(table.columns, row, strict=True))
@@ -77,7 +77,7 @@ def _entries(table: TextTable, fields: Sequence[Field]) -> Iterator[ListEntry]:
         roles = [(field.role, value) for field, value in zip(fields, values, strict=True)]
         payment = tuple(value for role, value in roles if role != "group")
         household = tuple(value for role, value in roles if role in ("group", "person"))
-        yield ListEntry(line, cells, values, payment, household if has_persons else values)
+        yield HouseholdRow(line, cells, values, payment, household if has_persons else values)
 
 
 def _comparable(field: Field, text: str) -> str:

@@ -59,7 +59,7 @@ def _cells(row: Row, columns: Sequence[int]) -> Row:
     return tuple(row[at] for at in columns)
 
 
-class Pairing:
+class RowMatching:
     """The state of matching rows. ``pairs`` maps new indexes to old; ``old`` and ``new`` are unmatched."""
 
     def __init__(self, old: Mapping[int, Row], new: Mapping[int, Row]) -> None:
@@ -106,7 +106,7 @@ class Pairing:
                 self.pair(zip(after, before, strict=True))
 
 
-class _NumberedPairing(Pairing):
+class _NumberedPairing(RowMatching):
     """Matches the rows of a table that has sequential row numbers, in the column ``key``."""
 
     def __init__(

@@ -32,7 +32,7 @@ class RequiredDisclosure:
 
 
 @dataclass(frozen=True, slots=True)
-class Account:
+class ListedAccount:
     """One account: its code, name, class and former names."""
 
     code: str
@@ -57,7 +57,7 @@ class CodeLists:
     disclosures: tuple[RequiredDisclosure, ...] = ()
     disclosure_groups: Mapping[str, str] = field(default_factory=dict)
     disclosure_source: str = ""
-    accounts: tuple[Account, ...] = ()
+    accounts: tuple[ListedAccount, ...] = ()
     account_groups: Mapping[str, str] = field(default_factory=dict)
     account_source: str = ""
     retired: tuple[RetiredAccount, ...] = ()
@@ -157,11 +157,11 @@ def _with_accounts(codes: CodeLists, section: Section) -> CodeLists:
     )
 
 
-def _accounts(section: Section, groups: Mapping[str, str], names: set[str]) -> dict[str, Account]:
+def _accounts(section: Section, groups: Mapping[str, str], names: set[str]) -> dict[str, ListedAccount]:
     """Return the accounts by code."""
-    accounts: dict[str, Account] = {}
+    accounts: dict[str, ListedAccount] = {}
     for entry in section.sections("accounts"):
-        account = Account(
+        account = ListedAccount(
             code=entry.text("code"),
             name=entry.text("name"),
             group=entry.choice("class", tuple(groups)),
@@ -175,7 +175,9 @@ def _accounts(section: Section, groups: Mapping[str, str], names: set[str]) -> d
     return accounts
 
 
-def _retired(section: Section, accounts: Mapping[str, Account], names: set[str]) -> Iterator[RetiredAccount]:
+def _retired(
+    section: Section, accounts: Mapping[str, ListedAccount], names: set[str]
+) -> Iterator[RetiredAccount]:
     for entry in section.sections("retired"):
         successors = _names_at(entry, "goes_to", accounts)
         retired = RetiredAccount(entry.text("name"), successors, entry.text("note"))
@@ -184,7 +186,7 @@ def _retired(section: Section, accounts: Mapping[str, Account], names: set[str])
         yield retired
 
 
-def _lines(section: Section, accounts: Mapping[str, Account], names: set[str]) -> Iterator[str]:
+def _lines(section: Section, accounts: Mapping[str, ListedAccount], names: set[str]) -> Iterator[str]:
     for entry in section.sections("lines"):
         name = entry.text("name")
         _names_at(entry, "of", accounts)  # refuses accounts that are not there
@@ -201,7 +203,7 @@ def _claim(names: set[str], entry: Section, *claimed: str) -> None:
         names.add(_key(name))
 
 
-def _names_at(entry: Section, key: str, accounts: Mapping[str, Account]) -> tuple[str, ...]:
+def _names_at(entry: Section, key: str, accounts: Mapping[str, ListedAccount]) -> tuple[str, ...]:
     codes = entry.texts(key)
     unknown = [code for code in codes if code not in accounts]
     if unknown or not codes:

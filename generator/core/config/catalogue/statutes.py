@@ -26,7 +26,7 @@ _SHARE = re.compile(r"[1-9][0-9]*/[1-9][0-9]*")
 
 
 @dataclass(frozen=True, slots=True)
-class Article:
+class StatuteArticle:
     """One article of an act: ``key`` is written VC25-35, or VC25-29-women for one of its sentences.
 
     ``numbers`` holds what it sets, by the names in ``NUMBERS``; ``share`` is written 1/3, "" where it sets
@@ -83,15 +83,15 @@ class Article:
 class Statutes:
     """All articles that schemas and profiles may cite; ``province`` is that of the county."""
 
-    articles: Mapping[str, Article]
+    articles: Mapping[str, StatuteArticle]
     province: str = ""
     extending: tuple[str, ...] = ()  # the keys of the articles that extend others
     # Cached, since every village looks up the same articles for the same days.
-    _in_force_cache: dict[tuple[tuple[str, ...], date], tuple[Article, ...]] = field(
+    _in_force_cache: dict[tuple[tuple[str, ...], date], tuple[StatuteArticle, ...]] = field(
         default_factory=dict, init=False, compare=False, repr=False
     )
 
-    def in_force(self, keys: Iterable[str], day: date) -> tuple[Article, ...]:
+    def in_force(self, keys: Iterable[str], day: date) -> tuple[StatuteArticle, ...]:
         """Return those of ``keys`` that were in force here on ``day``, in the order given.
 
         A county's older copy of the acts may lack an article that is built into a check: it is left out.
@@ -105,7 +105,7 @@ class Statutes:
             )
         return in_force
 
-    def extended(self, article: Article, day: date) -> tuple[Article, ...]:
+    def extended(self, article: StatuteArticle, day: date) -> tuple[StatuteArticle, ...]:
         """Return ``article``, and those that extended it here on ``day``."""
         return (article, *(a for a in self.in_force(self.extending, day) if article.key in a.extends))
 
@@ -120,7 +120,7 @@ class Statutes:
 
 def load_statutes(root: Path, province: str = "") -> Statutes:
     """Return the articles in ``schemas/law``, as they govern a county of ``province``."""
-    articles: dict[str, Article] = {}
+    articles: dict[str, StatuteArticle] = {}
     extending: dict[str, str] = {}
     files = RuleFiles(root)
     for name in files.names("schemas/law", "*.yaml"):
@@ -140,7 +140,7 @@ def load_statutes(root: Path, province: str = "") -> Statutes:
 
 
 @lru_cache(maxsize=64)
-def _articles(file_name: str, text: str) -> list[Article]:
+def _articles(file_name: str, text: str) -> list[StatuteArticle]:
     act = section_of(file_name, text)
     identity = act.text("id")
     title = act.text("title")
@@ -157,7 +157,7 @@ def _articles(file_name: str, text: str) -> list[Article]:
         if share and not _SHARE.fullmatch(share):
             entry.fail(_("Should be written like 2/3"), "share")
         articles.append(
-            Article(
+            StatuteArticle(
                 key=f"{identity}-{number}",
                 act=title,
                 short=short,

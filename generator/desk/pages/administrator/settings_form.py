@@ -12,7 +12,7 @@ from typing import Any
 from werkzeug.datastructures import MultiDict
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.config.desk_settings import Column, Setting
+from generator.core.config.desk_settings import Setting, SettingBox
 from generator.core.language import _, join_texts, translate_message
 from generator.core.values.shown_records import aspect_digest
 from generator.desk.accounts.setting_changes import SettingChange
@@ -29,7 +29,7 @@ _MOBILE = re.compile(r"1[3-9][0-9](?:[- ]?[0-9]{4}){2}")
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class SettingEntry:
     """A setting's ``stored`` rows and those of the form; a single value is one row of one cell.
 
     It ``is_overtaken`` if somebody else has changed it too since the form was opened.
@@ -109,7 +109,7 @@ class Entry:
                     )
 
 
-def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str, str]) -> Entry:
+def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str, str]) -> SettingEntry:
     """Return a setting among the file's ``values``, with what ``form`` has changed of it."""
     value: Any = values
     for key in setting.key.split("."):
@@ -124,8 +124,8 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
     typed = [row for row in dict.fromkeys(zip_longest(*cells, fillvalue="")) if any(row)]
     seen = form.get(f"seen.{setting.key}")
     if seen is None or _digest(typed) in (seen, _digest(stored)):
-        return Entry(setting, stored, stored)
-    return Entry(setting, stored, tuple(typed), seen != _digest(stored))
+        return SettingEntry(setting, stored, stored)
+    return SettingEntry(setting, stored, tuple(typed), seen != _digest(stored))
 
 
 def categories_of(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:
@@ -137,7 +137,7 @@ def _digest(rows: Iterable[Row]) -> str:
     return aspect_digest(sorted(set(rows)))
 
 
-def _tidy(column: Column, cell: str) -> str:
+def _tidy(column: SettingBox, cell: str) -> str:
     text = (cell if column.kind == "text" else unicodedata.normalize("NFKC", cell)).strip()
     if column.kind != "amount" or (amount := read_amount(text)) is None:
         return text
@@ -146,7 +146,7 @@ def _tidy(column: Column, cell: str) -> str:
     return f"{number:f}" if _AMOUNT.fullmatch(f"{number:f}") else text
 
 
-def _validate(column: Column, cell: str, label: str) -> None:
+def _validate(column: SettingBox, cell: str, label: str) -> None:
     if column.kind == "text" or not cell:
         validate_cell(cell, label, longest=_LONGEST)
     if set(cell) & set("<>"):

@@ -16,7 +16,7 @@ from generator.core.config.strict_yaml.yaml_edit import values_in, with_values
 from generator.core.git.repository import GitRefusedError
 from generator.core.language import _, for_user, pgettext, translate_message
 from generator.core.values.finding import SetupError
-from generator.desk.pages.administrator.settings_form import Entry, categories_of, read_entry
+from generator.desk.pages.administrator.settings_form import SettingEntry, categories_of, read_entry
 from generator.desk.pages.administrator.table_effects import find_effects, refuse_personal_data
 from generator.desk.web.app_context import current_context
 from generator.desk.web.form_input import BadFormError
@@ -84,7 +84,7 @@ def change(page: str) -> AnyResponse:
     return redirect(url_for(".show", page=page))
 
 
-def _read(page: str) -> tuple[bytes, list[Entry]]:
+def _read(page: str) -> tuple[bytes, list[SettingEntry]]:
     """Return the file, and the page's settings with what the request changes of them."""
     if page not in PAGES:
         raise NotFound
@@ -96,13 +96,13 @@ def _read(page: str) -> tuple[bytes, list[Entry]]:
     return content, [read_entry(setting, values, request.form) for setting in offered]
 
 
-def _is_confirmed(changed: Sequence[Entry]) -> bool:
+def _is_confirmed(changed: Sequence[SettingEntry]) -> bool:
     """Return whether the form confirms each added subsidy. No word list can tell which ones are safe."""
     confirmed = request.form.getlist("confirmed")
     return all(name in confirmed for entry in changed for name in entry.named_subsidies)
 
 
-def _commit(before: bytes, after: bytes, changed: Sequence[Entry]) -> None:
+def _commit(before: bytes, after: bytes, changed: Sequence[SettingEntry]) -> None:
     context = current_context()
 
     def files() -> dict[Path, bytes]:
@@ -124,7 +124,9 @@ def _commit(before: bytes, after: bytes, changed: Sequence[Entry]) -> None:
     context.warm_up_again()
 
 
-def _page(template: str, page: str, entries: Sequence[Entry], problem: str = "", **more: object) -> Response:
+def _page(
+    template: str, page: str, entries: Sequence[SettingEntry], problem: str = "", **more: object
+) -> Response:
     config = current_context().whole_county().config
     items = config.catalogue.latest()
     html = render_template(

@@ -39,7 +39,7 @@ _REFUSALS: dict[Effect, str] = {
 }
 
 
-class Effects(NamedTuple):
+class SettingEffects(NamedTuple):
     """The titles of the ``tables`` by effect; ``sample`` counts the villages tried, if not all were."""
 
     tables: dict[Effect, list[str]]
@@ -77,7 +77,7 @@ def refuse_personal_data(snapshot: CountySnapshot, new: CountyConfig, content: b
                 raise BadFormError(problem.format(village=village.name))
 
 
-def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Effects:
+def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> SettingEffects:
     """Return what the settings ``new`` do to the tables; raises BadFormError if they do harm."""
     old, villages = snapshot.config, snapshot.county.villages
     has_limits = old.settings.thresholds != new.settings.thresholds
@@ -98,7 +98,7 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Effe
     for effect, refusal in _REFUSALS.items():
         if titles := tables.get(effect):
             raise BadFormError(translate_message(refusal).format(count=len(titles), title=titles[0]))
-    return Effects(dict(tables), len(tried) if len(tried) < len(villages) else 0)
+    return SettingEffects(dict(tables), len(tried) if len(tried) < len(villages) else 0)
 
 
 def _is_concerned(files: Iterable[SourceFile], old: CountyWords, new: CountyWords) -> bool:

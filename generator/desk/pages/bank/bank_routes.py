@@ -21,7 +21,7 @@ from generator.audit.bank.bank_change import (
 from generator.audit.bank.bank_files import Explanation, read_bank_files
 from generator.audit.bank.payees import ASKED_FROM
 from generator.audit.bank.reconcile import missing_months, reconciliations
-from generator.audit.bank.sheets import Sheet, sheets_html, sheets_of
+from generator.audit.bank.sheets import ReconciliationSheet, sheets_html, sheets_of
 from generator.check.bank_marks.bank_ledger import bank_ledger
 from generator.check.bank_marks.lines import BankError, ColumnsError, Override
 from generator.check.bank_marks.standing_marks import standing_marks
@@ -55,7 +55,7 @@ def _books(slug: str) -> Books:
     return Books(check_village(PackageReader(config).read_package(village), config, day).package, config, day)
 
 
-def _sheets(books: Books) -> list[Sheet]:
+def _sheets(books: Books) -> list[ReconciliationSheet]:
     return sheets_of(books.once(reconciliations), standing_marks(books))
 
 

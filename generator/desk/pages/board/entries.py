@@ -23,7 +23,7 @@ from generator.core.values.period import Period, read_stem
 from generator.core.values.village import Village
 from generator.desk.accounts.rights import Action
 from generator.desk.pages.board.public_links import readers_link
-from generator.desk.pages.board.states import PublicationProof, State
+from generator.desk.pages.board.states import KnownPublication, State
 from generator.desk.pages.clerk.rows.take_up import missing_rows
 from generator.desk.pages.clerk.submitting.barred_months import why_barred
 from generator.desk.pages.clerk.submitting.same_day_events import content_of, is_draft_of, is_same_event
@@ -72,7 +72,7 @@ class Button:
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class BoardEntry:
     """One table in one state; ``item`` is None for a draft whose tables are not recognised yet.
 
     ``day`` decides its month. ``url`` shows it, ``button`` does the next thing, and ``reminder`` is a
@@ -188,7 +188,7 @@ def correction_button(label: str, village: Village, record: RecordStatus) -> But
 class EntryMaker:
     """Makes the entries that the person at the desk may see, with the buttons that she may press."""
 
-    def __init__(self, context: AppContext, snapshot: CountySnapshot, proof: PublicationProof) -> None:
+    def __init__(self, context: AppContext, snapshot: CountySnapshot, proof: KnownPublication) -> None:
         self._context = context
         self._snapshot = snapshot
         self._proof = proof
@@ -198,7 +198,7 @@ class EntryMaker:
         self._prepares = context.may(Action.PREPARE)
         self._approves = context.may(Action.APPROVE)
 
-    def of_village(self, village: Village, work: VillageWork, month: Period) -> list[Entry]:
+    def of_village(self, village: Village, work: VillageWork, month: Period) -> list[BoardEntry]:
         """Return the entries of ``month`` and the pressing ones of any other, the most pressing first."""
         records = self._context.status_of(village)
         in_progress = self._in_progress(village, work, records)
@@ -220,14 +220,14 @@ class EntryMaker:
 
     def _still_served(
         self, village: Village, work: VillageWork, records: Mapping[RecordKey, RecordStatus]
-    ) -> Iterator[Entry]:
+    ) -> Iterator[BoardEntry]:
         """Yield what villagers can still see, although it is reverted, missing or held back."""
         for key in dict.fromkeys((*records, *work.submissions)):
             record = records.get(key) if key else None
             if key is None or (record is not None and record.name and not record.is_held_back):
                 continue
             if state := self._proof.state_of_absent(village, key):
-                entry = Entry(
+                entry = BoardEntry(
                     "",
                     state,
                     Turn.SERVER,
@@ -235,7 +235,7 @@ class EntryMaker:
                 )
                 yield self._for_table(entry, key, {})
 
-    def without_village(self, work: VillageWork) -> list[Entry]:
+    def without_village(self, work: VillageWork) -> list[BoardEntry]:
         """Return the entries of the work that belongs to no known village."""
         return [entry for group in self._in_progress(None, work, {}).values() for entry in group]
 
@@ -246,8 +246,8 @@ class EntryMaker:
 
     def _in_progress(
         self, village: Village | None, work: VillageWork, records: Mapping[RecordKey, RecordStatus]
-    ) -> dict[RecordKey | None, list[Entry]]:
-        found: dict[RecordKey | None, list[Entry]] = {}
+    ) -> dict[RecordKey | None, list[BoardEntry]]:
+        found: dict[RecordKey | None, list[BoardEntry]] = {}
         for key in {**work.drafts, **work.submissions}:
             drafts = work.drafts.get(key, ())
             submissions = work.submissions.get(key, ())
@@ -317,7 +317,9 @@ class EntryMaker:
             is_recent and key is not None and is_typed(self._context.office, returned)
         )
 
-    def _for_table(self, entry: Entry, key: RecordKey, records: Mapping[RecordKey, RecordStatus]) -> Entry:
+    def _for_table(
+        self, entry: BoardEntry, key: RecordKey, records: Mapping[RecordKey, RecordStatus]
+    ) -> BoardEntry:
         item = self._snapshot.config.catalogue.versions[key[0]][-1]
         record = records.get(key)
         period = read_stem(key[1])[0]
@@ -328,13 +330,13 @@ class EntryMaker:
         )
         return replace(entry, title=_title(item, key[1]), item=item, period=period, day=day, note=note)
 
-    def _draft(self, upload: Upload) -> Entry:
+    def _draft(self, upload: Upload) -> BoardEntry:
         url = f"/works/{upload.key}"
         name = self._draft_name(upload)
         problem = _draft_problem(upload)
         note = _("{name}: {problem}").format(name=name, problem=problem or _("not submitted yet"))
         button = Button(_("Continue") if upload.document is None else _("Continue writing"), url)
-        return Entry(
+        return BoardEntry(
             _("Begun on {day}").format(day=month_day(upload.begun.date())),
             State.DRAFT,
             Turn.CLERK,
@@ -343,7 +345,7 @@ class EntryMaker:
             button,
         )
 
-    def _old_draft(self, upload: Upload, *, is_given_up: bool) -> Entry:
+    def _old_draft(self, upload: Upload, *, is_given_up: bool) -> BoardEntry:
         text = _("{name}: another version of this table was submitted; open the draft to discard it")
         if upload.found.is_published:
             text = _("{name}: equal to what was published when last opened; open it to discard it")
@@ -366,13 +368,13 @@ class EntryMaker:
 
     def _waiting(
         self, submission: Submission, of_table: Sequence[Submission], village: Village | None
-    ) -> Entry:
+    ) -> BoardEntry:
         title = _(", ").join(submission.titles)
         url = f"/review/{submission_slug(submission.name)}" if self._reads else ""
         if submission.answer:
             button = Button(pgettext("button", "Open"), url) if self._approves else None
             reminder = self._reminder(_("{title}; please have a look: {link}"), title, url)
-            return Entry(
+            return BoardEntry(
                 title, State.TAKEN_BACK, Turn.SUPERVISOR, submission.answer, url, button, reminder=reminder
             )
         if submission.state is SubmissionStatus.STALE:
@@ -390,7 +392,7 @@ class EntryMaker:
                     "this one will not be reviewed, so withdraw it or send it back"
                 )
                 note = text.format(role=role_text(submission.replaced_by))
-            return Entry(
+            return BoardEntry(
                 title,
                 State.STALE,
                 Turn.CLERK,
@@ -408,10 +410,10 @@ class EntryMaker:
         )
         button = Button(_("Review it"), url) if self._approves else None
         reminder = self._reminder(_("{title} is submitted; please review it: {link}"), title, url)
-        return Entry(title, State.WAITING, Turn.SUPERVISOR, note, url, button, reminder=reminder)
+        return BoardEntry(title, State.WAITING, Turn.SUPERVISOR, note, url, button, reminder=reminder)
 
-    def _barred(self, submission: Submission, problem: str, url: str) -> Entry:
-        entry = Entry(_(", ").join(submission.titles), State.BARRED, Turn.CLERK, url=url)
+    def _barred(self, submission: Submission, problem: str, url: str) -> BoardEntry:
+        entry = BoardEntry(_(", ").join(submission.titles), State.BARRED, Turn.CLERK, url=url)
         if self._reads:
             note = _(
                 "Another month's ledger changed after this one was submitted. "
@@ -429,7 +431,7 @@ class EntryMaker:
             return ""
         return sentence.format(title=title, link=county_desk.address + url)
 
-    def _returned(self, submission: Submission) -> Iterator[Entry]:
+    def _returned(self, submission: Submission) -> Iterator[BoardEntry]:
         name = submission_slug(submission.name)
         if self._context.is_dismissed(submission, self._follow_ups.get(name, FollowUpKind.DISMISSAL)):
             return
@@ -438,7 +440,7 @@ class EntryMaker:
         account = self._context.account
         if account and account.role.label == submission.withdrawn_by:
             return
-        entry = Entry(_(", ").join(submission.titles), State.RETURNED, Turn.CLERK)
+        entry = BoardEntry(_(", ").join(submission.titles), State.RETURNED, Turn.CLERK)
         if self._reads:
             text = (
                 _("Withdrawn by {role}: “{reason}”")
@@ -458,7 +460,7 @@ class EntryMaker:
         """Return whether all its typed rows have been handed in again."""
         return is_typed(self._context.office, returned) and not any(missing_rows(self._context, returned))
 
-    def _owed(self, village: Village, record: RecordStatus) -> Entry:
+    def _owed(self, village: Village, record: RecordStatus) -> BoardEntry:
         line = {"line.village": village.slug, "line.item": record.item.name, "line.period": record.stem}
         button = Button(_("Submit tables"), "/works", line, takes_files=True)
         if self._context.has_packet and record.item.name == LEDGER:
@@ -468,7 +470,7 @@ class EntryMaker:
             button = Button(
                 _("Start writing"), "/documents", {"village": village.slug, "item": record.item.name}
             )
-        return Entry(
+        return BoardEntry(
             _title(record.item, record.stem),
             State.OVERDUE if self._days_late(record) > 0 else State.DUE,
             Turn.CLERK,
@@ -498,11 +500,11 @@ class EntryMaker:
 
     def _on_record(
         self, village: Village, record: RecordStatus, landed: Submission | None, work: VillageWork
-    ) -> Entry:
+    ) -> BoardEntry:
         state = self._proof.state_of(village, record, landed)
         url = f"/done/{submission_slug(landed.name)}" if landed and self._reads else ""
         title = _title(record.item, record.stem)
-        entry = Entry(title, state, url=url, item=record.item, period=record.period, day=record.last_day)
+        entry = BoardEntry(title, state, url=url, item=record.item, period=record.period, day=record.last_day)
         if state is State.HELD:
             button = correction_button(_("Correct"), village, record) if self._prepares else None
             notes = [record.error] if self._reads else []
@@ -530,8 +532,8 @@ class EntryMaker:
         )
 
     def _with_task(
-        self, entry: Entry, record: RecordStatus, landed: Submission, work: VillageWork
-    ) -> Entry | None:
+        self, entry: BoardEntry, record: RecordStatus, landed: Submission, work: VillageWork
+    ) -> BoardEntry | None:
         """Return the entry with a revert or a posting that somebody has to attend to; None without one."""
         for kind, (waits, is_returned) in _REQUEST_TASKS.items():
             asked = work.requests.get((landed.name, kind))

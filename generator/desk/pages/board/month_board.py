@@ -17,14 +17,14 @@ from generator.core.values.village import Village, distinct_names
 from generator.desk.accounts.account import Account
 from generator.desk.accounts.rights import Action, is_allowed
 from generator.desk.pages.board.entries import (
+    BoardEntry,
     Button,
-    Entry,
     EntryMaker,
     Turn,
     VillageWork,
     work_by_village,
 )
-from generator.desk.pages.board.states import PublicationProof, State
+from generator.desk.pages.board.states import KnownPublication, State
 from generator.desk.pages.sign_in.account_faults import AccountFault, account_faults
 from generator.desk.pages.views.choices import place_titles
 from generator.desk.stores.county_cache import CountySnapshot
@@ -55,7 +55,7 @@ class VillageEntries(NamedTuple):
 
     village: Village | None
     name: str
-    entries: Sequence[Entry]
+    entries: Sequence[BoardEntry]
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +64,7 @@ class LedgerLine:
 
     village: Village
     name: str
-    entry: Entry | None
+    entry: BoardEntry | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,9 +72,9 @@ class BoardRow:
     """One village: the month's entries by column, what comes ``first``, and the ``others`` to unfold."""
 
     name: str
-    cells: Sequence[Sequence[Entry]]
-    first: Entry | None
-    others: Sequence[Entry]
+    cells: Sequence[Sequence[BoardEntry]]
+    first: BoardEntry | None
+    others: Sequence[BoardEntry]
 
     @property
     def turn(self) -> Turn:
@@ -118,7 +118,7 @@ class MonthBoard:
     counts: Mapping[State, int]
     columns: Sequence[str]
     groups: Sequence[tuple[str, Sequence[BoardRow]]]
-    own_list: Sequence[tuple[str, Sequence[Entry]]] | None  # replaces the rows if there is one village
+    own_list: Sequence[tuple[str, Sequence[BoardEntry]]] | None  # replaces the rows if there is one village
     trouble: str
     refusal: str
     # Only a board with a packet has a ``tab`` and ``ledgers``. Its ``groups`` then omit the month's ledgers.
@@ -141,7 +141,7 @@ def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[s
 
     submissions, trouble = _read_submissions(context)
     work = work_by_village(snapshot, submissions, context.drafts())
-    proof = PublicationProof.at(context, has_submissions=bool(submissions))
+    proof = KnownPublication.at(context, has_submissions=bool(submissions))
     maker = EntryMaker(context, snapshot, proof)
     tabs = _township_tabs(snapshot, work, maker, own_turn=turns[0])
     tab = _chosen_tab(tabs, choice.get("township"))
@@ -186,7 +186,7 @@ def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[s
 
 def _table(
     by_village: Sequence[VillageEntries], month: Period, snapshot: CountySnapshot, turns: Sequence[Turn]
-) -> tuple[list[str], list[tuple[BoardRow, Sequence[Entry]]]]:
+) -> tuple[list[str], list[tuple[BoardRow, Sequence[BoardEntry]]]]:
     """Return the titles of the columns, and the sorted rows, each with its entries."""
     of_month = [entry for one in by_village for entry in one.entries if _is_in(entry, month)]
     items, has_rest = _columns(of_month, snapshot)
@@ -203,7 +203,7 @@ def _chosen_board_tab(requested: str | None, state: State | None, *, is_year_end
     return next((tab for tab in BoardTab if tab == requested), default)
 
 
-def _is_in_packet(entry: Entry, month: Period) -> bool:
+def _is_in_packet(entry: BoardEntry, month: Period) -> bool:
     is_ledger = entry.item is not None and entry.item.name == LEDGER
     return is_ledger and _is_in(entry, month) and entry.state is not State.OLD_DRAFT
 
@@ -289,7 +289,7 @@ def _row_order(row: BoardRow, turns: Sequence[Turn]) -> tuple[int, int]:
     return turns.index(row.turn), row.first.state.rank if row.first else 0
 
 
-def _state_counts(entries: Sequence[Entry]) -> dict[State, int]:
+def _state_counts(entries: Sequence[BoardEntry]) -> dict[State, int]:
     """Return the number of entries in each state that occurs, in the order of ``State``."""
     counts = Counter(entry.state for entry in entries)
     return {state: counts[state] for state in State if counts[state]}
@@ -297,7 +297,7 @@ def _state_counts(entries: Sequence[Entry]) -> dict[State, int]:
 
 def _rows_by_turn(
     context: AppContext,
-    rows: Sequence[tuple[BoardRow, Sequence[Entry]]],
+    rows: Sequence[tuple[BoardRow, Sequence[BoardEntry]]],
     state: State | None,
     turns: Sequence[Turn],
 ) -> list[tuple[str, list[BoardRow]]]:
@@ -311,8 +311,8 @@ def _rows_by_turn(
 
 
 def _entries_by_turn(
-    context: AppContext, entries: Sequence[Entry], state: State | None, turns: Sequence[Turn]
-) -> list[tuple[str, list[Entry]]]:
+    context: AppContext, entries: Sequence[BoardEntry], state: State | None, turns: Sequence[Turn]
+) -> list[tuple[str, list[BoardEntry]]]:
     """Group the entries by whose turn it is; with a ``state``, only those in that state."""
     listed = [entry for entry in entries if state in (None, entry.state)]
     return [(group_title(context, turn), [one for one in listed if one.turn is turn]) for turn in turns]
@@ -337,7 +337,7 @@ def _recent_months(today: date) -> Iterator[Period]:
         month = Period.holding(month.start - timedelta(days=1), "month")
 
 
-def _is_in(entry: Entry, month: Period) -> bool:
+def _is_in(entry: BoardEntry, month: Period) -> bool:
     return entry.item is not None and month.start <= entry.day <= month.end
 
 
@@ -364,7 +364,7 @@ def _township_tabs(
     return sorted(tabs, key=lambda tab: tab.folder not in names)
 
 
-def _columns(entries: Sequence[Entry], snapshot: CountySnapshot) -> tuple[list[DisclosureItem], bool]:
+def _columns(entries: Sequence[BoardEntry], snapshot: CountySnapshot) -> tuple[list[DisclosureItem], bool]:
     """Return the items that get a column, the most frequent and the featured first, and if others remain."""
     items = {entry.item.name: entry.item for entry in entries if entry.item}
     counts = Counter(entry.item.name for entry in entries if entry.item)
@@ -384,14 +384,14 @@ def _columns(entries: Sequence[Entry], snapshot: CountySnapshot) -> tuple[list[D
 
 def _row(
     name: str,
-    entries: Sequence[Entry],
+    entries: Sequence[BoardEntry],
     month: Period,
     items: Sequence[DisclosureItem],
     has_rest: bool,
     turns: Sequence[Turn],
 ) -> BoardRow:
     columns = [item.name for item in items]
-    cells: list[list[Entry]] = [[] for _column in range(len(columns) + has_rest)]
+    cells: list[list[BoardEntry]] = [[] for _column in range(len(columns) + has_rest)]
     for entry in entries:
         if entry.item is not None and _is_in(entry, month):
             cells[columns.index(entry.item.name) if entry.item.name in columns else -1].append(entry)

@@ -19,7 +19,7 @@ from generator.desk.pages.board.published_view import (
     revert_lag,
     unposted_beside,
 )
-from generator.desk.pages.board.states import SHAREABLE, PublicationProof, State
+from generator.desk.pages.board.states import SHAREABLE, KnownPublication, State
 from generator.desk.pages.clerk.submitting.earlier_submissions import period_of
 from generator.desk.pages.clerk.submitting.submission_accounts import accounts_line
 from generator.desk.pages.views.contacts_view import village_of
@@ -60,14 +60,14 @@ def _closed_page(context: AppContext, submission: Submission, problem: str) -> s
         is_dismissed=context.is_dismissed(submission, follow_ups.get(name, FollowUpKind.DISMISSAL)),
         taken=follow_ups.get(name, FollowUpKind.TAKE_UP),
         later=later_slug(context, submission),
-        lag=revert_lag(context, submission, PublicationProof.at(context)) if context.county_desk else None,
+        lag=revert_lag(context, submission, KnownPublication.at(context)) if context.county_desk else None,
     )
 
 
 def _approved_page(context: AppContext, submission: Submission, problem: str) -> str:
     """Return the page that says whether an approved submission is public, and how to announce it."""
     snapshot = context.snapshot()
-    proof = PublicationProof.at(context)
+    proof = KnownPublication.at(context)
     changed = context.office.superseded_paths(submission.name)
     tables = [
         table

@@ -11,7 +11,7 @@ from generator.core.language import _
 from generator.core.values.resource import ONLINE
 from generator.core.values.village import Village
 from generator.desk.pages.board.entries import Button, correction_button
-from generator.desk.pages.board.states import PublicationProof, State
+from generator.desk.pages.board.states import KnownPublication, State
 from generator.desk.pages.views.contacts_view import village_of
 from generator.desk.pages.views.submission_view import submission_slug
 from generator.desk.stores.county_cache import CountySnapshot
@@ -53,7 +53,7 @@ class PostingProposal:
 
 
 def published_tables(
-    context: AppContext, snapshot: CountySnapshot, submission: Submission, proof: PublicationProof
+    context: AppContext, snapshot: CountySnapshot, submission: Submission, proof: KnownPublication
 ) -> list[PublishedTable]:
     """Return the tables of an approved submission as they are on record now."""
     tables = []
@@ -73,7 +73,7 @@ def published_tables(
     return tables
 
 
-def revert_lag(context: AppContext, submission: Submission, proof: PublicationProof) -> State | None:
+def revert_lag(context: AppContext, submission: Submission, proof: KnownPublication) -> State | None:
     """Return why the site has not followed a submission's revert; None unless that is known to be so."""
     if proof.release is None or submission.state is not SubmissionStatus.UNDONE or not submission.commit:
         return None

@@ -87,7 +87,7 @@ SHAREABLE = (State.LIVE, State.APPROVED, State.FILED)
 
 
 @dataclass(frozen=True, slots=True)
-class PublicationProof:
+class KnownPublication:
     """What this desk knows of the public site.
 
     ``release`` is None without a readable site folder. ``unsent`` are the commits that the desk of one PC has
@@ -101,7 +101,7 @@ class PublicationProof:
     rolled_back: Callable[[], set[str]] = set
 
     @classmethod
-    def at(cls, context: AppContext, *, has_submissions: bool = True) -> PublicationProof:
+    def at(cls, context: AppContext, *, has_submissions: bool = True) -> KnownPublication:
         """Return what is known now."""
         if context.county_desk is not None:
             release = context.served.release(context.county_desk.site)

@@ -9,7 +9,7 @@ from generator.core.language import _, pgettext, translate_term
 from generator.core.language.translate import translated_as
 from generator.core.values.receipt import ROLE
 from generator.core.values.resource import Resource
-from generator.desk.pages.clerk.submitting.clerk_reminders import Reminder
+from generator.desk.pages.clerk.submitting.clerk_reminders import ClerkReminder
 from generator.desk.pages.reviewer.table_rows import RowCard
 from generator.desk.pages.views.ticked_reasons import TickedReason
 from generator.desk.stores.import_cache import IGNORED_CODES
@@ -42,7 +42,7 @@ def unusual_in(
     resource: Resource,
     summary: LedgerSummary | None,
     rows: Sequence[RowCard],
-    reminded: Iterable[Reminder],
+    reminded: Iterable[ClerkReminder],
     *,
     keeps_receipts: bool,
 ) -> tuple[Unusual, ...]:

@@ -24,7 +24,7 @@ from generator.importer.import_results import ImportedTable
 from generator.importer.receipts.attach_receipts import FILE_LIMIT, AttachResult, UploadedFile
 from generator.importer.receipts.clean_receipt import cleaned
 from generator.importer.receipts.cover_numbers import proposed_bars
-from generator.importer.receipts.propose_rows import Proposal, described
+from generator.importer.receipts.propose_rows import ReceiptProposal, described
 from generator.privacy.redact.receipt_format import Bar, ReceiptRejectedError
 from generator.read.formats.invoices.invoice import Invoice
 from generator.read.formats.ocr.reader import ocr_problem
@@ -162,7 +162,7 @@ def cover_page(
     pictures: Sequence[PictureToCover],
     outcome: AttachResult | None = None,
     findings: Sequence[Finding] = (),
-    proposals: Sequence[tuple[Proposal, str]] = (),
+    proposals: Sequence[tuple[ReceiptProposal, str]] = (),
 ) -> str:
     """Return the page that shows pictures with their bars; without a ``row``, each with the key chosen."""
     key, display_path = imported.upload.key, imported_table.target.display_path

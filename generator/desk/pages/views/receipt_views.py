@@ -149,14 +149,14 @@ def _rows(
 
 
 @dataclass(frozen=True, slots=True)
-class PublishedTable:
+class ReceiptTable:
     """A public table whose rows may have receipts."""
 
     location: TablePath
     count: int
 
 
-def published_tables(context: AppContext, folder: str) -> list[PublishedTable]:
+def published_tables(context: AppContext, folder: str) -> list[ReceiptTable]:
     """Return the public tables of a village that may have receipts, the newest first."""
     config = context.snapshot().config
     content = config.settings.content
@@ -165,7 +165,7 @@ def published_tables(context: AppContext, folder: str) -> list[PublishedTable]:
         location = parse_table_path(config.display_path(path), context.snapshot())
         if location is None or location.item.is_private or location.item.schema.name_of(ROLE) is None:
             continue
-        found.append(PublishedTable(location, len(digests_in(path.read_bytes()))))
+        found.append(ReceiptTable(location, len(digests_in(path.read_bytes()))))
     return sorted(
         found, key=lambda table: (table.location.period.text, table.location.display_path), reverse=True
     )

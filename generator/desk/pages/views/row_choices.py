@@ -23,7 +23,7 @@ _TITLES = {
 
 
 @dataclass(frozen=True, slots=True)
-class RowChoice:
+class RowAnswer:
     """An answer that the clerk has given about a cell (C5) or a whole row (5)."""
 
     cell: str
@@ -44,11 +44,11 @@ def row_of(cell: str) -> int:
     return position[0] + 1 if position else 0
 
 
-def choices_made(upload: Upload, file: str, sheet: str) -> list[RowChoice]:
+def choices_made(upload: Upload, file: str, sheet: str) -> list[RowAnswer]:
     """Return the answers about the rows of one sheet, from the top down."""
     titles = answer_titles()
     choices = [
-        RowChoice(key[2], row_of(key[2]), titles[word])
+        RowAnswer(key[2], row_of(key[2]), titles[word])
         for key, word in upload.rows.items()
         if key[:2] == (file, sheet)
     ]

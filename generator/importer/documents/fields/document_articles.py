@@ -8,7 +8,7 @@ from generator.core.language import N_, _, translate_message
 from generator.importer.account.source_lines import UNDERSTOOD
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.document_yaml import field_name
-from generator.read.documents.prose.articles import Article, RulesBody, article_rows, find_articles
+from generator.read.documents.prose.articles import RulesBody, WrittenArticle, article_rows, find_articles
 from generator.read.documents.prose.rules_dates import latest_amendment
 from generator.read.documents.prose.rules_text import dating_texts
 from generator.read.formats.cells.article_numbers import (
@@ -57,7 +57,7 @@ def take_articles(reading: DocumentReading) -> None:
         )
     if articles and (first := min(articles[0].headings | articles[0].texts)) in preamble:
         # The paragraph of the first article is taken whole, so the words before that article need a row.
-        articles.insert(0, Article(0, UNNUMBERED, {}, {first: preamble[first]}))
+        articles.insert(0, WrittenArticle(0, UNNUMBERED, {}, {first: preamble[first]}))
     if not schema.name_of("label"):
         # An older schema cannot mark a passage as unnumbered, so passages would displace the written numbers.
         numbered = [one for one in articles if one.label != UNNUMBERED]

@@ -14,7 +14,7 @@ from generator.core.values.item import Field, TableSchema
 from generator.importer.account.source_lines import OPEN
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.importer.documents.fields.other_events import words_before
-from generator.read.documents.document_keys import Row
+from generator.read.documents.document_keys import KeyedRow
 from generator.read.documents.document_yaml import expanded_fields, field_name, rows_of
 from generator.read.documents.elections.count_rows import count_label
 from generator.read.documents.elections.named_winners import (
@@ -268,7 +268,7 @@ def complete_tally(reading: DocumentReading) -> None:
     list_name, schema = found
     rows = rows_of(reading.fields, list_name)
     item = reading.item
-    candidates = (row for row in rows if not count_label(Row(row, {}, 1), item.schema, item.parts))
+    candidates = (row for row in rows if not count_label(KeyedRow(row, {}, 1), item.schema, item.parts))
     # A round that the text leaves in doubt is for the clerk to fill in, and must not get the default.
     if not rows or not all(schema.name_of("round") in row for row in candidates):
         return

@@ -11,7 +11,7 @@ from generator.core.values.item import DisclosureItem, TableSchema
 from generator.importer.account.source_lines import LEFT_OUT, OPEN, UNDERSTOOD
 from generator.importer.documents.fields.document_candidates import post_above, round_at
 from generator.importer.documents.fields.document_reading import DocumentReading
-from generator.read.documents.document_keys import Row, main_list
+from generator.read.documents.document_keys import KeyedRow, main_list
 from generator.read.documents.elections.count_rows import count_label
 from generator.read.documents.elections.election_rows import is_group_heading
 from generator.read.documents.elections.named_winners import announces_winners, has_figures
@@ -53,7 +53,7 @@ def take_tally(reading: DocumentReading, table: DocumentTable, first: int) -> bo
         for line in signatures:
             reading.dispositions[first + line - 1] = (LEFT_OUT, _("signatures are not published"))
         # The notes remain for the readers of running text.
-        entries = [row for row in rows if isinstance(row, Row) and row.line not in signatures]
+        entries = [row for row in rows if isinstance(row, KeyedRow) and row.line not in signatures]
         others = rows_of_other_villages([row.cells for row in entries], schema, reading.village)
         for position, own in others.items():
             finding = Finding.of("title-village", Place(""), village=own)
@@ -74,7 +74,7 @@ def resembles_tally(item: DisclosureItem, table: DocumentTable) -> bool:
     return bool(_PERSONS.search(headings) and _VOTES.search(headings))
 
 
-def _take_rows(reading: DocumentReading, rows: Sequence[Row], schema: TableSchema, first: int) -> None:
+def _take_rows(reading: DocumentReading, rows: Sequence[KeyedRow], schema: TableSchema, first: int) -> None:
     """Add the rows, each with the round and the post from the row above or from the table's caption."""
     item = reading.item
     caption = {}
@@ -104,7 +104,7 @@ def _is_kept(key: str, schema: TableSchema) -> bool:
     return is_group_heading(key) or any(field.name == key for field in schema.fields)
 
 
-def _lost_columns(rows: Sequence[Row], schema: TableSchema) -> list[str]:
+def _lost_columns(rows: Sequence[KeyedRow], schema: TableSchema) -> list[str]:
     """Return the heading, or else the number, of each filled column that has no field."""
     keys = dict.fromkeys(key for row in rows for key in row.cells if not _is_kept(key, schema))
     return [key.removeprefix("#") for key in keys if normalise_label(key) not in ROW_NUMBERS]

@@ -12,12 +12,12 @@ from generator.read.formats.decode_text import readings, searchable_texts
 from generator.read.formats.office.text_blocks import (
     Block,
     DocumentTable,
-    Omission,
     Paragraph,
+    UnreadPart,
 )
 from generator.read.formats.office.word_body import BODY, read_word_body
 from generator.read.formats.office.zip_reader import UnpackError, ZipMembers
-from generator.read.formats.text_piece import Limits
+from generator.read.formats.text_piece import ReadingLimits
 from generator.read.tables.csv_file import encoding_finding
 
 __all__ = ["Block", "DocumentTable", "Paragraph", "SourceError", "read_source"]
@@ -84,7 +84,7 @@ def _sheet_blocks(name: str, content: bytes, sheet: str) -> Iterator[Block]:
         raise SourceError(_("“{name}” cannot be opened: {said}").format(name=name, said=reasons))
     for grid in workbook.grids:
         if grid.is_hidden and not sheet:
-            yield Omission(_("hidden sheet"))
+            yield UnreadPart(_("hidden sheet"))
         elif sheet in ("", grid.name):
             yield from grid_blocks(grid)
 
@@ -117,7 +117,7 @@ def grid_blocks(grid: Grid) -> Iterator[Block]:
         rows = tuple(tuple(texts[row]) for row in kept)
         yield DocumentTable(rows, grid.name, exact=exact, sheet_rows=tuple(row + 1 for row in kept))
     if unseen:
-        yield Omission(_("hidden or struck-out cells"))
+        yield UnreadPart(_("hidden or struck-out cells"))
 
 
 def _is_unseen(grid: Grid, row: int, column: int) -> bool:
@@ -134,7 +134,7 @@ def _cell(cell: Cell) -> str:
 
 def _word_blocks(name: str, content: bytes) -> tuple[Block, ...]:
     try:
-        package = ZipMembers(content, Limits())
+        package = ZipMembers(content, ReadingLimits())
         if BODY not in package:
             raise SourceError(_("“{name}” is not a Word file.").format(name=name))
         return read_word_body(package)

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from generator.core.values.item import Field
-from generator.privacy.scan.admission.file_lines import Line
+from generator.privacy.scan.admission.file_lines import FileLine
 from generator.privacy.scan.admission.people_columns import PeopleColumn
 from generator.privacy.scan.admission.schema_file import SchemaFile
 
 _ACCOUNT = "科目"
 
 
-def cut_names(lines: Sequence[Line], schema: SchemaFile) -> Iterator[PeopleColumn]:
+def cut_names(lines: Sequence[FileLine], schema: SchemaFile) -> Iterator[PeopleColumn]:
     """Yield each cell of accounts from which a person's name would be cut, as a column of its own."""
     field = schema.account_field
     if field is None:

@@ -16,7 +16,7 @@ from generator.privacy.scan.admission.yaml_rows import guarded_csv
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.csv_text import read_csv_cells, split_table
 from generator.read.formats.decode_text import searchable_texts
-from generator.read.formats.text_piece import Extracted, Piece, Row, lines_of
+from generator.read.formats.text_piece import Extracted, Piece, PieceRow, lines_of
 from generator.read.formats.yaml_table import YamlTable, yaml_table
 
 _LIST_MARK = lazy_regex(r"^[\s#>*+•·-]*(?:[(（]?\d{1,4}[.)）、](?!\d)\s*)?")
@@ -28,7 +28,7 @@ _BETWEEN_CELLS = lazy_regex(
 IsOwnKey = Callable[[str], bool]
 
 
-class Line(NamedTuple):
+class FileLine(NamedTuple):
     """A row of a table, an entry of a document, or a line of a text.
 
     ``headings`` may be fewer than the cells. ``text`` is the whole of a line of text.
@@ -47,7 +47,7 @@ class Line(NamedTuple):
                 yield self.headings[index] if index < len(self.headings) else "", cell
 
 
-def file_lines(name: str, content: bytes, is_own_key: IsOwnKey | None = None) -> list[Line]:
+def file_lines(name: str, content: bytes, is_own_key: IsOwnKey | None = None) -> list[FileLine]:
     """Return the lines of a file. ``is_own_key`` is given for the record of an item that has documents."""
     suffix = format_of(name)
     if suffix in ("csv", "tsv", "yaml", "json") and (texts := searchable_texts(content)):
@@ -57,7 +57,7 @@ def file_lines(name: str, content: bytes, is_own_key: IsOwnKey | None = None) ->
     return list(_extracted_lines(read_all_text(name, content, _every_piece)))
 
 
-def _data_lines(text: str, suffix: str, is_own_key: IsOwnKey | None) -> Iterator[Line]:
+def _data_lines(text: str, suffix: str, is_own_key: IsOwnKey | None) -> Iterator[FileLine]:
     table = yaml_table(text)
     if table is None and suffix in ("csv", "tsv"):
         yield from _csv_lines(text, is_tsv=suffix == "tsv")
@@ -70,7 +70,7 @@ def _data_lines(text: str, suffix: str, is_own_key: IsOwnKey | None) -> Iterator
         yield _text_line(comment.line, comment.text)
 
 
-def _csv_lines(text: str, *, is_tsv: bool = False) -> Iterator[Line]:
+def _csv_lines(text: str, *, is_tsv: bool = False) -> Iterator[FileLine]:
     # A quotation mark that is never closed must not hide the rows after it.
     table = split_table(text, is_tsv=is_tsv) or split_table(text.replace('"', ""), is_tsv=is_tsv)
     _separator, rows, position = table or (",", [], -1)
@@ -78,16 +78,16 @@ def _csv_lines(text: str, *, is_tsv: bool = False) -> Iterator[Line]:
         if row:
             # A heading is in its own column, so the candidates that head a tally's columns are not a list.
             headings = rows[position] if 0 <= position <= index else ()
-            yield Line(index + 1, row, headings, is_table_row=True)
+            yield FileLine(index + 1, row, headings, is_table_row=True)
 
 
-def _yaml_table_lines(table: YamlTable) -> Iterator[Line]:
-    yield Line(table.line_of(table.header_row), table.keys, table.keys, is_table_row=True)
+def _yaml_table_lines(table: YamlTable) -> Iterator[FileLine]:
+    yield FileLine(table.line_of(table.header_row), table.keys, table.keys, is_table_row=True)
     for index, entry in enumerate(table.entries):
-        yield Line(table.entry_line(index), list(entry.values()), list(entry), is_table_row=True)
+        yield FileLine(table.entry_line(index), list(entry.values()), list(entry), is_table_row=True)
 
 
-def _document_lines(text: str, is_own_key: IsOwnKey | None) -> Iterator[Line]:
+def _document_lines(text: str, is_own_key: IsOwnKey | None) -> Iterator[FileLine]:
     document = read_yaml(text)
     if document.problems:
         # The rows of the loose reading are not the file's lines.
@@ -100,7 +100,7 @@ def _document_lines(text: str, is_own_key: IsOwnKey | None) -> Iterator[Line]:
 
 def _value_lines(
     document: YamlText, value: object, path: YamlPath, heading: str, is_own_key: IsOwnKey | None
-) -> Iterator[Line]:
+) -> Iterator[FileLine]:
     """Yield the lines of the value at ``path``, which is below the key ``heading``."""
     if isinstance(value, str):
         for text in value.splitlines():
@@ -115,7 +115,7 @@ def _value_lines(
 
 def _mapping_lines(
     document: YamlText, mapping: dict[str, object], path: YamlPath, heading: str, is_own_key: IsOwnKey | None
-) -> Iterator[Line]:
+) -> Iterator[FileLine]:
     # In a record, a mapping without any of the item's keys has data for keys, such as posts or candidates.
     has_headings = is_own_key is None or not path or any(map(is_own_key, mapping))
     cells = []
@@ -124,7 +124,7 @@ def _mapping_lines(
         own_heading = key if has_headings else heading
         number = document.line_of(*path, key)
         if not isinstance(value, str) or "\n" in value:
-            yield Line(number, [key], [heading])
+            yield FileLine(number, [key], [heading])
             yield from _value_lines(document, value, (*path, key), own_heading, is_own_key)
             # A list of texts is also part of its entry, beside the entry's figures.
             texts = [text for text in value if isinstance(text, str)] if isinstance(value, list) else []
@@ -135,8 +135,8 @@ def _mapping_lines(
         headings.append(own_heading)
         # A key may itself be a name, as in "Zhang Jia: 500".
         if any(map(str.isdigit, value)):
-            yield Line(number, [key, value], [heading, own_heading])
-    yield Line(document.line_of(*path), cells, headings)
+            yield FileLine(number, [key, value], [heading, own_heading])
+    yield FileLine(document.line_of(*path), cells, headings)
 
 
 def _every_piece(name: str, text: str) -> Iterator[Extracted]:
@@ -149,17 +149,17 @@ def _every_piece(name: str, text: str) -> Iterator[Extracted]:
     return read_markdown(text) if suffix in ("md", "markdown") else lines_of(text)
 
 
-def _extracted_lines(extracted_parts: Iterable[Extracted]) -> Iterator[Line]:
+def _extracted_lines(extracted_parts: Iterable[Extracted]) -> Iterator[FileLine]:
     for extracted in extracted_parts:
-        if isinstance(extracted, Row) and extracted.pieces:
+        if isinstance(extracted, PieceRow) and extracted.pieces:
             cells = [piece.text for piece in extracted.pieces]
             headings = [piece.column or "" for piece in extracted.pieces]
-            yield Line(extracted.pieces[0].line, cells, headings, is_table_row=True)
+            yield FileLine(extracted.pieces[0].line, cells, headings, is_table_row=True)
         elif isinstance(extracted, Piece) and not (extracted.is_raw or extracted.is_prose):
             yield _text_line(extracted.line, extracted.text)
 
 
-def _text_line(number: int | None, written: str) -> Line:
+def _text_line(number: int | None, written: str) -> FileLine:
     text = _LIST_MARK.sub("", written).strip()
     cells = (cell.strip(" {}[]") for cell in _BETWEEN_CELLS.split(text))
-    return Line(number, list(filter(None, cells)), text=text)
+    return FileLine(number, list(filter(None, cells)), text=text)

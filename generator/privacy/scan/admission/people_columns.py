@@ -16,7 +16,7 @@ from generator.core.config.catalogue.forbidden_columns import is_money_heading, 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.name_cells import may_be_names, name_in_entry, names_in_cell
 from generator.privacy.detectors.officers import is_job_title, is_officers_label
-from generator.privacy.scan.admission.file_lines import Line
+from generator.privacy.scan.admission.file_lines import FileLine
 from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.party_headings import names_private_party
 
@@ -65,7 +65,7 @@ class _Column:
     is_announced: bool = False
 
 
-def people_columns(lines: Iterable[Line], is_excused: Callable[[str], bool]) -> Iterator[PeopleColumn]:
+def people_columns(lines: Iterable[FileLine], is_excused: Callable[[str], bool]) -> Iterator[PeopleColumn]:
     """Yield the columns of private persons, except those whose heading ``is_excused``."""
     finder = _ColumnFinder(is_excused)
     for line in lines:
@@ -94,10 +94,10 @@ class _ColumnFinder:
         self._is_excused = cache(is_excused)
         self._is_judged = cache(lambda heading: not (self._is_excused(heading) or _excuses_names(heading)))
         # Titles are judged only when a name follows them, because most files have none.
-        self._titles: list[Line] = []
+        self._titles: list[FileLine] = []
         self._section = _Section.NOBODY
 
-    def read(self, line: Line) -> None:
+    def read(self, line: FileLine) -> None:
         has_names = False
         for heading, cell in line.headed_cells():
             if may_be_names(cell) and self._is_judged(heading):
@@ -111,7 +111,7 @@ class _ColumnFinder:
         elif not any(cell[:1].isdigit() for cell in line.cells):
             self._titles.append(line)
 
-    def _read_cell(self, line: Line, heading: str, cell: str) -> bool:
+    def _read_cell(self, line: FileLine, heading: str, cell: str) -> bool:
         """Add a cell to its column, and return whether it holds names."""
         if heading and cell.strip()[-1:] in _PLACE_ENDINGS:
             self.columns.setdefault(heading, _Column()).places.add(cell)
@@ -120,7 +120,7 @@ class _ColumnFinder:
             self._add(line, heading, set(names), has_figure=_has_figure(line))
         return bool(names)
 
-    def _add(self, line: Line, heading: str, names: set[str], *, has_figure: bool) -> None:
+    def _add(self, line: FileLine, heading: str, names: set[str], *, has_figure: bool) -> None:
         column = self.columns.setdefault(heading, _Column())
         section = self._current_section()
         # A post in one of a record's own columns says nothing about the people in its other columns.
@@ -155,7 +155,7 @@ def _excuses_names(heading: str) -> bool:
     return is_officers_label(heading) or _PLACE_HEADING.search(heading.lower()) is not None
 
 
-def _section_after(line: Line, section: _Section) -> _Section:
+def _section_after(line: FileLine, section: _Section) -> _Section:
     """Return whom the lines below a line without names are about."""
     cells = [cell for cell in line.cells if cell.strip()]
     if len(cells) == 1 and len(cells[0]) <= _LONGEST_LABEL and not line.text.endswith((".", "。")):
@@ -167,11 +167,11 @@ def _section_after(line: Line, section: _Section) -> _Section:
     return section
 
 
-def _has_figure(line: Line) -> bool:
+def _has_figure(line: FileLine) -> bool:
     return any(map(read_amount, line.cells)) or _has_money(line)
 
 
-def _has_money(line: Line) -> bool:
+def _has_money(line: FileLine) -> bool:
     if line.text and _BARE_SUM.search(line.text):
         return True
     for heading, cell in line.headed_cells():

@@ -11,7 +11,7 @@ from generator.privacy.detectors.name_cells import may_be_names, may_be_person, 
 from generator.privacy.detectors.officers import is_officers_label
 from generator.privacy.detectors.person_names import names_person
 from generator.privacy.scan.admission.county_layout import CountyLayout
-from generator.privacy.scan.admission.file_lines import Line
+from generator.privacy.scan.admission.file_lines import FileLine
 from generator.privacy.scan.admission.people_columns import (
     FEWEST_NAMES,
     PeopleColumn,
@@ -42,7 +42,7 @@ class RecordColumns:
         """Return whether a heading or key is one of the item's own, or is mapped to one."""
         return any(schema.has_column(heading) for schema in self._versions) or heading in self._mapped()
 
-    def is_of_item(self, lines: Sequence[Line]) -> bool:
+    def is_of_item(self, lines: Sequence[FileLine]) -> bool:
         """Return whether a file is a record of the item, and not just a table saved in its folder."""
         headings = list(dict.fromkeys(heading for line in lines for heading in line.headings))
         newest = self._versions[-1]
@@ -51,7 +51,7 @@ class RecordColumns:
             return any(map(self._is_particular, headings))
         return any(schema.fits(headings) for schema in self._versions) or bool(self._mapped())
 
-    def of_people(self, lines: Sequence[Line]) -> Iterator[PeopleColumn]:
+    def of_people(self, lines: Sequence[FileLine]) -> Iterator[PeopleColumn]:
         """Yield the columns of private persons that pages would not show as one of the item's texts."""
         is_of_item = cache(lambda: self.is_of_item(lines))
 
@@ -67,7 +67,7 @@ class RecordColumns:
             if column.is_list or (column.has_figures and not self._holds_figures(column.heading)):
                 yield column
 
-    def named_entries(self, lines: Sequence[Line]) -> Iterator[PeopleColumn]:
+    def named_entries(self, lines: Sequence[FileLine]) -> Iterator[PeopleColumn]:
         """Yield the column that describes a table's rows, if most of them are described by a name alone.
 
         Such a table is a list of people under the headings of a record.
@@ -117,7 +117,7 @@ def _is_most(count: int, total: int) -> bool:
     return count >= FEWEST_NAMES and 2 * count > total
 
 
-def party_headings(lines: Sequence[Line], versions: Sequence[SchemaFile]) -> list[str]:
+def party_headings(lines: Sequence[FileLine], versions: Sequence[SchemaFile]) -> list[str]:
     """Return the headings such as 收款人 (payee) that may have a person below them, except the item's own."""
     headings = []
     for index, line in enumerate(lines[:_HEAD_ROWS]):
@@ -135,7 +135,7 @@ def _is_party_heading(text: str) -> bool:
     return len(text) < _LONGEST_HEADING and not text.endswith((":", "：")) and names_private_party(text)
 
 
-def _is_signature_line(line: Line) -> bool:
+def _is_signature_line(line: FileLine) -> bool:
     """Return whether a row has no figure, and begins with a label such as 制表 (prepared by)."""
     if any(map(str.isdigit, "".join(line.cells))):
         return False
@@ -143,7 +143,7 @@ def _is_signature_line(line: Line) -> bool:
     return is_officers_label(first.replace("：", ":").partition(":")[0])
 
 
-def _may_have_person(lines: Sequence[Line], heading: str, position: int) -> bool:
+def _may_have_person(lines: Sequence[FileLine], heading: str, position: int) -> bool:
     """Return whether an entry has a person below a heading, which is at ``position`` in its own row."""
     is_of_table = any(heading in line.headings for line in lines)
     for line in filterfalse(_is_signature_line, lines):

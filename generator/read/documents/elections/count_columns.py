@@ -14,7 +14,7 @@ _MOST_COLUMNS = 16
 _MOST_UNUSED = 4
 
 
-class Kind(Enum):
+class HeadingKind(Enum):
     """What a column's heading says about its figures."""
 
     UNKNOWN = auto()
@@ -23,24 +23,24 @@ class Kind(Enum):
     WHOLE = auto()  # a total, or a count of ballots or voters
 
 
-class Column(NamedTuple):
+class StationFigures(NamedTuple):
     """A column's heading, and its figure for each station."""
 
     heading: str
-    kind: Kind
+    kind: HeadingKind
     counts: tuple[int, ...]
 
 
-def doubtful_columns(columns: Sequence[Column], stations: Sequence[str]) -> Sequence[Column]:
+def doubtful_columns(columns: Sequence[StationFigures], stations: Sequence[str]) -> Sequence[StationFigures]:
     """Return unknown columns that number the rows, or that the other columns' sums show to be counts."""
-    unknown = [one for one in columns if one.kind is Kind.UNKNOWN and any(one.counts)]
+    unknown = [one for one in columns if one.kind is HeadingKind.UNKNOWN and any(one.counts)]
     for column in unknown:
         # A minor candidate may well get one vote and then two, but is not listed first.
         if _is_numbering(column.counts, stations) and (len(stations) > 3 or column is columns[0]):
             return [column]
-    people = [one for one in columns if one.kind in (Kind.UNKNOWN, Kind.CANDIDATE)]
-    unused = [one for one in columns if one.kind is Kind.UNUSED][:_MOST_UNUSED]
-    wholes = {one.counts for one in columns if one.kind is Kind.WHOLE}
+    people = [one for one in columns if one.kind in (HeadingKind.UNKNOWN, HeadingKind.CANDIDATE)]
+    unused = [one for one in columns if one.kind is HeadingKind.UNUSED][:_MOST_UNUSED]
+    wholes = {one.counts for one in columns if one.kind is HeadingKind.WHOLE}
     if not wholes.isdisjoint(_possible_sums(people, unused)):
         return []
     most_parts = _MOST_PARTS if len(stations) > 1 and len(unknown) <= _MOST_COLUMNS else 1
@@ -60,7 +60,9 @@ def _is_numbering(counts: Sequence[int], stations: Sequence[str]) -> bool:
     return bool(steps) and all(counts) and all(after == before + 1 for before, after in steps)
 
 
-def _possible_sums(people: Sequence[Column], unused: Sequence[Column]) -> Iterator[tuple[int, ...]]:
+def _possible_sums(
+    people: Sequence[StationFigures], unused: Sequence[StationFigures]
+) -> Iterator[tuple[int, ...]]:
     """Yield each station's votes, with and without each kind of unused ballots. A sum needs two columns."""
     for size in range(len(unused) + 1):
         for further in combinations(unused, size):
@@ -68,5 +70,5 @@ def _possible_sums(people: Sequence[Column], unused: Sequence[Column]) -> Iterat
                 yield _sum([*people, *further])
 
 
-def _sum(columns: Sequence[Column]) -> tuple[int, ...]:
+def _sum(columns: Sequence[StationFigures]) -> tuple[int, ...]:
     return tuple(map(sum, zip(*(one.counts for one in columns), strict=True)))

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import (
-    Row,
+    KeyedRow,
     add_note,
     field_for,
     leaves,
@@ -55,14 +55,14 @@ _SMALL_WORDS = {"all", "and", "or", "in", "ins", "of", "the"}
 class _Entry(NamedTuple):
     """A row of a tally, with the round and the post under which it appears. A candidate has no ``label``."""
 
-    row: Row
+    row: KeyedRow
     label: str
     votes: str
     round: str
     post: str
 
 
-def count_label(row: Row, head: TableSchema, parts: _Parts) -> str:
+def count_label(row: KeyedRow, head: TableSchema, parts: _Parts) -> str:
     """Return the label of a row that is a count, or "". Without a name, any cell may hold the label."""
     name = cell_of(row, "candidate", parts[main_list(parts)])
     if name and cell_of(row, "outcome", parts[main_list(parts)]).startswith(ELECTED):
@@ -107,7 +107,7 @@ def is_total_label(label: str) -> bool:
 
 
 def take_counts(
-    top: Row, lists: dict[str, list[Row]], head: TableSchema, parts: _Parts, station: str
+    top: KeyedRow, lists: dict[str, list[KeyedRow]], head: TableSchema, parts: _Parts, station: str
 ) -> Iterator[YamlProblem]:
     """Remove the counts from the list of candidates, and yield a problem for each total that is wrong.
 
@@ -138,7 +138,7 @@ def take_counts(
             _place_counts(same_label, candidates, top, lists, head, parts)
 
 
-def _entries(rows: Sequence[Row], head: TableSchema, parts: _Parts) -> Iterator[_Entry]:
+def _entries(rows: Sequence[KeyedRow], head: TableSchema, parts: _Parts) -> Iterator[_Entry]:
     """Yield an entry for each row. A count without a round or a post gets those of the row above."""
     schema = parts[main_list(parts)]
     voting_round = cell_of(rows[0], "round", schema)
@@ -150,12 +150,14 @@ def _entries(rows: Sequence[Row], head: TableSchema, parts: _Parts) -> Iterator[
         yield _Entry(row, label, cell_of(row, "votes", schema), voting_round, post)
 
 
-def cell_of(row: Row, role: str, schema: TableSchema) -> str:
+def cell_of(row: KeyedRow, role: str, schema: TableSchema) -> str:
     """Return the text of the cell that has ``role``, or ""."""
     return str(row.cells.get(schema.name_of(role) or "", ""))
 
 
-def _label_sums(entries: list[_Entry], top: Row, head: TableSchema, parts: _Parts) -> Iterator[YamlProblem]:
+def _label_sums(
+    entries: list[_Entry], top: KeyedRow, head: TableSchema, parts: _Parts
+) -> Iterator[YamlProblem]:
     """Find counts by their figures, whatever they are called, and give those entries a label.
 
     A row without a result is a count if it is the sum of the rows above and exceeds a winner's votes. If only
@@ -194,7 +196,7 @@ def _label_sums(entries: list[_Entry], top: Row, head: TableSchema, parts: _Part
             decided.add(race)
 
 
-def describes_person(row: Row, schema: TableSchema) -> bool:
+def describes_person(row: KeyedRow, schema: TableSchema) -> bool:
     """Return whether a row has a result, a remark or another cell of words besides its name and its race."""
     fields = (
         one for one in schema.fields if not one.is_numeric and one.role not in ("round", "post", "candidate")
@@ -203,7 +205,7 @@ def describes_person(row: Row, schema: TableSchema) -> bool:
 
 
 def wrong_column_totals(
-    rows: Sequence[Row], columns: Iterable[Sequence[int | None]], head: TableSchema, parts: _Parts
+    rows: Sequence[KeyedRow], columns: Iterable[Sequence[int | None]], head: TableSchema, parts: _Parts
 ) -> Iterator[YamlProblem]:
     """Check the totals in further columns of votes, each of which has a count or None for every row."""
     entries = list(_entries(rows, head, parts))
@@ -261,8 +263,8 @@ def _possible_totals(sums: Counter[str]) -> set[int]:
 def _place_counts(
     counts: Sequence[_Entry],
     candidates: Sequence[_Entry],
-    top: Row,
-    lists: dict[str, list[Row]],
+    top: KeyedRow,
+    lists: dict[str, list[KeyedRow]],
     head: TableSchema,
     parts: _Parts,
 ) -> None:
@@ -288,15 +290,15 @@ def _place_counts(
 
 
 def _fill_field(
-    count: _Entry, top: Row, lists: dict[str, list[Row]], head: TableSchema, parts: _Parts
+    count: _Entry, top: KeyedRow, lists: dict[str, list[KeyedRow]], head: TableSchema, parts: _Parts
 ) -> bool:
     """Store a count in its field; return False if it has none, or if that field has another value."""
-    owner: Row | None = top
+    owner: KeyedRow | None = top
     field = field_for(count.label, head)
     for name, schema in parts.items():
         if field is None and schema.short.in_head and name in lists:
             field = field_for(count.label, schema, count.votes)
-            key = Row({schema.name_of("round") or "": count.round}, {}, count.row.line)
+            key = KeyedRow({schema.name_of("round") or "": count.round}, {}, count.row.line)
             owner = row_about(key, lists[name], schema)
     if field is None or owner is None:
         return False

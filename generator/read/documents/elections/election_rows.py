@@ -13,7 +13,7 @@ from typing import NamedTuple
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import (
-    Row,
+    KeyedRow,
     add_note,
     field_for,
     main_list,
@@ -37,19 +37,21 @@ from generator.read.formats.cells.normalise_label import without_brackets
 from generator.read.tables.posts import ELECTED, elected_post, is_village_wide, post_of_winner
 
 _Parts = Mapping[str, TableSchema]
-_Lists = dict[str, list[Row]]
+_Lists = dict[str, list[KeyedRow]]
 _GROUP_HEADINGS = ("组", "屯", "社", "队", "自然村", "group")
 
 
 class _Member(NamedTuple):
     """A candidate's row, with the name and the village group as they were written."""
 
-    row: Row
+    row: KeyedRow
     name: str
     group: str
 
 
-def complete_election(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> Iterator[YamlProblem]:
+def complete_election(
+    top: KeyedRow, lists: _Lists, head: TableSchema, parts: _Parts
+) -> Iterator[YamlProblem]:
     """Leave only candidates in the main list, each with the post and the result that the record states."""
     main = main_list(parts)
     schema = parts[main]
@@ -90,13 +92,13 @@ def is_group_heading(text: str) -> bool:
     return heading.rstrip("别号").endswith(_GROUP_HEADINGS)
 
 
-def _group_of(row: Row, schema: TableSchema) -> str:
+def _group_of(row: KeyedRow, schema: TableSchema) -> str:
     """Return a candidate's village group, from its own column or from the name; "" if there is none."""
     name = str(row.cells.get(schema.name_of("candidate") or ""))
     return next((str(cell) for key, cell in row.cells.items() if is_group_heading(key)), group_in_name(name))
 
 
-def _fill_merged_groups(candidates: list[Row], schema: TableSchema) -> None:
+def _fill_merged_groups(candidates: list[KeyedRow], schema: TableSchema) -> None:
     """Copy each village group to the rows below it. Excel saves a merged cell in its first row only."""
     key = _merged_group_column(candidates, schema)
     if not key:
@@ -105,7 +107,7 @@ def _fill_merged_groups(candidates: list[Row], schema: TableSchema) -> None:
         row.cells.setdefault(key, above.cells[key])
 
 
-def _merged_group_column(candidates: list[Row], schema: TableSchema) -> str:
+def _merged_group_column(candidates: list[KeyedRow], schema: TableSchema) -> str:
     """Return the heading of a column that names each group once, left of its first candidate; else ""."""
     name, post = (schema.name_of(role) or "" for role in ("candidate", "post"))
     if not candidates or any(is_village_wide(str(row.cells.get(post, ""))) for row in candidates):
@@ -120,7 +122,7 @@ def _merged_group_column(candidates: list[Row], schema: TableSchema) -> str:
     return key if len(groups) == len(with_group) and not is_for_namesakes else ""
 
 
-def _take_groups(candidates: list[Row], schema: TableSchema) -> list[_Member]:
+def _take_groups(candidates: list[KeyedRow], schema: TableSchema) -> list[_Member]:
     """Remove the village group from each candidate's row, and return the candidates who had one."""
     name = schema.name_of("candidate") or ""
     members = []
@@ -176,7 +178,7 @@ def _seats(lists: _Lists, parts: _Parts) -> Seats:
     return seats
 
 
-def _take_seats_by_post(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> None:
+def _take_seats_by_post(top: KeyedRow, lists: _Lists, head: TableSchema, parts: _Parts) -> None:
     """Fill the list of seats from a total that is written by post, as in 主任1名，委员3名."""
     key = head.name_of("seats") or ""
     part = seats_part(parts)
@@ -184,11 +186,11 @@ def _take_seats_by_post(top: Row, lists: _Lists, head: TableSchema, parts: _Part
         return
     stated = SeatLine(str(top.cells[key]), "", top.lines.get(key, 1))
     if seats := stated_seats([stated], lists[main_list(parts)], "", parts):
-        lists[part] = [Row(cells, {}, stated.line) for cells in seats]
+        lists[part] = [KeyedRow(cells, {}, stated.line) for cells in seats]
         del top.cells[key]
 
 
-def _quote_posts_without_seats(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> None:
+def _quote_posts_without_seats(top: KeyedRow, lists: _Lists, head: TableSchema, parts: _Parts) -> None:
     """Move a result such as 当选副主任 (elected deputy) to the notes if the seats do not include that post.
 
     The winner then fills a seat of the post that they ran for, and is checked with its other candidates.
@@ -204,7 +206,7 @@ def _quote_posts_without_seats(top: Row, lists: _Lists, head: TableSchema, parts
             row.cells[outcome] = ELECTED
 
 
-def _repeated_candidates(candidates: list[Row], schema: TableSchema) -> Iterator[YamlProblem]:
+def _repeated_candidates(candidates: list[KeyedRow], schema: TableSchema) -> Iterator[YamlProblem]:
     """Yield a problem for each name that has two different numbers of votes for one post in one round."""
     seen: dict[tuple[str, ...], object] = {}
     for row in candidates:
@@ -214,7 +216,7 @@ def _repeated_candidates(candidates: list[Row], schema: TableSchema) -> Iterator
             yield YamlProblem("candidate-repeated", row.line)
 
 
-def _fill_posts(top: Row, candidates: list[Row], schema: TableSchema) -> None:
+def _fill_posts(top: KeyedRow, candidates: list[KeyedRow], schema: TableSchema) -> None:
     """Give each candidate who has no post the one that is stated for the whole election."""
     column = schema.name_of("post") or ""
     posts = [top.cells.pop(key) for key in list(top.cells) if role_for(key, schema) == "post"]
@@ -225,7 +227,7 @@ def _fill_posts(top: Row, candidates: list[Row], schema: TableSchema) -> None:
             row.cells.setdefault(column, (posts or named)[0])
 
 
-def _spread(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> Iterator[YamlProblem]:
+def _spread(top: KeyedRow, lists: _Lists, head: TableSchema, parts: _Parts) -> Iterator[YamlProblem]:
     """Move values that describe a round, a post or the whole election out of the candidates' rows.
 
     For example, a tally may repeat the number of voters in every row. If the rows disagree about a value, it

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
-from generator.read.documents.document_keys import Row, field_for, leaves, main_list, role_for
+from generator.read.documents.document_keys import KeyedRow, field_for, leaves, main_list, role_for
 from generator.read.formats.cells.simplified import simplified
 from generator.read.tables.posts import ELECTED, has_one_seat, is_post, leading_post, standard_post
 
@@ -111,7 +111,9 @@ def names_in(text: str) -> list[str]:
     return names if are_names else []
 
 
-def listed_winners(written: Mapping[str, Any], top: Row, head: TableSchema, parts: _Parts) -> list[Row]:
+def listed_winners(
+    written: Mapping[str, Any], top: KeyedRow, head: TableSchema, parts: _Parts
+) -> list[KeyedRow]:
     """Return a row for each winner among the ``written`` top-level keys of a record without candidates.
 
     If all winners can be read, their text is removed from ``top``. Otherwise there are no rows.
@@ -132,7 +134,7 @@ def listed_winners(written: Mapping[str, Any], top: Row, head: TableSchema, part
     for winner in filter(None, winners):
         cells = {"candidate": winner.name, "post": winner.post, "outcome": ELECTED}
         named = {schema.name_of(role) or "": text for role, text in cells.items() if text}
-        rows.append(Row(named, {}, top.lines.get(key, 1)))
+        rows.append(KeyedRow(named, {}, top.lines.get(key, 1)))
     return rows
 
 
@@ -163,12 +165,12 @@ def _in_singular(post: str) -> str:
     return singular if standard_post(singular) != singular else post
 
 
-def complete_notice(top: Row, rows: list[Row], head: TableSchema, schema: TableSchema) -> None:
+def complete_notice(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, schema: TableSchema) -> None:
     """In a list without votes, give each name its own row, and mark everybody if the text above says so."""
     name, outcome = (schema.name_of(role) or "" for role in ("candidate", "outcome"))
     if any(has_figures(row.cells, schema) for row in rows):
         return
-    single: list[Row] = []
+    single: list[KeyedRow] = []
     for row in rows:
         names = names_in(str(row.cells.get(name, "")))
         if len(names) > 1:

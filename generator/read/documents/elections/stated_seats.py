@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import STATUTORY_POSTS, TableSchema
-from generator.read.documents.document_keys import Row, main_list
+from generator.read.documents.document_keys import KeyedRow, main_list
 from generator.read.formats.cells.simplified import simplified
 from generator.read.tables.posts import standard_post
 
@@ -47,7 +47,7 @@ def seats_part(parts: _Parts) -> str:
 
 
 def stated_seats(
-    lines: Sequence[SeatLine], candidates: Sequence[Row], total: str, parts: _Parts
+    lines: Sequence[SeatLine], candidates: Sequence[KeyedRow], total: str, parts: _Parts
 ) -> list[dict[str, Any]]:
     """Return the rows for the list of seats; none if the lines do not fit the candidates or the ``total``.
 

@@ -7,7 +7,7 @@ from itertools import accumulate, combinations
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.values.item import TableSchema
-from generator.read.documents.document_keys import Row, field_for, main_list, outer_field
+from generator.read.documents.document_keys import KeyedRow, field_for, main_list, outer_field
 from generator.read.documents.document_values import canonical_value
 from generator.read.documents.elections.count_rows import (
     cell_of,
@@ -26,7 +26,7 @@ _Counts = dict[str, int]
 _MOST_UNKNOWN = 4
 
 
-def add_station_columns(rows: Sequence[Row], head: TableSchema, parts: _Parts) -> Iterator[YamlProblem]:
+def add_station_columns(rows: Sequence[KeyedRow], head: TableSchema, parts: _Parts) -> Iterator[YamlProblem]:
     """Replace the stations' columns by their sum, and yield a problem for each figure that disagrees."""
     schema = parts[main_list(parts)]
     votes = schema.name_of("votes") or ""
@@ -60,7 +60,7 @@ def add_station_columns(rows: Sequence[Row], head: TableSchema, parts: _Parts) -
             row.cells.pop(key, None)
 
 
-def _counts(row: Row, schema: TableSchema) -> _Counts:
+def _counts(row: KeyedRow, schema: TableSchema) -> _Counts:
     votes = schema.field_named(schema.name_of("votes") or "")
     texts = {key: canonical_value(str(cell), votes) for key, cell in row.cells.items() if cell}
     return {key: int(text) for key, text in texts.items() if COUNT.fullmatch(text)}
@@ -92,7 +92,7 @@ def _best_fit(stations: list[str], unknown: list[str], counts: Sequence[_Counts]
     return max(choices, key=lambda keys: sum(_sum(own, keys) == own[votes] for own in counts))
 
 
-def _are_voters(keys: Sequence[str], rows: Sequence[Row], head: TableSchema, parts: _Parts) -> bool:
+def _are_voters(keys: Sequence[str], rows: Sequence[KeyedRow], head: TableSchema, parts: _Parts) -> bool:
     """Return whether the columns repeat how many people voted at each place in a round."""
     schema = parts[main_list(parts)]
     seen: dict[tuple[str, str], object] = {}
@@ -109,7 +109,11 @@ def _are_incomplete(stations: Sequence[str], counts: Sequence[_Counts], votes: s
 
 
 def _problems(
-    rows: Sequence[Row], counts: Sequence[_Counts], stations: Sequence[str], head: TableSchema, parts: _Parts
+    rows: Sequence[KeyedRow],
+    counts: Sequence[_Counts],
+    stations: Sequence[str],
+    head: TableSchema,
+    parts: _Parts,
 ) -> Iterator[YamlProblem]:
     """Yield the unreadable counts, and the totals of candidates and of stations that are wrong."""
     votes = parts[main_list(parts)].name_of("votes") or ""

@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 from generator.core.language import _
 from generator.core.values.item import TableSchema
-from generator.read.documents.document_keys import Row, main_list, outer_field, role_for
+from generator.read.documents.document_keys import KeyedRow, main_list, outer_field, role_for
 from generator.read.documents.document_values import canonical_value
-from generator.read.documents.elections.count_columns import Column, Kind, doubtful_columns
+from generator.read.documents.elections.count_columns import HeadingKind, StationFigures, doubtful_columns
 from generator.read.documents.elections.count_rows import count_label, is_total_label, is_unused_ballots
 from generator.read.documents.elections.stations import is_area_heading, is_station_heading
 from generator.read.documents.elections.tally_rows import Note
@@ -35,7 +35,7 @@ class _Station(NamedTuple):
     line: int
 
 
-def read_station_tables(grid: Grid, head: TableSchema, parts: _Parts) -> Iterator[Row | Note]:
+def read_station_tables(grid: Grid, head: TableSchema, parts: _Parts) -> Iterator[KeyedRow | Note]:
     """Yield each column's heading with its sum, and the other rows as notes; raises TextProblem."""
     schema = parts[main_list(parts)]
     rows = [([cell.text.strip() for cell in cells], line) for line, cells in enumerate(grid.rows, 1)]
@@ -84,7 +84,7 @@ def _sums(
     body: Sequence[tuple[Sequence[str], int]],
     head: TableSchema,
     parts: _Parts,
-) -> Iterator[Row]:
+) -> Iterator[KeyedRow]:
     """Yield a row for each column of counts. Percentages follow from the counts, and are left out."""
     schema = parts[main_list(parts)]
     label = next(index for index, text in enumerate(headings) if is_station_heading(text))
@@ -111,14 +111,14 @@ def _sums(
     for position, entry in enumerate(entries):
         counts = tuple(station.counts[position] for station in stations)
         entry.cells[schema.name_of("votes") or ""] = str(sum(counts))
-        counted.append(Column(headings[columns[position]], _kind(entry, head, parts), counts))
+        counted.append(StationFigures(headings[columns[position]], _kind(entry, head, parts), counts))
     areas = [one for one in counted if is_area_heading(one.heading)]
     if doubtful := areas or doubtful_columns(counted, [station.label for station in stations]):
         raise TextProblem("candidate-column", line, {"names": _(", ").join(one.heading for one in doubtful)})
     yield from entries
 
 
-def _entry(heading: str, line: int, schema: TableSchema) -> Row:
+def _entry(heading: str, line: int, schema: TableSchema) -> KeyedRow:
     """Return the row that a column's heading begins. A result may follow the name in brackets."""
     name = schema.name_of("candidate") or ""
     outcome = schema.name_of("outcome")
@@ -129,15 +129,15 @@ def _entry(heading: str, line: int, schema: TableSchema) -> Row:
         and len(match[2]) > 1
         and (result := listed_word(match[2], schema.field_named(outcome)))
     ):
-        return Row({name: match[1], outcome: result}, {}, line)
-    return Row({name: heading}, {}, line)
+        return KeyedRow({name: match[1], outcome: result}, {}, line)
+    return KeyedRow({name: heading}, {}, line)
 
 
-def _kind(entry: Row, head: TableSchema, parts: _Parts) -> Kind:
+def _kind(entry: KeyedRow, head: TableSchema, parts: _Parts) -> HeadingKind:
     if label := count_label(entry, head, parts):
-        return Kind.UNUSED if is_unused_ballots(label, head, parts) else Kind.WHOLE
+        return HeadingKind.UNUSED if is_unused_ballots(label, head, parts) else HeadingKind.WHOLE
     has_result = parts[main_list(parts)].name_of("outcome") in entry.cells
-    return Kind.CANDIDATE if has_result else Kind.UNKNOWN
+    return HeadingKind.CANDIDATE if has_result else HeadingKind.UNKNOWN
 
 
 def _count(text: str, line: int, schema: TableSchema) -> int:

@@ -9,7 +9,7 @@ from itertools import combinations, product
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.values.item import TableSchema
-from generator.read.documents.document_keys import Row, field_for, role_for
+from generator.read.documents.document_keys import KeyedRow, field_for, role_for
 from generator.read.documents.elections.count_rows import is_total_label
 from generator.read.documents.list_entries import COUNT
 from generator.read.formats.cells.normalise_label import folded
@@ -36,20 +36,20 @@ def is_station_heading(text: str) -> bool:
     return any(place in words for place in _PLACES)
 
 
-def station_column(rows: Sequence[Row], schema: TableSchema) -> str:
+def station_column(rows: Sequence[KeyedRow], schema: TableSchema) -> str:
     """Return the heading of the column that tells a candidate's rows apart by station, or ""."""
     keys = list(filter(is_station_heading, {key for row in rows for key in row.cells}))
     return keys[0] if len(keys) == 1 and len(_by_candidate(rows, schema)) < len(rows) else ""
 
 
-def _by_candidate(rows: Sequence[Row], schema: TableSchema) -> list[list[Row]]:
+def _by_candidate(rows: Sequence[KeyedRow], schema: TableSchema) -> list[list[KeyedRow]]:
     groups = defaultdict(list)
     for row in rows:
         groups[tuple(str(row.cells.get(name)) for name in schema.primary_key)].append(row)
     return list(groups.values())
 
 
-def add_station_rows(rows: list[Row], column: str, schema: TableSchema) -> None:
+def add_station_rows(rows: list[KeyedRow], column: str, schema: TableSchema) -> None:
     """Replace each candidate's rows by their sum. Rows that cannot be added are left to be reported."""
     groups = _by_candidate(rows, schema)
     station = ""
@@ -66,7 +66,7 @@ def add_station_rows(rows: list[Row], column: str, schema: TableSchema) -> None:
     rows[:] = sums
 
 
-def _total_station(groups: Sequence[Sequence[Row]], column: str, schema: TableSchema) -> str | None:
+def _total_station(groups: Sequence[Sequence[KeyedRow]], column: str, schema: TableSchema) -> str | None:
     """Return the "station" at which every candidate has the sum of the other stations, whatever its name."""
     votes = schema.name_of("votes") or ""
     halves = []
@@ -80,7 +80,7 @@ def _total_station(groups: Sequence[Sequence[Row]], column: str, schema: TableSc
     return common.pop() if len(common) == 1 else None
 
 
-def _sum_of(rows: Sequence[Row], column: str, schema: TableSchema) -> Row | None:
+def _sum_of(rows: Sequence[KeyedRow], column: str, schema: TableSchema) -> KeyedRow | None:
     """Return one candidate's row; None if a station repeats, a count is unreadable, or other cells differ."""
     stations = {str(row.cells[column]) for row in rows} - {""}
     has_wrong_total = len(rows) > 1 and any(map(is_total_label, stations))
@@ -102,7 +102,7 @@ def _sum_of(rows: Sequence[Row], column: str, schema: TableSchema) -> Row | None
     return rows[0]._replace(cells=cells)
 
 
-def drop_part_counts(rows: list[Row], schema: TableSchema) -> Iterator[YamlProblem]:
+def drop_part_counts(rows: list[KeyedRow], schema: TableSchema) -> Iterator[YamlProblem]:
     """Drop, with a warning, adjacent columns that add up to the votes, such as the counts per ballot box."""
     counts = [{key: int(x) for key, x in row.cells.items() if COUNT.fullmatch(str(x))} for row in rows]
     votes = schema.name_of("votes") or ""

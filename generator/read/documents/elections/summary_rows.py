@@ -7,15 +7,15 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.values.item import TableSchema
-from generator.read.documents.document_keys import Row, leaves, main_list
+from generator.read.documents.document_keys import KeyedRow, leaves, main_list
 from generator.read.documents.elections.count_rows import cell_of, describes_person
 from generator.read.documents.list_entries import COUNT
 
 _Parts = Mapping[str, TableSchema]
-_Lists = Mapping[str, Sequence[Row]]
+_Lists = Mapping[str, Sequence[KeyedRow]]
 
 
-def summary_doubts(top: Row, lists: _Lists, parts: _Parts) -> Iterator[YamlProblem]:
+def summary_doubts(top: KeyedRow, lists: _Lists, parts: _Parts) -> Iterator[YamlProblem]:
     """Yield a problem for each such row, unless the record gives it a result or mentions its name."""
     main = main_list(parts)
     schema = parts[main]

@@ -9,7 +9,7 @@ from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.english_names import english_name
 from generator.core.values.item import Field, TableSchema
-from generator.read.documents.document_keys import Row, add_note, field_for, role_for
+from generator.read.documents.document_keys import KeyedRow, add_note, field_for, role_for
 from generator.read.documents.document_values import canonical_value
 from generator.read.documents.list_entries import COUNT
 from generator.read.documents.prose.days import DAY
@@ -47,7 +47,7 @@ def split_votes_and_result(cells: dict[str, Any], schema: TableSchema) -> None:
 
 
 def quote_remarks(
-    rows: Sequence[Row], schema: TableSchema, top: Row, head: TableSchema, *, is_english: bool
+    rows: Sequence[KeyedRow], schema: TableSchema, top: KeyedRow, head: TableSchema, *, is_english: bool
 ) -> None:
     """Read each count, date or result that a remark follows, and quote the whole cell in the notes.
 
@@ -99,7 +99,7 @@ def _date_before_time(text: str, field: Field) -> str:
     return canonical_value(day[0], field) if names_time and _TIME_OF_DAY.fullmatch(rest) else ""
 
 
-def take_posts_won(rows: Sequence[Row], schema: TableSchema) -> None:
+def take_posts_won(rows: Sequence[KeyedRow], schema: TableSchema) -> None:
     """Read a post under 结果 (result) or 当选职务 (post won) as an election to that post."""
     outcome = schema.name_of("outcome") or ""
     with_result = [row for row in rows if outcome in row.cells]
@@ -128,7 +128,7 @@ def counted_post(heading: str, schema: TableSchema) -> str:
     return post if is_bare_post(post) and (rest == "票" or role_for(rest, schema) == "votes") else ""
 
 
-def split_by_post(rows: list[Row], schema: TableSchema) -> Iterator[YamlProblem]:
+def split_by_post(rows: list[KeyedRow], schema: TableSchema) -> Iterator[YamlProblem]:
     """If each post has its own column of votes, replace each row by one row per post.
 
     Yields a problem for a winner whose result does not identify one of these posts.
@@ -138,7 +138,7 @@ def split_by_post(rows: list[Row], schema: TableSchema) -> Iterator[YamlProblem]
     if votes in keys or post in keys:
         return
     posts = {key: name for key in keys if (name := counted_post(key, schema))}
-    by_column: dict[str, list[Row]] = {key: [] for key in posts}
+    by_column: dict[str, list[KeyedRow]] = {key: [] for key in posts}
     without_votes = []
     for row in rows:
         filled = [key for key in posts if row.cells.get(key) and not is_nothing(str(row.cells[key]))]
@@ -157,5 +157,5 @@ def split_by_post(rows: list[Row], schema: TableSchema) -> Iterator[YamlProblem]
             cells[votes] = canonical_value(str(row.cells[key]), schema.field_named(votes))
             if key not in decided:
                 del cells[outcome]
-            by_column[key].append(Row(cells, {}, row.line))
+            by_column[key].append(KeyedRow(cells, {}, row.line))
     rows[:] = [row for column in by_column.values() for row in column] + without_votes

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from generator.core.values.item import TableSchema
-from generator.read.documents.document_keys import Row
+from generator.read.documents.document_keys import KeyedRow
 from generator.read.formats.cells.cell_parser import ParseOptions, read_cell
 from generator.read.formats.cells.date_parser import UNORDERED_DAY
 from generator.read.formats.cells.grid import text_cell
@@ -13,7 +13,7 @@ from generator.read.grids.layouts.short_days import date_readings
 from generator.read.tables.saved_table import period_of
 
 
-def settle_dates(rows: Sequence[tuple[Row, TableSchema]], file: str) -> None:
+def settle_dates(rows: Sequence[tuple[KeyedRow, TableSchema]], file: str) -> None:
     """Rewrite the dates if only one order fits them all, or puts a vote in the period of the file's name."""
     cells = []
     matches = []

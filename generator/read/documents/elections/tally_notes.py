@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import (
-    Row,
+    KeyedRow,
     add_note,
     field_for,
     in_schema_script,
@@ -49,7 +49,7 @@ class TallyNotes:
         self._of_opening_round: dict[str, str] = {}
         self.seat_lines: list[SeatLine] = []
         self._last_text = ""
-        self.top = Row({}, {}, 1)
+        self.top = KeyedRow({}, {}, 1)
         self.doubts: list[YamlProblem] = []
 
     @property
@@ -97,7 +97,7 @@ class TallyNotes:
         else:
             add_note(self.top, self._head, text)
 
-    def in_opening_round(self, count: Row) -> Row:
+    def in_opening_round(self, count: KeyedRow) -> KeyedRow:
         """Return a count with its round, if it appears between that round's caption and its candidates."""
         opening = self._opening_round()
         return count._replace(cells={self._round: opening} | count.cells) if opening else count
@@ -107,7 +107,7 @@ class TallyNotes:
         current = self._inherited.get(self._round, "")
         return "" if current in self._rounds else current
 
-    def completed(self, candidate: Row) -> Row:
+    def completed(self, candidate: KeyedRow) -> KeyedRow:
         """Return a candidate with the post and the round from above, which are often written only once."""
         if self._last_text and self._post not in candidate.cells:
             self._use_as_caption(self._last_text)

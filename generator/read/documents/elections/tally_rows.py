@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from generator.core.values.item import TableSchema
-from generator.read.documents.document_keys import Row, main_list, outer_field, row_of
+from generator.read.documents.document_keys import KeyedRow, main_list, outer_field, row_of
 from generator.read.documents.elections.ballot_breakdown import find_breakdown
 from generator.read.documents.elections.count_rows import count_label
 from generator.read.documents.elections.named_winners import names_in
@@ -31,7 +31,7 @@ class Note(NamedTuple):
 
 def read_tally_grid(
     grid: Grid, head: TableSchema, parts: _Parts
-) -> list[tuple[TallyBlock, list[Row | Note]]]:
+) -> list[tuple[TallyBlock, list[KeyedRow | Note]]]:
     """Return each list of candidates in a grid, with its rows; raises TextProblem."""
     blocks = list(tally_blocks(grid, Vocabulary(parts[main_list(parts)])))
     body = sorted({row for block in blocks for row in block.table.rows})
@@ -39,7 +39,7 @@ def read_tally_grid(
     return [(block, list(_rows(grid, block, head, parts))) for block in blocks]
 
 
-def _rows(grid: Grid, block: TallyBlock, head: TableSchema, parts: _Parts) -> Iterator[Row | Note]:
+def _rows(grid: Grid, block: TallyBlock, head: TableSchema, parts: _Parts) -> Iterator[KeyedRow | Note]:
     schema = parts[main_list(parts)]
     width = max(block.keys) + 1
     # Only the rightmost list can have cells beyond its header.
@@ -66,7 +66,7 @@ def _rows(grid: Grid, block: TallyBlock, head: TableSchema, parts: _Parts) -> It
             yield row._replace(cells=block.given | row.cells)
 
 
-def _is_lone_name(row: Row, block: TallyBlock, schema: TableSchema) -> bool:
+def _is_lone_name(row: KeyedRow, block: TallyBlock, schema: TableSchema) -> bool:
     """Return whether a row of a list without votes has only a name, because its post is in a merged cell."""
     name = schema.name_of("candidate") or ""
     if schema.name_of("votes") in block.keys.values() or list(row.cells) != [name]:
@@ -75,7 +75,7 @@ def _is_lone_name(row: Row, block: TallyBlock, schema: TableSchema) -> bool:
     return block.keys.get(block.columns.first) != name and bool(names_in(row.cells[name]))
 
 
-def _with_label_as_name(row: Row, head: TableSchema, parts: _Parts) -> Row:
+def _with_label_as_name(row: KeyedRow, head: TableSchema, parts: _Parts) -> KeyedRow:
     """Move a count's label and number under the name and the votes. Clerks write them in any column."""
     label = count_label(row, head, parts)
     if not label:
@@ -87,7 +87,7 @@ def _with_label_as_name(row: Row, head: TableSchema, parts: _Parts) -> Row:
     return row._replace(cells=cells | {schema.name_of("candidate") or "": label})
 
 
-def _is_note(row: Row, filled: Sequence[str], head: TableSchema, parts: _Parts) -> bool:
+def _is_note(row: KeyedRow, filled: Sequence[str], head: TableSchema, parts: _Parts) -> bool:
     """Return whether a row below a header is a note. A row with a name and votes is never one."""
     schema = parts[main_list(parts)]
     name = row.cells.get(schema.name_of("candidate") or "", "")

@@ -11,7 +11,7 @@ from dataclasses import replace
 from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, YamlText
 from generator.core.values.item import TableSchema
 from generator.core.values.size_limits import ReadLimits
-from generator.read.documents.document_keys import Row, main_list
+from generator.read.documents.document_keys import KeyedRow, main_list
 from generator.read.documents.elections.count_rows import count_label
 from generator.read.documents.elections.stated_seats import seats_part, stated_seats
 from generator.read.documents.elections.station_table import read_station_tables
@@ -61,7 +61,7 @@ def tally_document(text: str, head: TableSchema, parts: _Parts, limits: ReadLimi
     return YamlText(record, lines, (), tuple(notes.doubts))
 
 
-def _fill_first_round(rows: Sequence[Row], schema: TableSchema) -> None:
+def _fill_first_round(rows: Sequence[KeyedRow], schema: TableSchema) -> None:
     """If a tally names only its later rounds, assign the rows above those to the first round."""
     for name, first in schema.short.defaults.items():
         named = [index for index, row in enumerate(rows) if name in row.cells]
@@ -83,12 +83,12 @@ def _grid(text: str, schema: TableSchema, limits: ReadLimits) -> Grid:
     return grid
 
 
-def _rows(grid: Grid, notes: TallyNotes, head: TableSchema, parts: _Parts) -> Iterator[Row]:
+def _rows(grid: Grid, notes: TallyNotes, head: TableSchema, parts: _Parts) -> Iterator[KeyedRow]:
     """Yield the candidates and the counts, and pass all other rows to ``notes``; raises TextProblem."""
     lists = read_tally_grid(grid, head, parts)
     if not lists:
         entries = list(read_station_tables(grid, head, parts))
-        if not any(isinstance(entry, Row) for entry in entries):
+        if not any(isinstance(entry, KeyedRow) for entry in entries):
             rows_with_cells = (one.line for one in entries if len(one.cells) > 1)
             raise TextProblem("tally-layout", next(rows_with_cells, 1))
         yield from _with_notes_read(entries, notes, head, parts, may_have_title=True)
@@ -98,18 +98,18 @@ def _rows(grid: Grid, notes: TallyNotes, head: TableSchema, parts: _Parts) -> It
         if filled := [text.strip() for text in row_texts(grid, index)]:
             notes.read(filled, index + 1, may_be_title=True)
     for block, rows in lists:
-        notes.doubts += _split_votes(grid, block, [row.line - 1 for row in rows if isinstance(row, Row)])
+        notes.doubts += _split_votes(grid, block, [row.line - 1 for row in rows if isinstance(row, KeyedRow)])
         yield from _with_notes_read(rows, notes, head, parts, may_have_title=False)
 
 
 def _with_notes_read(
-    entries: Sequence[Row | Note],
+    entries: Sequence[KeyedRow | Note],
     notes: TallyNotes,
     head: TableSchema,
     parts: _Parts,
     *,
     may_have_title: bool,
-) -> Iterator[Row]:
+) -> Iterator[KeyedRow]:
     """Yield the rows with what the notes above them state."""
     for entry in entries:
         if isinstance(entry, Note):

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field, TableSchema
-from generator.read.documents.document_keys import REMARKS, Row, add_note, field_for, leaves, role_for
+from generator.read.documents.document_keys import REMARKS, KeyedRow, add_note, field_for, leaves, role_for
 from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.compounds import cores, keys_of
 from generator.read.formats.cells.normalise_label import folded, listed_word
@@ -47,14 +47,19 @@ class _Race(NamedTuple):
     group: str
 
 
-def _race_of(row: Row, group: str, schema: TableSchema) -> _Race:
+def _race_of(row: KeyedRow, group: str, schema: TableSchema) -> _Race:
     voting_round = str(row.cells.get(schema.name_of("round") or ""))
     post = str(row.cells.get(schema.name_of("post") or ""))
     return _Race(voting_round, post, "" if is_village_wide(post) else group)
 
 
 def mark_results(
-    top: Row, rows: list[Row], groups: Sequence[str], seats: Seats, head: TableSchema, schema: TableSchema
+    top: KeyedRow,
+    rows: list[KeyedRow],
+    groups: Sequence[str],
+    seats: Seats,
+    head: TableSchema,
+    schema: TableSchema,
 ) -> Iterator[YamlProblem]:
     """Mark the candidates whom the record names as elected, and yield a problem if a name does not fit.
 
@@ -88,13 +93,13 @@ def mark_results(
             row.cells.setdefault(outcome, _DEFEATED)
 
 
-def take_winner_column(rows: Sequence[Row], schema: TableSchema) -> Iterator[YamlProblem]:
+def take_winner_column(rows: Sequence[KeyedRow], schema: TableSchema) -> Iterator[YamlProblem]:
     """Mark the candidates who are named in a column such as 当选人 (winner), and remove those cells."""
     name, outcome, voting_round, post = (
         schema.name_of(role) or "" for role in ("candidate", "outcome", "round", "post")
     )
     keys = [key for key in {key for row in rows for key in row.cells} if role_for(key, schema) == "outcome"]
-    races: dict[tuple[str, str], list[Row]] = defaultdict(list)
+    races: dict[tuple[str, str], list[KeyedRow]] = defaultdict(list)
     for row in rows:
         races[str(row.cells.get(voting_round)), str(row.cells.get(post))].append(row)
     for race in races.values():
@@ -110,7 +115,7 @@ def take_winner_column(rows: Sequence[Row], schema: TableSchema) -> Iterator[Yam
                 yield YamlProblem("winner-unmatched", row.line)
 
 
-def _split_results(rows: Sequence[Row], outcome: str, post: str) -> Iterator[YamlProblem]:
+def _split_results(rows: Sequence[KeyedRow], outcome: str, post: str) -> Iterator[YamlProblem]:
     """Split a result such as 当选主任 (elected director) in two; report it if the row names another post."""
     for row in rows:
         won = elected_post(str(row.cells.get(outcome) or row.cells.get(REMARKS)))
@@ -124,7 +129,7 @@ def _split_results(rows: Sequence[Row], outcome: str, post: str) -> Iterator[Yam
 
 
 def _filled_races(
-    rows: Sequence[Row], races: Sequence[_Race], seats: Seats, total: str, schema: TableSchema
+    rows: Sequence[KeyedRow], races: Sequence[_Race], seats: Seats, total: str, schema: TableSchema
 ) -> set[_Race]:
     """Return the races in which no seat is left. In any other, an unmarked candidate may still be elected.
 
@@ -152,13 +157,13 @@ def _results_in(text: str) -> set[str | None]:
     return {match.lastgroup for match in _RESULT.finditer(text)}
 
 
-def _unmarked(rows: Sequence[Row], schema: TableSchema) -> list[Row]:
+def _unmarked(rows: Sequence[KeyedRow], schema: TableSchema) -> list[KeyedRow]:
     name = schema.name_of("candidate")
     return [row for row in rows if name in row.cells and schema.name_of("outcome") not in row.cells]
 
 
 def _stated_in_head(
-    top: Row, rows: list[Row], head: TableSchema, part: TableSchema
+    top: KeyedRow, rows: list[KeyedRow], head: TableSchema, part: TableSchema
 ) -> Iterator[tuple[str, int]]:
     """Yield each top-level text that may name winners, with its line; "" if the clerk must clarify it."""
     column = part.name_of("candidate") or ""
@@ -181,7 +186,7 @@ def _stated_in_head(
 
 
 def _stated_in_rows(
-    top: Row, rows: list[Row], head: TableSchema, part: TableSchema
+    top: KeyedRow, rows: list[KeyedRow], head: TableSchema, part: TableSchema
 ) -> Iterator[tuple[str, int]]:
     """Yield each remark that calls its candidate elected, and "" for such a mark in an unknown column."""
     name = part.name_of("candidate") or ""
@@ -200,8 +205,8 @@ def _stated_in_rows(
 
 
 def _named_rows(
-    text: str, rows: Sequence[Row], field: Field, head: TableSchema, schema: TableSchema
-) -> list[Row]:
+    text: str, rows: Sequence[KeyedRow], field: Field, head: TableSchema, schema: TableSchema
+) -> list[KeyedRow]:
     """Return the last row of each candidate named in a list of winners; [] if ``text`` says anything else."""
     names, posts = (
         [folded(str(row.cells.get(schema.name_of(role) or "", ""))) for row in rows]
@@ -216,7 +221,7 @@ def _named_rows(
     fillers = (*field.fillers, *keys_of(field, head))
     if not words or not all("" in cores(word, fillers) or field_for(word, schema) for word in others):
         return []
-    found: list[Row] = []
+    found: list[KeyedRow] = []
     post = ""
     # A post may be written before or after its winners. Iterate so that the post comes first.
     for word in words if words[0] in posts else reversed(words):

@@ -16,7 +16,7 @@ from generator.read.formats.cells.article_numbers import BARE, UNNUMBERED, usual
 _TITLED = lazy_regex(rf"(?s)(?:【([^】]{{1,30}})】|({BARE.pattern})\n)\s*(\S.*)")
 
 
-class Article(NamedTuple):
+class WrittenArticle(NamedTuple):
     """One article of a village's rules, with its printed number.
 
     ``headings`` are the headings directly above it and ``texts`` its own lines, both keyed by their position
@@ -44,7 +44,7 @@ class RulesBody(NamedTuple):
     """
 
     preamble: dict[int, str]
-    articles: list[Article]
+    articles: list[WrittenArticle]
     broken_at: int | None
     # The layout of each paragraph: first those of the preamble, and then those of each article.
     layouts: list[list[Layout]]
@@ -57,18 +57,18 @@ def find_articles(lines: Lines) -> RulesBody:
     lines = split_run_on(lines)
     outline = read_outline([line for _index, line in lines])
     preamble: dict[int, str] = {}
-    articles: list[Article] = []
+    articles: list[WrittenArticle] = []
     headings: dict[int, str] = {}
     layouts: list[list[Layout]] = [[]]
     for position, (index, line) in enumerate(lines):
         if label := outline.articles.get(position):
-            articles.append(Article(label.number[0], label.written, headings, {index: label.rest}))
+            articles.append(WrittenArticle(label.number[0], label.written, headings, {index: label.rest}))
             layouts.append([line.layout._replace(starts_item=False)])
             headings = {}
         elif position in outline.headings:
             _append(headings, index, line.text)
         elif headings or position in outline.passages:
-            articles.append(Article(0, UNNUMBERED, headings, {index: line.text}))
+            articles.append(WrittenArticle(0, UNNUMBERED, headings, {index: line.text}))
             layouts.append([line.layout])
             headings = {}
         else:
@@ -86,7 +86,7 @@ def _append(texts: dict[int, str], index: int, text: str) -> None:
     texts[index] = f"{texts[index]}\n{text}" if index in texts else text
 
 
-def article_rows(articles: Sequence[Article], schema: TableSchema) -> Iterator[dict[str, str]]:
+def article_rows(articles: Sequence[WrittenArticle], schema: TableSchema) -> Iterator[dict[str, str]]:
     """Yield the cells of each article.
 
     The "number" cell keeps counting when a chapter restarts at 1. The "label" cell preserves the numbering of

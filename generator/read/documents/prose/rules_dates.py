@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
 from generator.core.values.period import Period
-from generator.read.documents.document_keys import Row, add_note, field_for
+from generator.read.documents.document_keys import KeyedRow, add_note, field_for
 from generator.read.documents.prose.date_clauses import ADOPTION, START, Clause, clauses_of
 from generator.read.documents.prose.days import CLAUSE, DAY, MONTH_OR_DAY, SENTENCE, YEAR, day_in
 from generator.read.formats.cells.article_numbers import is_article
@@ -84,7 +84,7 @@ def take_dates_before(day: date, fields: dict[str, Any], head: TableSchema) -> I
             yield f"{field.name}：{fields.pop(key)}"
 
 
-def date_by_amendment(top: Row, head: TableSchema) -> bool:
+def date_by_amendment(top: KeyedRow, head: TableSchema) -> bool:
     """Date rules by a top-level key such as 修订日期 (date of amendment), which the schema lacks.
 
     As in prose, the amendment and the dates that it supersedes are kept as lines of the preamble. Returns

@@ -14,7 +14,7 @@ from generator.core.values.conflict_markers import marker_line
 from generator.core.values.item import TableSchema
 from generator.core.values.text_layout import PREAMBLE, keyed_layouts
 from generator.read.documents.document_keys import field_for, leaves, main_list
-from generator.read.documents.prose.articles import Article, RulesBody, article_rows, find_articles
+from generator.read.documents.prose.articles import RulesBody, WrittenArticle, article_rows, find_articles
 from generator.read.documents.prose.days import day_in
 from generator.read.documents.prose.frame import ISSUER, Lines, is_annex, read_masthead, read_sign_off
 from generator.read.documents.prose.labelled_values import (
@@ -113,7 +113,7 @@ def _bare_body(value: str | Sequence[str]) -> RulesBody:
         lines = markdown_lines(value)
     body = find_articles(lines)
     if body.preamble:
-        body.articles.insert(0, Article(0, UNNUMBERED, {}, body.preamble))
+        body.articles.insert(0, WrittenArticle(0, UNNUMBERED, {}, body.preamble))
     return body
 
 
@@ -207,7 +207,7 @@ def dating_texts(body: RulesBody) -> list[str]:
     return "\n".join(texts)[:_MOST_DATING].split("\n")
 
 
-def _amendment_notes(articles: Sequence[Article]) -> Iterator[str]:
+def _amendment_notes(articles: Sequence[WrittenArticle]) -> Iterator[str]:
     """Yield the notes such as （2026年6月8日修订） (amended on that date) at the end of articles."""
     for article in articles:
         for text in article.texts.values():

@@ -27,7 +27,7 @@ _DOUBTFUL_PAIR_COST = 4
 _STRAY_COST = 10
 
 
-class Role(Enum):
+class AsteriskRole(Enum):
     """What a run of asterisks does."""
 
     OPENS = auto()
@@ -35,26 +35,26 @@ class Role(Enum):
     MASKS = auto()
 
 
-def bold_roles(text: str) -> dict[int, Role]:
+def bold_roles(text: str) -> dict[int, AsteriskRole]:
     """Return the roles of the runs of two or three asterisks by position. A run that has none is left out."""
-    roles: dict[int, Role] = {}
+    roles: dict[int, AsteriskRole] = {}
     for pattern in _RUNS:
         roles |= _likeliest_roles(text, list(pattern.finditer(text)))
     return roles
 
 
-def _likeliest_roles(text: str, runs: Sequence[re.Match[str]]) -> dict[int, Role]:
+def _likeliest_roles(text: str, runs: Sequence[re.Match[str]]) -> dict[int, AsteriskRole]:
     openers = _openers(text, runs)
     roles = {}
     index = 0
     while index < len(runs):
         run = runs[index]
         if index in openers:
-            roles[run.start()] = Role.OPENS
-            roles[runs[index + 1].start()] = Role.CLOSES
+            roles[run.start()] = AsteriskRole.OPENS
+            roles[runs[index + 1].start()] = AsteriskRole.CLOSES
             index += 1
         elif _masked_kind(text, run):
-            roles[run.start()] = Role.MASKS
+            roles[run.start()] = AsteriskRole.MASKS
         index += 1
     return roles
 

@@ -6,7 +6,7 @@ from functools import cached_property
 
 from markdown_it.rules_inline.state_inline import Scanned, StateInline
 
-from generator.read.formats.markdown.bold_pairs import Role, bold_roles
+from generator.read.formats.markdown.bold_pairs import AsteriskRole, bold_roles
 
 # A longer run of signs is a masked number, or a blank to be filled in.
 _LONGEST_MARKER = 3
@@ -19,7 +19,7 @@ class CautiousState(StateInline):
     _opened = ("", 0)
 
     @cached_property
-    def _roles(self) -> dict[int, Role]:
+    def _roles(self) -> dict[int, AsteriskRole]:
         return bold_roles(self.src)
 
     def scanDelims(self, start: int, canSplitWord: bool) -> Scanned:
@@ -32,11 +32,13 @@ class CautiousState(StateInline):
         if is_product or scanned.length > _LONGEST_MARKER:
             return scanned._replace(can_open=False, can_close=False)
         role = self._roles.get(start)
-        if role is Role.MASKS:
+        if role is AsteriskRole.MASKS:
             # The run can still close emphasis that a run of another length opened, as in ***a* b**.
             return scanned._replace(can_open=False)
         if role is not None:
-            return scanned._replace(can_open=role is Role.OPENS, can_close=role is Role.CLOSES)
+            return scanned._replace(
+                can_open=role is AsteriskRole.OPENS, can_close=role is AsteriskRole.CLOSES
+            )
         opener, opened_at = self._opened
         self._opened = ("", 0)
         if marker == opener and marker != "_" and "\n" not in self.src[opened_at:start]:

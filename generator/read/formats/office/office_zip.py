@@ -14,7 +14,7 @@ from generator.read.formats.office.xlsx_text import read_workbook
 from generator.read.formats.office.xml_parts import parse_xml, read_xml
 from generator.read.formats.office.zip_reader import Member, UnpackError, ZipMembers
 from generator.read.formats.raw_runs import raw_runs
-from generator.read.formats.text_piece import Extracted, Limits, Piece, unreadable, with_location
+from generator.read.formats.text_piece import Extracted, Piece, ReadingLimits, unreadable, with_location
 
 # Extracts the text of a member, given its name and bytes.
 ReadMember = Callable[[str, bytes], Iterator[Extracted]]
@@ -28,7 +28,7 @@ _XML = (".xml", ".rels", ".vml", ".rdf")
 
 def read_package(
     content: bytes,
-    limits: Limits,
+    limits: ReadingLimits,
     read_member: ReadMember,
     select: Callable[[Iterator[Member]], Iterator[Member]] = iter,
 ) -> Iterator[Extracted]:

@@ -15,8 +15,8 @@ from generator.read.formats.text_piece import (
     ENCRYPTED,
     FORMAT,
     Extracted,
-    Limits,
     Piece,
+    ReadingLimits,
     unreadable,
 )
 
@@ -39,7 +39,7 @@ _NAMES = {
 }
 
 
-def read_ole(content: bytes, limits: Limits) -> Iterator[Extracted]:
+def read_ole(content: bytes, limits: ReadingLimits) -> Iterator[Extracted]:
     """Yield the cells of a workbook, or the plain runs of another document, and its properties."""
     try:
         with olefile.OleFileIO(io.BytesIO(content)) as file:
@@ -49,7 +49,7 @@ def read_ole(content: bytes, limits: Limits) -> Iterator[Extracted]:
         yield from raw_runs(content)
 
 
-def _read(file: olefile.OleFileIO[Any], content: bytes, limits: Limits) -> Iterator[Extracted]:
+def _read(file: olefile.OleFileIO[Any], content: bytes, limits: ReadingLimits) -> Iterator[Extracted]:
     streams = ["/".join(path) for path in file.listdir()]
     if any(name.rpartition("/")[2] in ("EncryptedPackage", "EncryptionInfo") for name in streams):
         yield unreadable(ENCRYPTED)

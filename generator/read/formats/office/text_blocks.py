@@ -45,7 +45,7 @@ class DocumentTable:
 
 
 @dataclass(frozen=True, slots=True)
-class Omission:
+class UnreadPart:
     """Something in the file that is not read, such as struck-out words; ``what`` never quotes it.
 
     It ``may_matter`` where a reader sees it as part of the text, like a picture between two paragraphs.
@@ -55,7 +55,7 @@ class Omission:
     may_matter: bool = False
 
 
-Block = Paragraph | DocumentTable | Omission
+Block = Paragraph | DocumentTable | UnreadPart
 
 
 def row_text(cells: Sequence[str]) -> str:

@@ -14,8 +14,8 @@ from generator.read.formats.cells.numerals import chinese_number
 from generator.read.formats.office.text_blocks import (
     Block,
     DocumentTable,
-    Omission,
     Paragraph,
+    UnreadPart,
 )
 from generator.read.formats.office.xml_parts import local, parse_xml
 from generator.read.formats.office.zip_reader import UnpackError, ZipMembers
@@ -56,7 +56,7 @@ class _ParagraphBuffer:
     behind: list[Block] = field(default_factory=list)
 
     def omit(self, what: str, *, may_matter: bool = False) -> None:
-        omission = Omission(translate_message(what), may_matter)
+        omission = UnreadPart(translate_message(what), may_matter)
         if omission not in self.behind:
             self.behind.append(omission)
 
@@ -73,7 +73,7 @@ def read_word_body(package: ZipMembers) -> tuple[Block, ...]:
         raise UnpackError(DAMAGED) from None
     margins = (name for name in package.names if name.startswith(("word/header", "word/footer")))
     if any(any(word_tree(package.read(name)).itertext()) for name in margins if name.endswith(".xml")):
-        blocks.append(Omission(_("page header and footer")))
+        blocks.append(UnreadPart(_("page header and footer")))
     return tuple(blocks)
 
 
@@ -123,7 +123,7 @@ class _WordReader:
                 yield from _lines(buffer, None)
                 buffer = _ParagraphBuffer()
                 is_table = element.tag == "tbl"
-                yield from self._table(element) if is_table else [Omission(_("embedded file"), True)]
+                yield from self._table(element) if is_table else [UnreadPart(_("embedded file"), True)]
                 continue
             style = setting_of(element, "pPr/pStyle")
             self._read_runs(element, style, buffer)
@@ -261,7 +261,7 @@ class _WordReader:
     def _cell_text(self, cell: Element, buffer: _ParagraphBuffer, shadings: Iterable[Element]) -> str:
         blocks = self.blocks_on(cell, is_coloured=_is_shaded(shadings))
         for block in blocks:
-            if isinstance(block, Omission) and block not in buffer.behind:
+            if isinstance(block, UnreadPart) and block not in buffer.behind:
                 buffer.behind.append(block)
         return " ".join(_texts(blocks))
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from generator.read.formats.csv_text import cells_under_headings
 from generator.read.formats.office.xml_parts import parse_xml
 from generator.read.formats.office.zip_reader import ZipMembers
-from generator.read.formats.text_piece import Extracted, Piece, Row
+from generator.read.formats.text_piece import Extracted, Piece, PieceRow
 
 _PART = re.compile(r"word/(document|header|footer|comments|footnotes|endnotes)[^/]*\.xml")
 _LOCATION_BY_PART = {"document": None, "comments": "comment"}
@@ -48,7 +48,7 @@ def _pieces(block: WordParagraph | WordTable, where: str | None) -> Iterator[Ext
         yield Piece(block.text, block.line, where=where)
         return
     for row in cells_under_headings(block.rows):
-        yield Row(
+        yield PieceRow(
             tuple(Piece(piece.text, piece.line, piece.column, where=where or "table") for piece in row.pieces)
         )
 

@@ -14,7 +14,7 @@ from generator.read.formats.csv_text import heading_row
 from generator.read.formats.office.xlsx_parts import MAIN, read_notes, read_relations, read_sheet_list
 from generator.read.formats.office.xml_parts import parse_xml
 from generator.read.formats.office.zip_reader import ZipMembers
-from generator.read.formats.text_piece import Extracted, Piece, Row
+from generator.read.formats.text_piece import Extracted, Piece, PieceRow
 
 _ROW_OF = re.compile(r"\d{1,7}$")
 _LONGEST_NUMBER = 40
@@ -61,7 +61,7 @@ def sheet_pieces(sheet: XlsxSheet) -> Iterator[Extracted]:
     headings = {_column(cell): text for cell, text in sheet.rows.get(heading_line, ())}
     for line in sorted(sheet.rows):
         names = headings if line > heading_line else {}
-        yield Row(
+        yield PieceRow(
             tuple(
                 Piece(text, line, names.get(_column(cell)) or None, cell, sheet.name)
                 for cell, text in sheet.rows[line]

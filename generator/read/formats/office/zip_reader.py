@@ -9,7 +9,7 @@ import zlib
 from collections.abc import Iterator
 from functools import partial
 
-from generator.read.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
+from generator.read.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, ReadingLimits
 
 CHUNK = 1024 * 1024
 _ENCRYPTED = 0x1
@@ -29,7 +29,7 @@ class UnpackError(Exception):
 class ZipMembers:
     """The members of a zip file. All unpacked bytes count against one limit."""
 
-    def __init__(self, content: bytes, limits: Limits) -> None:
+    def __init__(self, content: bytes, limits: ReadingLimits) -> None:
         try:
             self._archive = zipfile.ZipFile(io.BytesIO(content))
         except (zipfile.BadZipFile, ValueError, OSError, NotImplementedError, UnicodeDecodeError):
@@ -91,7 +91,7 @@ class ZipMembers:
                 yield name, problem.reason
 
 
-def gunzipped(content: bytes, limits: Limits) -> bytes:
+def gunzipped(content: bytes, limits: ReadingLimits) -> bytes:
     """Return what a gzip file holds; raises UnpackError when it is broken or too large."""
     chunks: list[bytes] = []
     left, rest = limits.unpacked_bytes, content

@@ -15,7 +15,7 @@ from generator.read.formats.cells.header_names import PARTY_COLUMNS, SINGLE_AMOU
 from generator.read.grids.columns.extra_columns import Extra, extra_findings
 from generator.read.grids.columns.mapped_headings import heads_people
 from generator.read.grids.layouts.short_days import possible_orders
-from generator.read.grids.proposals.column_kinds import Column, ColumnKind
+from generator.read.grids.proposals.column_kinds import ColumnKind, FilledColumn
 from generator.read.grids.proposals.money_columns import (
     MONEY_ROLES,
     Roles,
@@ -27,7 +27,7 @@ PROPOSED_ROLES = ("date", "lead", *MONEY_ROLES)
 
 
 def candidate_mappings(
-    columns: Sequence[Column], schema: TableSchema, period: Period | None, given: ColumnMapping
+    columns: Sequence[FilledColumn], schema: TableSchema, period: Period | None, given: ColumnMapping
 ) -> Iterator[ColumnMapping]:
     """Yield the possible mappings, likeliest first. They respect the ``given`` answers."""
     plain = Vocabulary(schema)
@@ -41,7 +41,7 @@ def candidate_mappings(
     row_signs = {sign for one in unknown if one.kind is ColumnKind.CURRENCIES for sign in one.texts.values()}
     dates = named["date"] or [column for column in free if column.kind is ColumnKind.DATES]
     possible_texts = _descriptions(free) or _descriptions(_remarks(public, vocabulary))
-    texts: Sequence[Column | None] = named["lead"] or _names_last(possible_texts, schema)
+    texts: Sequence[FilledColumn | None] = named["lead"] or _names_last(possible_texts, schema)
     known = {role: named[role][0] for role in MONEY_ROLES if len(named[role]) == 1}
     numbers = [column for column in free if column.kind in (ColumnKind.NUMBERS, ColumnKind.EMPTY)]
     numbers += [column for role in MONEY_ROLES if role not in known for column in named[role]]
@@ -82,13 +82,13 @@ def candidate_mappings(
                 yield mapping
 
 
-def may_hold_names(column: Column, schema: TableSchema) -> bool:
+def may_hold_names(column: FilledColumn, schema: TableSchema) -> bool:
     """Return whether most cells of a column could be names. Only the clerk can tell Paint from Peter."""
     texts = set(column.texts.values())
     return 2 * sum(is_bare_label(text, schema) for text in texts) > len(texts)
 
 
-def _names_last(texts: Sequence[Column], schema: TableSchema) -> list[Column | None]:
+def _names_last(texts: Sequence[FilledColumn], schema: TableSchema) -> list[FilledColumn | None]:
     """Return the choices of a description, of which the first publishes no names. None is no description."""
     phrases = [column for column in texts if not may_hold_names(column, schema)]
     described = max((len(column.texts) for column in phrases), default=0)
@@ -96,7 +96,7 @@ def _names_last(texts: Sequence[Column], schema: TableSchema) -> list[Column | N
     return [*phrases, *names] if phrases else [None, *names]
 
 
-def _lacking_cells(day: Column, text: Column | None, money: Roles) -> Iterator[str]:
+def _lacking_cells(day: FilledColumn, text: FilledColumn | None, money: Roles) -> Iterator[str]:
     """Yield the cells that some entries lack, as a mapping's ``optional`` lists them."""
     if day.lacks_days:
         yield "date"
@@ -116,7 +116,7 @@ def _other_currency(money: Roles, row_signs: set[str], schema: TableSchema, give
     return next((code for code in codes if all(means_unit(sign, code) for sign in signs)), "")
 
 
-def _in_own_currency(columns: list[Column], schema: TableSchema) -> list[Column]:
+def _in_own_currency(columns: list[FilledColumn], schema: TableSchema) -> list[FilledColumn]:
     """Drop the columns that repeat, in another currency, amounts that are stated in the schema's."""
     unit = Vocabulary(schema).sides["income"].unit
     foreign = [one for one in columns if not all(means_unit(sign, unit) for sign in one.currencies)]
@@ -139,12 +139,12 @@ def _without_known(answers: Mapping[str, str], vocabulary: Vocabulary) -> dict[s
     return {text: name for text, name in answers.items() if known.get(text) != name or names.count(name) > 1}
 
 
-def _role(column: Column, vocabulary: Vocabulary) -> str | None:
+def _role(column: FilledColumn, vocabulary: Vocabulary) -> str | None:
     field = vocabulary.field_called(column.heading)
     return field.role if field else None
 
 
-def _named_columns(columns: Sequence[Column], vocabulary: Vocabulary) -> dict[str, list[Column]]:
+def _named_columns(columns: Sequence[FilledColumn], vocabulary: Vocabulary) -> dict[str, list[FilledColumn]]:
     """Return the columns that the clerk, or else their headings, give each role."""
     named = {}
     for role in PROPOSED_ROLES:
@@ -153,18 +153,18 @@ def _named_columns(columns: Sequence[Column], vocabulary: Vocabulary) -> dict[st
     return named
 
 
-def _descriptions(columns: Sequence[Column]) -> list[Column]:
+def _descriptions(columns: Sequence[FilledColumn]) -> list[FilledColumn]:
     """Return the columns of text, those with the most varied text first."""
     texts = (column for column in columns if column.kind is ColumnKind.TEXTS)
     return sorted(texts, key=lambda column: -sum(map(str.isalpha, "".join(set(column.texts.values())))))
 
 
-def _remarks(columns: Sequence[Column], vocabulary: Vocabulary) -> list[Column]:
+def _remarks(columns: Sequence[FilledColumn], vocabulary: Vocabulary) -> list[FilledColumn]:
     known = (column for column in columns if vocabulary.field_called(column.heading))
     return [column for column in known if _role(column, vocabulary) in (None, "", "category")]
 
 
-def _qualifies_amounts(column: Column, vocabulary: Vocabulary) -> bool:
+def _qualifies_amounts(column: FilledColumn, vocabulary: Vocabulary) -> bool:
     """Return whether a column gives the side, unit or status of amounts, and so must not be left out."""
     if column.kind is not ColumnKind.TEXTS:
         return column.kind is ColumnKind.CURRENCIES

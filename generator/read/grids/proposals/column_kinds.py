@@ -38,7 +38,7 @@ class ColumnKind(Enum):
 
 
 @dataclass(frozen=True, eq=False)
-class Column:
+class FilledColumn:
     """A column's heading, with its filled cells and its numbers by row."""
 
     heading: str
@@ -65,7 +65,7 @@ class Column:
         return spread < len(numbers) or spread < min(numbers) * _REFERENCE_SPREAD
 
 
-def ledger_columns(grid: Grid, schema: TableSchema) -> list[Column]:
+def ledger_columns(grid: Grid, schema: TableSchema) -> list[FilledColumn]:
     """Return the columns below the header; nothing unless one row of distinct headings is found."""
     day, money = (schema.name_of(role) for role in ("date", "income"))
     if not (day and money):
@@ -127,7 +127,7 @@ def _is_number(cell: Cell) -> bool:
     return figure_in(standard_amount(cell, has_decimal_comma=True)) is not None
 
 
-def _column(heading: str, cells: Mapping[int, Cell], date_field: Field) -> Column:
+def _column(heading: str, cells: Mapping[int, Cell], date_field: Field) -> FilledColumn:
     filled = {row: cell for row, cell in cells.items() if not cell.is_blank and not is_nothing(cell.text)}
     has_decimal_comma = bool(count_decimal_commas(filled.values()))
     amounts = {
@@ -150,7 +150,9 @@ def _column(heading: str, cells: Mapping[int, Cell], date_field: Field) -> Colum
     lacks_days = kind is ColumnKind.DATES and any(
         month_in(cell, _CENTURY) for cell in filled.values() if not _is_day(cell, date_field)
     )
-    return Column(" ".join(heading.split()), kind, texts, figures, has_decimal_comma, currencies, lacks_days)
+    return FilledColumn(
+        " ".join(heading.split()), kind, texts, figures, has_decimal_comma, currencies, lacks_days
+    )
 
 
 def _is_date(cell: Cell, date_field: Field) -> bool:

@@ -7,15 +7,15 @@ from decimal import Decimal
 from itertools import permutations
 
 from generator.core.values.table import ZERO
-from generator.read.grids.proposals.column_kinds import Column
+from generator.read.grids.proposals.column_kinds import FilledColumn
 
 # The column of each role. "amount" is a single column whose direction the sheet shows row by row.
-Roles = dict[str, Column]
+Roles = dict[str, FilledColumn]
 MONEY_ROLES = ("income", "expense", "amount", "balance")
 _MOST_COLUMNS = 10
 
 
-def money_choices(free: Sequence[Column], known: Roles) -> list[Roles]:
+def money_choices(free: Sequence[FilledColumn], known: Roles) -> list[Roles]:
     """Return the choices that explain most balances, or every possible one if none explains them.
 
     ``known`` are the roles that headings or the clerk have settled, and ``free`` the other columns.
@@ -54,7 +54,7 @@ def balance_as_amounts(choices: Sequence[Roles], known: Roles) -> list[Roles]:
     return money_choices([known["balance"]], {})
 
 
-def _assignments(roles: Sequence[str], free: Sequence[Column], known: Roles) -> Iterator[Roles]:
+def _assignments(roles: Sequence[str], free: Sequence[FilledColumn], known: Roles) -> Iterator[Roles]:
     if known.keys() <= set(roles):
         missing = [role for role in roles if role not in known]
         for columns in permutations(free, len(missing)):
@@ -67,7 +67,7 @@ def _are_sides(roles: Roles) -> bool:
     return 4 * len(received & paid) <= len(received | paid)
 
 
-def _filled_rows(column: Column) -> set[int]:
+def _filled_rows(column: FilledColumn) -> set[int]:
     return {row for row, figure in column.figures.items() if figure}
 
 

@@ -17,7 +17,7 @@ from generator.core.values.table import ZERO, Table
 Series = tuple[str, ...]
 
 
-class BookRow(NamedTuple):
+class FlowRow(NamedTuple):
     """An opening balance or an entry. ``flow`` is its money in minus its money out."""
 
     series: Series
@@ -26,7 +26,7 @@ class BookRow(NamedTuple):
     is_opening: bool
 
 
-def book_rows(table: Table) -> list[BookRow]:
+def book_rows(table: Table) -> list[FlowRow]:
     """Return the rows of a ledger that has been read."""
     schema = table.schema
     income, expense, balance, category = (
@@ -34,7 +34,7 @@ def book_rows(table: Table) -> list[BookRow]:
         for role in ("income", "expense", "balance", "category")
     )
     return [
-        BookRow(
+        FlowRow(
             series,
             (income[row] or ZERO) - (expense[row] or ZERO),
             balance[row],
@@ -45,7 +45,7 @@ def book_rows(table: Table) -> list[BookRow]:
 
 
 def shared_books(
-    rows: Sequence[BookRow], fields: Sequence[Field], earlier: Collection[Series] | None
+    rows: Sequence[FlowRow], fields: Sequence[Field], earlier: Collection[Series] | None
 ) -> dict[Series, Series]:
     """Return the book of each series that is to be replaced.
 
@@ -85,7 +85,7 @@ def _says_as_much(series: Series, host: Series) -> bool:
     return all(name or not other for name, other in zip(series, host, strict=True))
 
 
-def _by_running_balance(rows: Sequence[BookRow], opened: Collection[Series]) -> dict[Series, Series]:
+def _by_running_balance(rows: Sequence[FlowRow], opened: Collection[Series]) -> dict[Series, Series]:
     """Return the series whose first balance continues that of another series, with that series."""
     hosts: dict[Series, Series] = {}
     balances: dict[Series, Decimal] = {}
@@ -109,7 +109,7 @@ def _by_running_balance(rows: Sequence[BookRow], opened: Collection[Series]) -> 
     return {series: host for series, host in hosts.items() if host not in apart}
 
 
-def _add_up_alone(rows: Sequence[BookRow], book: Series, hosts: Mapping[Series, Series]) -> bool:
+def _add_up_alone(rows: Sequence[FlowRow], book: Series, hosts: Mapping[Series, Series]) -> bool:
     last: dict[Series, Decimal] = {}
     for row in rows:
         if hosts.get(row.series, row.series) == book and row.balance is not None:

@@ -44,7 +44,7 @@ from generator.read.grids.rows.open_meanings import (
     ask_below_notes,
 )
 from generator.read.grids.rows.settle_rows import settle_rows
-from generator.read.grids.rows.shared_books import BookRow, Series, shared_books
+from generator.read.grids.rows.shared_books import FlowRow, Series, shared_books
 from generator.read.grids.rows.stated_figures import stated_entries, stated_households
 from generator.read.grids.rows.table_kinds import complete_rows, row_kinds_of
 from generator.read.grids.schema_roles import ledger_sides
@@ -175,7 +175,7 @@ def _join_shared_books(
         role = line.worded or line.hint
         is_opening = role in (Role.OPENING, Role.BALANCE) or (not line.flow and line.balance is not None)
         if role not in (Role.TOTAL, Role.CLOSING) and (is_opening or line.flow):
-            book_rows.append(BookRow(line.series, line.flow, line.balance, is_opening))
+            book_rows.append(FlowRow(line.series, line.flow, line.balance, is_opening))
     if earlier is not None:
         # The names that the sheet omits are filled in later.
         is_stated = [any(line.series[at] for line in lines) for at in range(len(fields))]

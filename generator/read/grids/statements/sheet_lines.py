@@ -26,7 +26,7 @@ from generator.read.grids.statements.statement_lines import (
     OPENING,
     OUTLINE,
     SIDES,
-    Line,
+    StatementLine,
     kind_named,
     rank_of,
     side_named,
@@ -34,7 +34,7 @@ from generator.read.grids.statements.statement_lines import (
 from generator.read.grids.table_reading import TableReading
 
 
-def sheet_lines(reading: TableReading, vocabulary: Vocabulary) -> Iterator[Line]:
+def sheet_lines(reading: TableReading, vocabulary: Vocabulary) -> Iterator[StatementLine]:
     """Yield the amounts in each of the side-by-side tables, then the balances in titles and notes."""
     table, grid = reading.table, reading.grid
     body = range(table.heading.row + table.heading.depth, max(table.rows, default=0) + 1)
@@ -56,7 +56,9 @@ def sheet_lines(reading: TableReading, vocabulary: Vocabulary) -> Iterator[Line]
     for row in (*table.title_rows, *(row for row in wordy if len(row_texts(grid, row)) == 1)):
         for figure in stated_figures(grid.rows[row], (), reading.unit.factor, None):
             if figure.role in (Role.OPENING, Role.CLOSING):
-                yield Line(row, figure.column, 0, str(figure.role), figure.label, figure.amount, is_sum=True)
+                yield StatementLine(
+                    row, figure.column, 0, str(figure.role), figure.label, figure.amount, is_sum=True
+                )
 
 
 class _Block:
@@ -79,12 +81,12 @@ class _Block:
         self._section = self._headed = headed or next((kind for kind in above if kind in SIDES), None) or ""
         self._entity = ""
         # If every row has balance columns, this keeps the first opening balance and the last closing balance.
-        self.ends: dict[str, Line] = {}
+        self.ends: dict[str, StatementLine] = {}
         self._has_entries = False
         self._listed: set[str] = set()
 
-    def lines(self, row: int) -> Iterator[Line]:
-        """Yield a ``Line`` for each amount in ``row``. Rows must be passed in order.
+    def lines(self, row: int) -> Iterator[StatementLine]:
+        """Yield a ``StatementLine`` for each amount in ``row``. Rows must be passed in order.
 
         Cumulative sums are skipped, and so are most zeros if there are several amount columns. A data row's
         balance columns are saved in ``ends`` instead.
@@ -122,10 +124,10 @@ class _Block:
             return self._section if is_inside else CLOSING if self._has_entries else OPENING
         return kind
 
-    def _worded(self, row: int) -> Line:
-        """Return a ``Line`` with the label, kind and entity that a row's text gives, but no amount yet."""
+    def _worded(self, row: int) -> StatementLine:
+        """Return a line with the label, kind and entity that a row's text gives, but no amount yet."""
         cells, schema = self._reading.grid.rows[row], self._schema
-        line = Line(row, 0, self._number, "", "", Decimal(0), is_sum=True)
+        line = StatementLine(row, 0, self._number, "", "", Decimal(0), is_sum=True)
         texts = [cells[at].text for at in self._block.serials]
         for column in self._block.columns:
             text = cells[column.index].text
@@ -157,7 +159,7 @@ class _Block:
         self._section = line.kind or self._section_of(line)
         return replace(line, kind=self._section, entity=self._entity)
 
-    def _section_of(self, line: Line) -> str:
+    def _section_of(self, line: StatementLine) -> str:
         """Infer a row's kind, such as income, from the current section when its text does not give one."""
         if self._section not in SIDES:
             is_total = line.is_sum and self._section in self._listed

@@ -27,7 +27,7 @@ _THIS_PERIOD = lazy_regex("^(?:[本当全]|第?[一二三四])?[月期季年]度
 
 
 @dataclass(eq=False)
-class Line:
+class StatementLine:
     """One amount in a financial statement.
 
     ``kind`` is one of KINDS, or "" while it is unknown. Rows with the same ``rank`` have the same style of

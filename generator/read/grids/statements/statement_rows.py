@@ -18,7 +18,7 @@ from generator.read.grids.statements.sheet_lines import sheet_lines
 from generator.read.grids.statements.statement_lines import (
     CLOSING,
     OPENING,
-    Line,
+    StatementLine,
 )
 from generator.read.grids.statements.statement_sums import settle_lines
 from generator.read.grids.table_reading import TableReading
@@ -61,7 +61,7 @@ def read_statement(reading: TableReading, vocabulary: Vocabulary, constants: Map
 
 
 def _records(
-    kinds: Mapping[str, list[Line]], reading: TableReading, constants: Mapping[str, str]
+    kinds: Mapping[str, list[StatementLine]], reading: TableReading, constants: Mapping[str, str]
 ) -> Iterator[Record]:
     """Yield one entity's records. A missing total or closing balance is left empty, to be derived later."""
     schema, reporter = reading.schema, reading.reporter
@@ -69,7 +69,7 @@ def _records(
     blank = {field.name: constants.get(field.name, "") for field in schema.fields}
     added = {index: field.name for index, field in reading.plan.added.items()}
 
-    def record(line: Line, word: str, label: str, amount: str) -> Record:
+    def record(line: StatementLine, word: str, label: str, amount: str) -> Record:
         stated = zip(names, (line.entity or blank[names[0]], word, label, amount), strict=True)
         cells = {**blank, **(line.notes if amount else {}), **dict(stated)}
         at = reading.plan.blocks[line.block].village_column

@@ -18,18 +18,20 @@ from generator.read.grids.statements.statement_lines import (
     KINDS,
     OPENING,
     SIDES,
-    Line,
+    StatementLine,
     kind_named,
     side_named,
 )
 
 # A row whose amount is wrong, with the expected amount. That is None if the row could not be classified.
-Fault = tuple[Line, Decimal | None]
+Fault = tuple[StatementLine, Decimal | None]
 # Words that mark a real balance. Without one, 本期结余 (surplus for the period) may be income minus expense.
 _MONEY_HELD = lazy_regex("(?i)余额|[末底存转]|closing")
 
 
-def settle_lines(lines: Sequence[Line], schema: TableSchema) -> tuple[dict[str, list[Line]], list[Fault]]:
+def settle_lines(
+    lines: Sequence[StatementLine], schema: TableSchema
+) -> tuple[dict[str, list[StatementLine]], list[Fault]]:
     """Return the rows to keep, grouped by kind with at most one total each, and the rows that are wrong.
 
     All ``lines`` must belong to the same entity.
@@ -62,7 +64,7 @@ def settle_lines(lines: Sequence[Line], schema: TableSchema) -> tuple[dict[str, 
     return kinds, faults
 
 
-def _group_by_kind(lines: Sequence[Line]) -> dict[str, list[Line]]:
+def _group_by_kind(lines: Sequence[StatementLine]) -> dict[str, list[StatementLine]]:
     """Group the figures by kind, drop a minus that every expense has, and mark breakdown rows."""
     kinds = {kind: [one for one in lines if one.kind == kind] for kind in KINDS}
     if all(one.amount <= 0 for one in kinds[EXPENSE]):
@@ -73,7 +75,7 @@ def _group_by_kind(lines: Sequence[Line]) -> dict[str, list[Line]]:
     return kinds
 
 
-def _remove_net_results(kinds: Mapping[str, list[Line]], net: Decimal) -> list[Fault]:
+def _remove_net_results(kinds: Mapping[str, list[StatementLine]], net: Decimal) -> list[Fault]:
     """Remove each supposed closing balance that is really ``net``, the income minus the expense.
 
     Without an opening balance, an ambiguously labelled figure must equal ``net``. Return those that do not.
@@ -89,8 +91,8 @@ def _remove_net_results(kinds: Mapping[str, list[Line]], net: Decimal) -> list[F
 
 
 def _wrong_sums(
-    lines: Sequence[Line], accepted: Sequence[Decimal], *, schema: TableSchema, has_total: bool
-) -> Iterator[Line]:
+    lines: Sequence[StatementLine], accepted: Sequence[Decimal], *, schema: TableSchema, has_total: bool
+) -> Iterator[StatementLine]:
     """Yield each sum that is neither an ``accepted`` amount nor a subtotal of the rows next to it."""
     for at, one in enumerate(lines):
         if not one.is_sum or one.amount in accepted:
@@ -104,20 +106,20 @@ def _wrong_sums(
             yield one
 
 
-def _added(lines: Iterable[Line]) -> Decimal:
+def _added(lines: Iterable[StatementLine]) -> Decimal:
     return sum((one.amount for one in lines if not one.is_sum and not one.is_part), ZERO)
 
 
-def _total(lines: Sequence[Line]) -> Decimal:
+def _total(lines: Sequence[StatementLine]) -> Decimal:
     has_entries = any(not one.is_sum and not one.is_part for one in lines)
     return _added(lines) if has_entries or not lines else lines[0].amount
 
 
-def _give_sides(lines: Sequence[Line], schema: TableSchema) -> None:
+def _give_sides(lines: Sequence[StatementLine], schema: TableSchema) -> None:
     """Classify rows outside any section as income or expense: by the total below, by sign or by label."""
     entries = [one for one in lines if not one.is_sum and one.kind in ("", *SIDES)]
     is_signed = not any(one.kind for one in entries) and any(one.amount < 0 for one in entries)
-    below: list[Line] = []
+    below: list[StatementLine] = []
     for at, one in reversed(list(enumerate(lines))):
         if one.is_sum:
             below = list(takewhile(lambda line: line.is_sum and line.kind in SIDES, lines[at:]))
@@ -127,7 +129,7 @@ def _give_sides(lines: Sequence[Line], schema: TableSchema) -> None:
             one.kind = SIDES[one.amount < 0] if is_signed else side_named(one.label, schema)
 
 
-def _split_by_result(lines: Sequence[Line]) -> None:
+def _split_by_result(lines: Sequence[StatementLine]) -> None:
     """Split the unclassified rows into income followed by expense, so that the closing balance matches.
 
     This sets their ``kind`` in place. Nothing changes if there is no closing balance, or no split fits it.
@@ -142,7 +144,7 @@ def _split_by_result(lines: Sequence[Line]) -> None:
             one.kind = one.kind or SIDES[at >= cut]
 
 
-def _mark_parts(lines: Sequence[Line]) -> None:
+def _mark_parts(lines: Sequence[StatementLine]) -> None:
     """Mark the rows that break down the row above. Rows that add up to a total stay ordinary data rows."""
     for at, one in enumerate(lines):
         below = list(takewhile(lambda line: not line.is_sum, lines[at + 1 :]))
@@ -159,7 +161,7 @@ def _mark_parts(lines: Sequence[Line]) -> None:
                 line.is_part = True
 
 
-def _doubts(lines: Sequence[Line], results: Iterable[Decimal]) -> Iterator[Fault]:
+def _doubts(lines: Sequence[StatementLine], results: Iterable[Decimal]) -> Iterator[Fault]:
     """Yield the rows that may really be a total or a balance, in a section that has no correct total."""
     entries = [one for one in lines if not one.is_sum and not one.is_part and one.amount]
     for one in entries:

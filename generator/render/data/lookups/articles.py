@@ -9,7 +9,7 @@ from generator.core.values.per_village import per_village_and_language
 from generator.core.values.table import Table
 from generator.read.formats.office.text_blocks import row_text
 from generator.render.parts.formatted_text import Block, cell_texts, flat_blocks, is_row, text_blocks
-from generator.subjects.rules.article import Article, Line, articles_in_table, citations
+from generator.subjects.rules.article import Article, ArticleLine, articles_in_table, citations
 
 # Up to this many articles need no table of contents.
 FEW_ARTICLES = 8
@@ -38,7 +38,7 @@ class ShownArticle(NamedTuple):
     chapter: str
     former: str
     # What the page shows here. ``texts`` is the article as plain text, for search, quotations and posters.
-    lines: tuple[Line, ...]
+    lines: tuple[ArticleLine, ...]
 
     @property
     def runs_on(self) -> bool:
@@ -78,8 +78,8 @@ def _with_whole_tables(articles: list[ShownArticle]) -> list[ShownArticle]:
     """Join the rows of a table that are passages of their own. The emptied passages keep their anchors."""
     if not any(one.runs_on for one in articles):
         return articles
-    lines: list[list[Line]] = []
-    above: list[Line] = []
+    lines: list[list[ArticleLine]] = []
+    above: list[ArticleLine] = []
     for one in articles:
         if one.runs_on and above and is_row(above[-1]) and all(map(is_row, one.lines)):
             above += one.lines

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from generator.core.config.catalogue.statutes import Article
+from generator.core.config.catalogue.statutes import StatuteArticle
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.item import Guide
 
@@ -21,7 +21,7 @@ class GuideInForce(NamedTuple):
 
     item: str
     guide: Guide
-    articles: tuple[Article, ...]
+    articles: tuple[StatuteArticle, ...]
 
     @property
     def anchor(self) -> str:

@@ -28,7 +28,7 @@ _OPEN = ("未开工", "施工中", "停工", "执行中")
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class ThingMention:
     """A row, or the header of a document, that concerns a thing; ``row`` is its key on the page."""
 
     resource: Resource
@@ -45,7 +45,7 @@ class Entry:
         """Return whether the row has a balance of its own that is not zero; a ledger's is its account's."""
         return self.table.schema.rows.accounts is None and bool(self.text("balance"))
 
-    def goes_on_in(self, later: Entry) -> bool:
+    def goes_on_in(self, later: ThingMention) -> bool:
         """Return whether a row of a later table is about the same thing."""
         return is_same_thing(*(Row(one.resource, one.table, one.index) for one in (self, later)))
 
@@ -74,11 +74,11 @@ class Thing:
     """One subject: the rows that define it (``own``), oldest first, and those that cite it (``others``)."""
 
     id: ThingId
-    own: tuple[Entry, ...]
-    others: tuple[Entry, ...]
+    own: tuple[ThingMention, ...]
+    others: tuple[ThingMention, ...]
 
     @property
-    def newest(self) -> Entry:
+    def newest(self) -> ThingMention:
         """Return the row with the thing's current status."""
         return self.own[-1]
 
@@ -99,7 +99,7 @@ class Thing:
         """Return the thing's name, or its key if it has no name."""
         return self.newest.text("lead") or self.key
 
-    def last_before(self, period: Period) -> Entry | None:
+    def last_before(self, period: Period) -> ThingMention | None:
         """Return the thing's last row before ``period``, if no table of that period has one."""
         own = [one for one in self.own if one.resource.period.start <= period.end]
         return own[-1] if own and own[-1].resource.period.start < period.start else None
@@ -115,9 +115,9 @@ class Things:
         self._held_back = [r for r in public if r.is_held_back and r.item.things is not None]
 
     @cached_property
-    def _by_key(self) -> Mapping[ThingId, Mapping[ThingId, Sequence[Entry]]]:
+    def _by_key(self) -> Mapping[ThingId, Mapping[ThingId, Sequence[ThingMention]]]:
         """Return the rows of each thing that has had a key, oldest first."""
-        defining_rows: dict[ThingId, list[Entry]] = {}
+        defining_rows: dict[ThingId, list[ThingMention]] = {}
         for resource, table in self._public_tables:
             rule = resource.item.things
             if rule is not None:
@@ -144,10 +144,10 @@ class Things:
     def by_id(self) -> Mapping[ThingId, Thing]:
         """Return each thing by its item and key, in order of the first row with that key."""
         defining_rows = {one: rows for things in self._by_key.values() for one, rows in things.items()}
-        citing_rows: dict[ThingId, list[Entry]] = {}
+        citing_rows: dict[ThingId, list[ThingMention]] = {}
         if defining_rows:
             for resource, table in self._public_tables:
-                cited: dict[ThingId, list[Entry]] = {}
+                cited: dict[ThingId, list[ThingMention]] = {}
                 # What a meeting decided on a thing takes the place of its minutes' mention.
                 for own in (table, *(one for one in resource.parts.values() if one.schema.name_of("link"))):
                     cited |= self._citing_rows(resource, own)
@@ -158,10 +158,10 @@ class Things:
             for thing, entries in defining_rows.items()
         }
 
-    def _citing_rows(self, resource: Resource, table: Table) -> dict[ThingId, list[Entry]]:
+    def _citing_rows(self, resource: Resource, table: Table) -> dict[ThingId, list[ThingMention]]:
         citations = sorted({(thing, index) for _column, index, thing in self._citations(resource, table)})
         entries = list(_entries(resource, table)) if citations else []
-        rows = dict[ThingId, list[Entry]]()
+        rows = dict[ThingId, list[ThingMention]]()
         for thing, index in citations:
             rows.setdefault(thing, []).append(entries[index])
         return rows
@@ -175,11 +175,11 @@ class Things:
                 things.setdefault((entry.resource.path, entry.index), []).append(thing)
         return things
 
-    def cited_by(self, entry: Entry) -> Sequence[Thing]:
+    def cited_by(self, entry: ThingMention) -> Sequence[Thing]:
         """Return the things that a table's row cites."""
         return self.by_row.get((entry.resource.path, entry.index), ())
 
-    def left_open(self, thing: Thing, period: Period) -> Entry | None:
+    def left_open(self, thing: Thing, period: Period) -> ThingMention | None:
         """Return a thing's last row before ``period``, if it is unfinished and no later row continues it."""
         entry = thing.last_before(period)
         if entry is None or not thing.rule.now or entry.cell(thing.rule.now[0]) not in _OPEN:
@@ -195,8 +195,8 @@ class Things:
         return None if is_continued else entry
 
     @cached_property
-    def _by_name(self) -> Mapping[tuple[str, str], Sequence[Entry]]:
-        rows: dict[tuple[str, str], list[Entry]] = {}
+    def _by_name(self) -> Mapping[tuple[str, str], Sequence[ThingMention]]:
+        rows: dict[tuple[str, str], list[ThingMention]] = {}
         for entry in (entry for thing in self.by_id.values() for entry in thing.own):
             if name := entry.text("lead"):
                 rows.setdefault((entry.resource.item.name, name), []).append(entry)
@@ -277,7 +277,7 @@ class Things:
         return any(rule is not None and rule.key == column for rule in rules)
 
 
-def _told_apart(key: ThingId, entries: Sequence[Entry]) -> dict[ThingId, list[Entry]]:
+def _told_apart(key: ThingId, entries: Sequence[ThingMention]) -> dict[ThingId, list[ThingMention]]:
     """Split the rows of a key where a new year gives it to something else; the newest keeps the bare key."""
     runs = [[entries[0]]]
     for before, entry in pairwise(entries):
@@ -289,7 +289,7 @@ def _told_apart(key: ThingId, entries: Sequence[Entry]) -> dict[ThingId, list[En
     return {**earlier, key: runs[-1]}
 
 
-def _entries(resource: Resource, table: Table) -> Iterator[Entry]:
+def _entries(resource: Resource, table: Table) -> Iterator[ThingMention]:
     keys = [""] * len(table) if resource.item.is_document else row_keys(table, table.schema)
     for index, key in enumerate(keys):
-        yield Entry(resource, table, index, key)
+        yield ThingMention(resource, table, index, key)

@@ -40,7 +40,7 @@ class Slot(NamedTuple):
     url: str = ""
 
 
-class Column(NamedTuple):
+class ChartColumn(NamedTuple):
     """A slot with its figure as printed. ``mark`` appears below a missing or incomplete period."""
 
     slot: Slot
@@ -56,7 +56,7 @@ class PeriodChart(NamedTuple):
     """
 
     title: str
-    columns: tuple[Column, ...]
+    columns: tuple[ChartColumn, ...]
     path: str
     earlier_path: str
     peak: PeakLabel
@@ -125,12 +125,12 @@ def _slots(village_data: VillageData, last_year: int) -> list[Slot]:
     return slots
 
 
-def _column(kind: MoneyKind, slot: Slot, value: Decimal) -> Column:
+def _column(kind: MoneyKind, slot: Slot, value: Decimal) -> ChartColumn:
     if slot.books is None:
-        return Column(slot, _("No published figures"), pgettext("missing figure", "–"))
+        return ChartColumn(slot, _("No published figures"), pgettext("missing figure", "–"))
     if slot.books.is_exact(kind):
-        return Column(slot, ledger_figure(value))
-    return Column(slot, f"{ledger_figure(value)}*" if value else _("unknown"), "*")
+        return ChartColumn(slot, ledger_figure(value))
+    return ChartColumn(slot, f"{ledger_figure(value)}*" if value else _("unknown"), "*")
 
 
 def _peak_title(kind: MoneyKind, period: Period, year: int) -> str:

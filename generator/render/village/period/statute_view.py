@@ -25,7 +25,7 @@ from generator.render.data.village_data import VillageData
 from generator.render.parts.formatted_text import Block, text_blocks
 from generator.render.parts.number_text import capitalised, day
 from generator.render.village.period.row_folds import row_folds
-from generator.subjects.rules.article import Line
+from generator.subjects.rules.article import ArticleLine
 from generator.subjects.rules.edition import Edition
 
 # An article that keeps its number and this share of its text is an amendment of the former one.
@@ -54,7 +54,7 @@ class StatuteView(NamedTuple):
     shared_count: int = 3
     # The mark and the fold of each article that was corrected, by its index.
     folds: Mapping[int, tuple[str, Markup]] = {}
-    preamble: tuple[Line, ...] = ()
+    preamble: tuple[ArticleLine, ...] = ()
     is_formatted: bool = True
     # How the preamble differs from the former edition's, if it does, and that edition's wording.
     preamble_mark: str = ""
@@ -66,7 +66,7 @@ class StatuteView(NamedTuple):
         """Return the view as older templates show it: plain, and without changes to the preamble."""
         articles = []
         for one in self.articles:
-            lines = tuple(Line(line.text) for line in one.article.lines)
+            lines = tuple(ArticleLine(line.text) for line in one.article.lines)
             articles.append(one._replace(article=one.article._replace(lines=lines)))
         return self._replace(articles=tuple(articles), is_formatted=False, preamble_mark="")
 

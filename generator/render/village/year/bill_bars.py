@@ -17,7 +17,7 @@ from generator.subjects.finance.rows import LedgerEntry
 _MOST_BARS = 6
 
 
-class Bar(NamedTuple):
+class CategoryBar(NamedTuple):
     """A category's sum. Its entries have the class "k" followed by ``number``, and ``url`` is its page."""
 
     label: str
@@ -65,7 +65,7 @@ class BillBars:
         own = [(entry, name) for entry, name in self._named if entry.book.owner.name in names]
         return [(bar.number, bar.label, bar.percent, bar.figure) for bar in self._bars(_sums_by_name(own))]
 
-    def _bars(self, sums: dict[str, Decimal]) -> Iterator[Bar]:
+    def _bars(self, sums: dict[str, Decimal]) -> Iterator[CategoryBar]:
         names_by_bar: dict[int, list[str]] = {}
         for name in sorted(sums, key=sums.__getitem__, reverse=True):
             names_by_bar.setdefault(self._numbers[name], []).append(name)
@@ -78,7 +78,7 @@ class BillBars:
             else:
                 label = _("{count} others").format(count=len(names))
                 url = ""
-            yield Bar(
+            yield CategoryBar(
                 label, ledger_figure(value, self._unit), share_of(value, whole), self._tone, url, number
             )
 

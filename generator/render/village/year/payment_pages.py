@@ -67,7 +67,7 @@ class PaymentKind:
     pages: tuple[int, ...]
 
 
-class PaymentsView(NamedTuple):
+class PaymentsPageView(NamedTuple):
     """One page of the listing, with the payments from number ``first`` to number ``last``."""
 
     title: str
@@ -222,7 +222,7 @@ class YearPayments:
             description = reduce(join_sentences, view.remarks, description)
             yield Page(url, view.title, description, content, section=year_url(self._village_data))
 
-    def page_view(self, number: int) -> PaymentsView:
+    def page_view(self, number: int) -> PaymentsPageView:
         """Return the content of one page of the listing, counting from 1."""
         year = self._year
         total = len(self.payments)
@@ -249,7 +249,7 @@ class YearPayments:
         if number > 1:
             title = _("{title} (page {number})").format(title=title, number=number)
         depth = part_url(self.url, number).removeprefix(self._village_data.url).count("/")
-        return PaymentsView(
+        return PaymentsPageView(
             title=title,
             sentence=sentence,
             remarks=list(kept_remarks((*left_out(self._village_data, year), *passing))),

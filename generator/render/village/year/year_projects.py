@@ -11,7 +11,7 @@ from typing import NamedTuple
 from generator.core.language import _, npgettext, pgettext, translate_term
 from generator.core.values.period import Period
 from generator.core.values.table import ZERO
-from generator.render.data.lookups.thing_finder import Entry, Thing
+from generator.render.data.lookups.thing_finder import Thing, ThingMention
 from generator.render.data.lookups.thing_states import (
     closing_columns,
     is_finished,
@@ -47,7 +47,7 @@ def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPaym
     """Return the year's projects, those it paid most for first; None if there are none."""
     things = [t for t in village_data.things.by_id.values() if t.newest.resource.item.layout == _LAYOUT]
     amounts = {one.place: one.amount for one in listing.payments if not one.is_passing} if things else {}
-    found: list[tuple[Thing, Entry, Decimal]] = []
+    found: list[tuple[Thing, ThingMention, Decimal]] = []
     for thing in things:
         own = [entry for entry in thing.own if entry.resource.period.end.year == year.year]
         paid = _paid_for(village_data, thing, amounts)
@@ -95,7 +95,7 @@ def _left_open(village_data: VillageData, things: Iterable[Thing], year: int) ->
             )
 
 
-def _was_over(thing: Thing, entry: Entry, year: int) -> bool:
+def _was_over(thing: Thing, entry: ThingMention, year: int) -> bool:
     """Return whether a project of a year's table was finished before, and the row shows nothing new."""
     rule = thing.rule
     days = [cell for cell in map(entry.cell, rule.steps) if isinstance(cell, date)]
@@ -108,7 +108,7 @@ def _was_over(thing: Thing, entry: Entry, year: int) -> bool:
     return any(isinstance(entry.cell(name), date) for name in closing_columns(rule))
 
 
-def _row(village_data: VillageData, thing: Thing, entry: Entry, paid: Decimal) -> BillRow:
+def _row(village_data: VillageData, thing: Thing, entry: ThingMention, paid: Decimal) -> BillRow:
     rule, schema = thing.rule, entry.table.schema
     whole = entry.whole_column(rule)
     done = entry.cell(rule.done)
@@ -134,7 +134,7 @@ def _row(village_data: VillageData, thing: Thing, entry: Entry, paid: Decimal) -
     )
 
 
-def _stated(entry: Entry, column: str) -> str:
+def _stated(entry: ThingMention, column: str) -> str:
     unit = entry.table.schema.field_named(column).unit
     figure = money_text(entry.cell(column), unit)
     return f"{translate_term(column)} {figure}"

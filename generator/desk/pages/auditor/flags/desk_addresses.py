@@ -7,7 +7,7 @@ from flask import url_for
 from generator.audit.flags.flag_log import FlagState, GoneFlag
 from generator.audit.pages.worklist import Question
 from generator.audit.pages.worklist_addresses import Addresses, Selection
-from generator.audit.pages.worklist_views import Link
+from generator.audit.pages.worklist_views import PageLink
 from generator.core.language import _, pgettext
 from generator.core.values.flag import FlaggedRow
 from generator.core.values.receipt import Stored
@@ -41,24 +41,24 @@ class DeskAddresses(Addresses):
         """Return the address of a flag's own page."""
         return url_for("flags.one", village=question.village.slug, flag=question.flag.id)
 
-    def button(self, question: Question) -> Link | None:
+    def button(self, question: Question) -> PageLink | None:
         """Return the next step."""
         return self._next_step(question.state, self.flag(question), is_again=bool(question.status.reopening))
 
-    def gone_button(self, slug: str, gone: GoneFlag) -> Link | None:
+    def gone_button(self, slug: str, gone: GoneFlag) -> PageLink | None:
         """Return the next step about a flag that is gone."""
         if self._may_close and not gone.is_closed:
             title = _("Remind or close") if gone.state is FlagState.ASKED else _("Close or ask")
-            return Link(title, f"{self.gone(slug, gone)}#step")
+            return PageLink(title, f"{self.gone(slug, gone)}#step")
         return self._next_step(gone.state, self.gone(slug, gone), is_again=True)
 
-    def _next_step(self, state: FlagState, url: str, *, is_again: bool) -> Link | None:
+    def _next_step(self, state: FlagState, url: str, *, is_again: bool) -> PageLink | None:
         titles = {
             FlagState.OPEN: _("Ask the village again") if is_again else pgettext("link", "Ask the village"),
             FlagState.ASKED: _("Remind or note"),
             FlagState.ANSWERED: _("Close or ask") if self._may_close else _("Ask again"),
         }
-        return Link(titles[state], f"{url}#step") if state in titles else None
+        return PageLink(titles[state], f"{url}#step") if state in titles else None
 
     def gone(self, slug: str, gone: GoneFlag) -> str:
         """Return the address of the own page of a flag that is gone."""

@@ -45,7 +45,7 @@ from generator.read.grids.schema_roles import ledger_sides
 _WORD_DOUBT = "word-doubt"
 
 
-class Topic(StrEnum):
+class QuestionTopic(StrEnum):
     """What a question is about. An earlier answer may settle or change the later questions."""
 
     OUTSIDE = "outside"
@@ -81,14 +81,14 @@ class AskedEntry:
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class SheetQuestion:
     """One question, the sheet and row (0: none) that it is about, and what its topic needs.
 
     One that ``blocks`` keeps its table from being submitted. ``parts`` are the rows and amounts that a
     suspected subtotal adds up.
     """
 
-    topic: Topic
+    topic: QuestionTopic
     tab: Tab
     row: int = 0
     blocks: bool = False
@@ -101,58 +101,58 @@ class Question:
 
 def questions_of(
     imported: ImportedUpload, tabs: Sequence[Tab], hides: Callable[[str], bool]
-) -> list[Question]:
+) -> list[SheetQuestion]:
     """Return the open questions of all sheets, those that block first; one answer is asked for once."""
-    questions: dict[Hashable, Question] = {}
+    questions: dict[Hashable, SheetQuestion] = {}
     for tab in tabs:
         for key, question in (*_about_findings(tab), *_about_tables(imported, tab, hides)):
             questions.setdefault((question.topic, key), question)
-    order = list(Topic)
+    order = list(QuestionTopic)
     return sorted(questions.values(), key=lambda question: (not question.blocks, order.index(question.topic)))
 
 
-def _about_findings(tab: Tab) -> Iterator[tuple[Hashable, Question]]:
+def _about_findings(tab: Tab) -> Iterator[tuple[Hashable, SheetQuestion]]:
     findings = [found for _file, found in without_answered([(tab.file, one) for one in tab.findings])]
     # Beside a proposal, the clerk may still say that the sheet is not a ledger at all.
     findings += [one for one in tab.findings if is_about_identity(one) and one not in findings]
     for found in sorted(findings, key=lambda found: (not found.finding.is_error, row_of(found.cell))):
         topic = _topic_of(found)
         key: Hashable = (tab.file, tab.sheet, found)
-        if topic in (Topic.SIDES, Topic.COLUMNS):
+        if topic in (QuestionTopic.SIDES, QuestionTopic.COLUMNS):
             key = found.finding.message
-        elif topic in (Topic.IDENTITY, Topic.PICTURE):
+        elif topic in (QuestionTopic.IDENTITY, QuestionTopic.PICTURE):
             key = (tab.file, tab.sheet)
-        elif topic is Topic.WORDING:
+        elif topic is QuestionTopic.WORDING:
             key = str(found.finding.facts["words"])
-        elif topic in (Topic.NAMES, Topic.WELFARE):
+        elif topic in (QuestionTopic.NAMES, QuestionTopic.WELFARE):
             key = None
         if topic is not None:
-            yield key, Question(topic, tab, row_of(found.cell), found.finding.is_error, found)
+            yield key, SheetQuestion(topic, tab, row_of(found.cell), found.finding.is_error, found)
 
 
-def _topic_of(found: CellFinding) -> Topic | None:
+def _topic_of(found: CellFinding) -> QuestionTopic | None:
     code, is_error = found.finding.code, found.finding.is_error
     topics = (
-        (Topic.OUTSIDE, code == OUTSIDE),
-        (Topic.IDENTITY, is_error and is_about_identity(found)),
-        (Topic.SIDES, code == SIDES_QUESTION),
-        (Topic.SPAN, code == PART_OF_PERIOD),
-        (Topic.LOST, code == ROWS_LOST),
-        (Topic.WELFARE, code == WELFARE_NAMES),
-        (Topic.PROPOSAL, bool(found.choices)),
-        (Topic.COLUMNS, is_question(found)),
-        (Topic.ROW, code in ROW_QUESTIONS or code in ALLOWED_ANSWERS),
-        (Topic.NAMES, is_error and code in NAME_CODES),
-        (Topic.PICTURE, code.startswith("picture-")),
-        (Topic.WORDING, code == UNREAD and found.finding.facts["words"] != HIDDEN),
-        (Topic.FIX, is_error and code not in (FIGURE_DIFFERS, _WORD_DOUBT)),
+        (QuestionTopic.OUTSIDE, code == OUTSIDE),
+        (QuestionTopic.IDENTITY, is_error and is_about_identity(found)),
+        (QuestionTopic.SIDES, code == SIDES_QUESTION),
+        (QuestionTopic.SPAN, code == PART_OF_PERIOD),
+        (QuestionTopic.LOST, code == ROWS_LOST),
+        (QuestionTopic.WELFARE, code == WELFARE_NAMES),
+        (QuestionTopic.PROPOSAL, bool(found.choices)),
+        (QuestionTopic.COLUMNS, is_question(found)),
+        (QuestionTopic.ROW, code in ROW_QUESTIONS or code in ALLOWED_ANSWERS),
+        (QuestionTopic.NAMES, is_error and code in NAME_CODES),
+        (QuestionTopic.PICTURE, code.startswith("picture-")),
+        (QuestionTopic.WORDING, code == UNREAD and found.finding.facts["words"] != HIDDEN),
+        (QuestionTopic.FIX, is_error and code not in (FIGURE_DIFFERS, _WORD_DOUBT)),
     )
     return next((topic for topic, applies in topics if applies), None)
 
 
 def _about_tables(
     imported: ImportedUpload, tab: Tab, hides: Callable[[str], bool]
-) -> Iterator[tuple[Hashable, Question]]:
+) -> Iterator[tuple[Hashable, SheetQuestion]]:
     upload = imported.upload
     for table in imported.report.placed:
         path = table.target.display_path
@@ -160,7 +160,10 @@ def _about_tables(
             continue
         for account in proof_of(table, upload).accounts:
             if account.is_asked or account.is_unexplained:
-                yield account.key, Question(Topic.FIGURE, tab, blocks=account.is_unexplained, account=account)
+                yield (
+                    account.key,
+                    SheetQuestion(QuestionTopic.FIGURE, tab, blocks=account.is_unexplained, account=account),
+                )
         yield from ((one.finding, one) for one in _about_words(tab, table))
         if not table.is_sound:
             yield from (((tab.file, tab.sheet, one.row), one) for one in _about_subtotals(upload, tab, table))
@@ -179,7 +182,7 @@ def _about_categories(
     largest: set[tuple[str, str, int]],
     income: set[tuple[str, str, int]],
     hides: Callable[[str], bool],
-) -> Iterator[tuple[Hashable, Question]]:
+) -> Iterator[tuple[Hashable, SheetQuestion]]:
     """Ask for the category of all guessed ``income``, and of the ``largest`` entries if it is uncertain."""
     # An entry's link may decide its category, so the question about the link comes first.
     awaiting = {
@@ -198,7 +201,7 @@ def _about_categories(
         if _place(record) in asked and wording_of(summary) and not is_masked and not hides(summary):
             entry = _entry(table, record, summary)
             entry = replace(entry, category=likely or entry.category)
-            yield wording_of(summary), Question(Topic.CATEGORY, tab, record.row + 1, entry=entry)
+            yield wording_of(summary), SheetQuestion(QuestionTopic.CATEGORY, tab, record.row + 1, entry=entry)
 
 
 def _is_possible_loan(table: ImportedTable, record: Record, summary: str) -> bool:
@@ -212,7 +215,7 @@ def _is_possible_loan(table: ImportedTable, record: Record, summary: str) -> boo
 
 def _about_links(
     tab: Tab, table: ImportedTable, largest: set[tuple[str, str, int]], hides: Callable[[str], bool]
-) -> Iterator[tuple[Hashable, Question]]:
+) -> Iterator[tuple[Hashable, SheetQuestion]]:
     """Yield a question for each link that is proposed for one of the ``largest`` entries and unanswered."""
     for offer in table.links:
         record = offer.record
@@ -221,10 +224,10 @@ def _about_links(
             summary = record.cells[table.draft.item.schema.name_of("lead") or ""]
             entry = _entry(table, record, HIDDEN if hides(summary) else summary)
             key = offer.key_of(offer.choice)
-            yield key, Question(Topic.LINK, tab, record.row + 1, entry=entry, link=offer)
+            yield key, SheetQuestion(QuestionTopic.LINK, tab, record.row + 1, entry=entry, link=offer)
 
 
-def _about_words(tab: Tab, table: ImportedTable) -> Iterator[Question]:
+def _about_words(tab: Tab, table: ImportedTable) -> Iterator[SheetQuestion]:
     """Ask what each own word counts as that may be neither income nor expense."""
     doubts = {
         (tab.file, tab.sheet, row_of(one.cell)): one
@@ -236,7 +239,9 @@ def _about_words(tab: Tab, table: ImportedTable) -> Iterator[Question]:
             facts = found.finding.facts
             entry = _entry(table, record, record.cells[category_column(table.draft.item)[0]])
             entry = replace(entry, category=str(facts["likely"]))
-            yield Question(Topic.WORD, tab, record.row + 1, blocks=True, finding=found, entry=entry)
+            yield SheetQuestion(
+                QuestionTopic.WORD, tab, record.row + 1, blocks=True, finding=found, entry=entry
+            )
 
 
 def _place(record: Record) -> tuple[str, str, int]:
@@ -287,7 +292,7 @@ def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[str, str
     return recalled.union(new[:MOST_QUESTIONS])
 
 
-def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator[Question]:
+def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator[SheetQuestion]:
     """Ask about an entry that is both the sum of those above it and what a total is short of."""
     records = [
         record for record in table.draft.records if (record.file, record.sheet) == (tab.file, tab.sheet)
@@ -303,7 +308,7 @@ def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator
                 count = next((n for n, total in enumerate(sums, start=1) if n > 1 and total == amount), 0)
                 if count:
                     parts = tuple(amounts[index - count : index])
-                    yield Question(Topic.SUBTOTAL, tab, row, blocks=True, parts=parts)
+                    yield SheetQuestion(QuestionTopic.SUBTOTAL, tab, row, blocks=True, parts=parts)
 
 
 def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:

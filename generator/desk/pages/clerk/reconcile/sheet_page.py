@@ -9,7 +9,7 @@ from flask import render_template, request
 
 from generator.core.language import _
 from generator.desk.pages.clerk.reconcile.comparison import AccountComparison, comparisons_of, opening_gaps
-from generator.desk.pages.clerk.reconcile.questions import Question, Topic, questions_of
+from generator.desk.pages.clerk.reconcile.questions import QuestionTopic, SheetQuestion, questions_of
 from generator.desk.pages.clerk.reconcile.row_kinds import grid_layout, row_answers
 from generator.desk.pages.clerk.submitting.following_view import OtherTableNotice, upload_notices
 from generator.desk.pages.views.choices import item_choices, village_choices
@@ -150,7 +150,7 @@ def _number(name: str) -> int:
 
 
 def _chosen(
-    imported: ImportedUpload, tabs: Sequence[Tab], questions: Sequence[Question]
+    imported: ImportedUpload, tabs: Sequence[Tab], questions: Sequence[SheetQuestion]
 ) -> tuple[Tab | None, int]:
     """Return the sheet to show and the index of its question; past the last one if it has none."""
     requested = (request.args.get("file", ""), request.args.get("sheet", ""))
@@ -197,7 +197,7 @@ def _grid_values(
     imported: ImportedUpload,
     tab: Tab | None,
     tables: Sequence[ImportedTable],
-    question: Question | None,
+    question: SheetQuestion | None,
 ) -> dict[str, object]:
     if tab is None or tab.grid is None:
         return {"view": None, "marks": None}
@@ -218,9 +218,9 @@ def _grid_values(
         without_cells(tab.grid, withheld), edits, tab.findings, tables, reasons, viewport, hides, recalculated
     )
     marks = marks_of(imported.report, tab, tables, view, withheld)
-    is_sorting = question is not None and question.topic is Topic.CATEGORY and not picked
+    is_sorting = question is not None and question.topic is QuestionTopic.CATEGORY and not picked
     is_unsure_first = is_sorting and "in-order" not in request.args and not _number("rows")
-    if not picked and question is not None and question.topic in (Topic.ROW, Topic.SUBTOTAL):
+    if not picked and question is not None and question.topic in (QuestionTopic.ROW, QuestionTopic.SUBTOTAL):
         picked = question.row
     return {
         "view": view,

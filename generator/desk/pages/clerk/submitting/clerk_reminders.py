@@ -34,7 +34,7 @@ _NOTE = re.compile(r"(\S+) \[([0-9、]*)\] (.*)")
 
 
 @dataclass(frozen=True, slots=True)
-class Reminder:
+class ClerkReminder:
     """A finding of the import about the row at ``index``, or about the table."""
 
     code: str
@@ -113,15 +113,15 @@ def without_contents(finding: Finding, columns: Collection[str], cells: Mapping[
     return text if text.strip(_OMITTED) else _("The clerk was given a warning; compare with the original")
 
 
-def reminders_in(notes: Iterable[tuple[str, str]], shown: Table | None) -> Iterator[Reminder]:
+def reminders_in(notes: Iterable[tuple[str, str]], shown: Table | None) -> Iterator[ClerkReminder]:
     """Yield the reminders among a table's notes, with the cells of the table as it is ``shown``."""
     for code, numbers, text in _parsed(notes, REMINDED):
         indexes = [number - 1 for number in numbers if shown is not None and 0 < number <= len(shown)]
         for index in indexes:
             assert shown is not None
-            yield Reminder(code, index, _with_cells(text, {n: c[index] for n, c in shown.texts.items()}))
+            yield ClerkReminder(code, index, _with_cells(text, {n: c[index] for n, c in shown.texts.items()}))
         if not indexes:
-            yield Reminder(code, None, _with_cells(text, {}))
+            yield ClerkReminder(code, None, _with_cells(text, {}))
 
 
 def by_rule_in(notes: Iterable[tuple[str, str]]) -> Iterator[str]:

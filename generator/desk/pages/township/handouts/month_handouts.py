@@ -10,7 +10,7 @@ from generator.core.language import _, join_texts, translate_term
 from generator.core.values.period import Period, read_stem
 from generator.core.values.resource import RegisterKind, Resource
 from generator.core.values.village import Village, distinct_names
-from generator.desk.pages.board.states import SHAREABLE, PublicationProof
+from generator.desk.pages.board.states import SHAREABLE, KnownPublication
 from generator.desk.stores.record_status import RecordStatus
 from generator.desk.web.app_context import AppContext
 from generator.read.record_path import numbered_subject
@@ -58,7 +58,7 @@ class Handout:
 def month_handouts(context: AppContext, villages: Sequence[Village], month: Period) -> Iterator[Handout]:
     """Yield the month's public records, village by village, without any list of persons."""
     snapshot = context.snapshot()
-    proof = PublicationProof.at(context)
+    proof = KnownPublication.at(context)
     names = distinct_names(villages, snapshot.county.townships)
     for village in villages:
         for record in context.statuses.of(village, snapshot, context.day(snapshot)).values():

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from generator.core.language import _
 from generator.core.language.translate import translated_as
 from generator.core.values.period import Period, month_name
-from generator.desk.pages.board.entries import Entry, Turn
+from generator.desk.pages.board.entries import BoardEntry, Turn
 from generator.desk.pages.board.month_board import MonthBoard
 from generator.desk.pages.board.states import State
 from generator.desk.pages.township.year_end.annual_tables import AnnualTables
@@ -45,7 +45,7 @@ def owed_message(context: AppContext, board: MonthBoard) -> OwedMessage | None:
     return OwedMessage(heading, parts) if parts else None
 
 
-def _entries_of_others(context: AppContext, board: MonthBoard) -> Iterator[tuple[str, list[Entry]]]:
+def _entries_of_others(context: AppContext, board: MonthBoard) -> Iterator[tuple[str, list[BoardEntry]]]:
     """Yield each village's name and entries, without the drafts that the accountant herself holds."""
     places = context.require_account().places
     own_drafts = {f"/works/{upload.key}" for upload in context.drafts() if upload.places == places}
@@ -60,11 +60,11 @@ def _entries_of_others(context: AppContext, board: MonthBoard) -> Iterator[tuple
         yield name, [entry for entry in ordered if entry.url not in own_drafts]
 
 
-def _is_ledger_of(entry: Entry, month: Period) -> bool:
+def _is_ledger_of(entry: BoardEntry, month: Period) -> bool:
     return entry.item is not None and entry.item.name == LEDGER and entry.period == month
 
 
-def _lines(villages: Sequence[tuple[str, Sequence[Entry]]], turn: Turn, month: Period) -> Iterator[str]:
+def _lines(villages: Sequence[tuple[str, Sequence[BoardEntry]]], turn: Turn, month: Period) -> Iterator[str]:
     """Yield a line for each village that has to act. Villages that owe the same tables share a line."""
     by_tables: dict[tuple[str, ...], list[str]] = {}
     for name, entries in villages:
@@ -77,7 +77,7 @@ def _lines(villages: Sequence[tuple[str, Sequence[Entry]]], turn: Turn, month: P
         yield _("{village}: {tables}").format(village=_(", ").join(names), tables=tables)
 
 
-def _title(entry: Entry, month: Period) -> str:
+def _title(entry: BoardEntry, month: Period) -> str:
     title = entry.title
     if _is_ledger_of(entry, month):
         title = _("Ledgers for {month_name}").format(

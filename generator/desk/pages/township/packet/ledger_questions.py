@@ -9,7 +9,7 @@ from generator.core.language import _, join_texts, pgettext
 from generator.core.values.table import ZERO
 from generator.desk.pages.board.entries import Button
 from generator.desk.pages.clerk.reconcile.comparison import opening_gaps
-from generator.desk.pages.clerk.reconcile.questions import Question, Topic, questions_of
+from generator.desk.pages.clerk.reconcile.questions import QuestionTopic, SheetQuestion, questions_of
 from generator.desk.pages.clerk.submitting.submit_draft import asks_why
 from generator.desk.pages.township.packet.row_question import (
     RowQuestion,
@@ -113,7 +113,7 @@ def unproved_accounts(draft: DraftLedger, check: MonthCheck) -> list[SumsView]:
     return [account for account in accounts if account.is_asked]
 
 
-def sheet_questions(context: AppContext, draft: DraftLedger) -> list[Question]:
+def sheet_questions(context: AppContext, draft: DraftLedger) -> list[SheetQuestion]:
     """Return the questions of the sheet page that concern this ledger."""
     imported = draft.alone
     tabs = [tab for tab in tabs_of(imported) if (tab.file, tab.sheet) in draft.table.sheets]
@@ -219,11 +219,11 @@ def _about_sheet(context: AppContext, source: VillageMonth, draft: DraftLedger) 
         files_button(_("Replace the ledger"), source, act="replace"),
     ]
     for question in sheet_questions(context, draft):
-        if not question.blocks and question.topic is not Topic.WORDING:
+        if not question.blocks and question.topic is not QuestionTopic.WORDING:
             continue
-        if question.topic is Topic.SUBTOTAL:
+        if question.topic is QuestionTopic.SUBTOTAL:
             yield _about_subtotal(draft, question)
-        elif question.topic is Topic.ROW and (asked := _about_row(draft, question)):
+        elif question.topic is QuestionTopic.ROW and (asked := _about_row(draft, question)):
             yield asked
         elif question.finding:
             finding = question.finding.finding
@@ -234,7 +234,7 @@ def _about_sheet(context: AppContext, source: VillageMonth, draft: DraftLedger) 
         )
 
 
-def _about_subtotal(draft: DraftLedger, question: Question) -> RowQuestion:
+def _about_subtotal(draft: DraftLedger, question: SheetQuestion) -> RowQuestion:
     heading = _("Is row {row} the subtotal of the {count} entries above it?").format(
         row=question.row, count=len(question.parts)
     )
@@ -256,7 +256,7 @@ def _about_subtotal(draft: DraftLedger, question: Question) -> RowQuestion:
     )
 
 
-def _about_row(draft: DraftLedger, question: Question) -> RowQuestion | None:
+def _about_row(draft: DraftLedger, question: SheetQuestion) -> RowQuestion | None:
     """Return the question of what a row is, if the importer has narrowed down the answers."""
     assert question.finding is not None
     asked = finding_view(question.finding, question.tab)
@@ -273,7 +273,7 @@ def _about_row(draft: DraftLedger, question: Question) -> RowQuestion | None:
     return RowQuestion(_("What is row {row}?").format(row=question.row), asked.message, buttons)
 
 
-def _row_answer(label: str, draft: DraftLedger, question: Question, answer: str) -> Button:
+def _row_answer(label: str, draft: DraftLedger, question: SheetQuestion, answer: str) -> Button:
     return _answer(
         label, draft.upload, "rows", file=question.tab.file, sheet=question.tab.sheet, answer=answer
     )

@@ -26,7 +26,7 @@ _TITLES = {
 
 
 @dataclass(frozen=True, slots=True)
-class RowGroup:
+class StageGroup:
     """The rows of one stage. ``villages`` counts those that are not files of an unknown village."""
 
     title: str
@@ -44,7 +44,7 @@ class RowGroup:
 class MonthPacket:
     """The ledgers' tab of the board. ``banner`` is None once every village is submitted."""
 
-    groups: Sequence[RowGroup]
+    groups: Sequence[StageGroup]
     banner: Banner | None
     # The numbers of files that are not submitted yet.
     ledgers: int
@@ -67,7 +67,7 @@ def month_packet(context: AppContext, board: MonthBoard) -> MonthPacket:
         if listed:
             has_total = stage is Stage.READY and len(own) > 1
             groups.append(
-                RowGroup(translate_message(title), listed, len(own), _total(own) if has_total else None)
+                StageGroup(translate_message(title), listed, len(own), _total(own) if has_total else None)
             )
     drafts = (draft for source in sources for draft in source.drafts)
     files = {(draft.upload.key, file) for draft in drafts for file, _sheet in draft.table.sheets}

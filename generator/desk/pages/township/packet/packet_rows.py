@@ -8,17 +8,17 @@ from enum import StrEnum
 from itertools import chain
 
 from generator.core.language import _
-from generator.desk.pages.board.entries import Button, Entry, Turn
+from generator.desk.pages.board.entries import BoardEntry, Button, Turn
 from generator.desk.pages.board.states import State
 from generator.desk.pages.clerk.edit_conflicts import sheet_url
-from generator.desk.pages.clerk.reconcile.questions import Topic
+from generator.desk.pages.clerk.reconcile.questions import QuestionTopic
 from generator.desk.pages.township.packet.check_month import check_month
 from generator.desk.pages.township.packet.ledger_questions import (
     ledger_questions,
     sheet_questions,
     unproved_accounts,
 )
-from generator.desk.pages.township.packet.row_marks import Mark, SheetSums, bank_mark
+from generator.desk.pages.township.packet.row_marks import RowMark, SheetSums, bank_mark
 from generator.desk.pages.township.packet.row_question import RowQuestion, files_button, row_button
 from generator.desk.pages.township.packet.statement_questions import statement_questions
 from generator.desk.pages.township.packet.village_month import DraftLedger, VillageMonth
@@ -44,10 +44,10 @@ class PacketRow:
     question: RowQuestion | None = None
     figures: Figures = field(default_factory=Figures)
     # A draft has the first two ``marks``. A month without a draft has a ``state``, and perhaps a ``task``.
-    marks: Sequence[Mark] = ()
-    state: Mark | None = None
+    marks: Sequence[RowMark] = ()
+    state: RowMark | None = None
     task: str = ""
-    bank: Mark | None = None
+    bank: RowMark | None = None
     url: str = ""
     preview: str = ""
     buttons: Sequence[Button] = ()
@@ -76,7 +76,7 @@ def first_question(context: AppContext, source: VillageMonth) -> RowQuestion | N
     )
 
 
-def packet_row(context: AppContext, source: VillageMonth, name: str, entry: Entry | None) -> PacketRow:
+def packet_row(context: AppContext, source: VillageMonth, name: str, entry: BoardEntry | None) -> PacketRow:
     """Return a village's row. ``entry`` is the board's most pressing entry about the month's ledger."""
     check = check_month(context, source)
     row = PacketRow(
@@ -93,7 +93,7 @@ def packet_row(context: AppContext, source: VillageMonth, name: str, entry: Entr
         row = replace(row, figures=Figures(check.last_closing))
     elif source.is_nil:
         row = replace(
-            row, state=Mark(_("Nothing this period")), buttons=[row_button(_("Undo"), source, "not-nil")]
+            row, state=RowMark(_("Nothing this period")), buttons=[row_button(_("Undo"), source, "not-nil")]
         )
     elif entry is None or entry.state in (State.DUE, State.OVERDUE):
         row = _without_file(row, source, entry)
@@ -118,11 +118,11 @@ def _with_draft(context: AppContext, row: PacketRow, draft: DraftLedger, check: 
         marks=[sums.adds_up(), sums.continues(figures.opening, check.last_closing)],
         url=sheet_url(draft.upload.key, *draft.table.sheets[0]),
         preview=f"/works/{draft.upload.key}/submit" if draft.table.is_sound else "",
-        optional_questions=topics.count(Topic.CATEGORY) + topics.count(Topic.LINK),
+        optional_questions=topics.count(QuestionTopic.CATEGORY) + topics.count(QuestionTopic.LINK),
     )
 
 
-def _without_file(row: PacketRow, source: VillageMonth, entry: Entry | None) -> PacketRow:
+def _without_file(row: PacketRow, source: VillageMonth, entry: BoardEntry | None) -> PacketRow:
     if source.is_before_start:
         return replace(row, stage=Stage.MISSING, buttons=[files_button(_("Submit tables"), source)])
     buttons = [row_button(_("Nothing this period"), source, "nil"), files_button(_("Submit tables"), source)]
@@ -130,11 +130,11 @@ def _without_file(row: PacketRow, source: VillageMonth, entry: Entry | None) -> 
     return replace(row, stage=Stage.MISSING, buttons=buttons, notices=notices, offers_nil=True)
 
 
-def _with_entry(row: PacketRow, entry: Entry) -> PacketRow:
+def _with_entry(row: PacketRow, entry: BoardEntry) -> PacketRow:
     """Return the row of a month that is submitted, returned, approved, or in a village clerk's draft."""
     state = entry.state
     row = replace(
-        row, state=Mark(state.word, state.look, state.icon, entry.url), task=entry.task, url=entry.url
+        row, state=RowMark(state.word, state.look, state.icon, entry.url), task=entry.task, url=entry.url
     )
     buttons = [entry.button] if entry.button else []
     if entry.turn is Turn.CLERK and not entry.task:

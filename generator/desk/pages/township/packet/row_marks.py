@@ -18,7 +18,7 @@ from generator.importer.staging.verdict import Witness, money
 
 
 @dataclass(frozen=True, slots=True)
-class Mark:
+class RowMark:
     """A word with the CSS class and the icon of a board state. The default is a dash: nothing compared."""
 
     word: str
@@ -32,15 +32,15 @@ class Mark:
         return self.icon == "tick"
 
 
-def _tick(word: str) -> Mark:
-    return Mark(word, "live", "tick")
+def _tick(word: str) -> RowMark:
+    return RowMark(word, "live", "tick")
 
 
-def _doubt(word: str) -> Mark:
-    return Mark(word, "back", "ask")
+def _doubt(word: str) -> RowMark:
+    return RowMark(word, "back", "ask")
 
 
-def _difference(amount: Decimal) -> Mark:
+def _difference(amount: Decimal) -> RowMark:
     return _doubt(_("Off by {amount}").format(amount=money(abs(amount))))
 
 
@@ -60,7 +60,7 @@ class SheetSums:
         sourced = (opening.hers or opening.ours, *(line.ours for line in others))
         return Figures(*(figure.amount if figure else None for figure in sourced))
 
-    def adds_up(self) -> Mark:
+    def adds_up(self) -> RowMark:
         """Return whether the rows add up to the sheet's own totals and balances."""
         for lines in self._accounts:
             for line in lines[1:]:
@@ -68,20 +68,20 @@ class SheetSums:
                     return _difference(line.difference)
         if self._table.is_proved:
             return _tick(_("Adds up"))
-        return Mark(_("Not verified") if self._table.is_sound else _("Answer first"))
+        return RowMark(_("Not verified") if self._table.is_sound else _("Answer first"))
 
-    def continues(self, opening: Decimal | None, last_closing: Decimal | None) -> Mark:
+    def continues(self, opening: Decimal | None, last_closing: Decimal | None) -> RowMark:
         """Return whether the month opens with the balance with which last month closed."""
         if last_closing is None:
-            return Mark(_("No previous month"))
+            return RowMark(_("No previous month"))
         openings = [lines[0] for lines in self._accounts if lines]
         if difference := sum((line.difference for line in openings), ZERO):
             return _difference(difference)
         if opening is None:
-            return Mark(_("Answer first"))
+            return RowMark(_("Answer first"))
         if opening != last_closing:
             return _difference(opening - last_closing)
-        return _tick(_("Continues")) if self._states_opening(openings) else Mark(_("Carried over"))
+        return _tick(_("Continues")) if self._states_opening(openings) else RowMark(_("Carried over"))
 
     def _states_opening(self, openings: Sequence[ComparedLine]) -> bool:
         """Return whether the opening follows from the sheet, and was not just copied from last month."""
@@ -90,7 +90,7 @@ class SheetSums:
         return has_balances or (bool(openings) and all(line.hers for line in openings))
 
 
-def bank_mark(source: VillageMonth, bank: BankCheck) -> Mark:
+def bank_mark(source: VillageMonth, bank: BankCheck) -> RowMark:
     """Return the comparison with the bank, linked to the 调节表 (reconciliation statement)."""
     page = "/waiting" if source.own_statements else ""
     return replace(
@@ -98,16 +98,16 @@ def bank_mark(source: VillageMonth, bank: BankCheck) -> Mark:
     )
 
 
-def _bank_mark(source: VillageMonth, bank: BankCheck) -> Mark:
+def _bank_mark(source: VillageMonth, bank: BankCheck) -> RowMark:
     statements = source.own_statements
     if source.drafts and not (source.draft and source.draft.table.is_sound):
-        return Mark(_("Answer first") if statements else _("No statement"))
+        return RowMark(_("Answer first") if statements else _("No statement"))
     if any(statement.number in bank.refusals for statement in statements):
         return _doubt(_("Not settled"))
     marks = {
-        BankState.ABSENT: Mark(_("Needs the ledger") if statements else _("No statement")),
-        BankState.UNDIVIDED: Mark(_("No account column") if statements else _("No statement")),
-        BankState.PARTIAL: Mark(_("A statement is missing")),
+        BankState.ABSENT: RowMark(_("Needs the ledger") if statements else _("No statement")),
+        BankState.UNDIVIDED: RowMark(_("No account column") if statements else _("No statement")),
+        BankState.PARTIAL: RowMark(_("A statement is missing")),
         BankState.DIFFERS: _difference(bank.difference) if bank.difference else _doubt(_("does not agree")),
         BankState.AGREES: _tick(_("agrees")),
     }

@@ -9,9 +9,9 @@ from generator.core.language import N_, _, translate_message
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.village import Village
-from generator.desk.pages.board.entries import Button, Entry, Turn, correction_button
+from generator.desk.pages.board.entries import BoardEntry, Button, Turn, correction_button
 from generator.desk.pages.board.month_board import MonthBoard
-from generator.desk.pages.board.states import SHAREABLE, PublicationProof, State
+from generator.desk.pages.board.states import SHAREABLE, KnownPublication, State
 from generator.desk.stores.record_status import RecordStatus
 from generator.desk.web.app_context import AppContext
 from generator.importer.documents.statements.read_statement import BALANCE, INCOME, INTERIM
@@ -36,7 +36,7 @@ class AnnualTables:
         items = (catalogue.governing(name, self._year) for name in names)
         self.items = [item for item in items if item is not None and item.takes("year")]
 
-    def of(self, village: Village) -> dict[str, Entry]:
+    def of(self, village: Village) -> dict[str, BoardEntry]:
         """Return the most pressing entry about each table that the village needs, by item."""
         return {
             item.name: replace(self._entry(village, item), title=translate_message(ANNUAL_TITLES[item.name]))
@@ -44,11 +44,11 @@ class AnnualTables:
             if village.kind in item.applies_to and village.is_open_on(self._year.end)
         }
 
-    def includes(self, entry: Entry) -> bool:
+    def includes(self, entry: BoardEntry) -> bool:
         """Return whether an entry of the board is about one of the annual tables."""
         return any(self._stands_for(item, entry) for item in self.items)
 
-    def _stands_for(self, item: DisclosureItem, table: Entry | RecordStatus) -> bool:
+    def _stands_for(self, item: DisclosureItem, table: BoardEntry | RecordStatus) -> bool:
         if table.item is None or table.period is None:
             return False
         # An interim form is cumulative, so that of the last quarter states the whole year.
@@ -56,7 +56,7 @@ class AnnualTables:
             return table.period.end == self._year.end
         return table.item.name == item.name and table.period == self._year
 
-    def _entry(self, village: Village, item: DisclosureItem) -> Entry:
+    def _entry(self, village: Village, item: DisclosureItem) -> BoardEntry:
         entries = [one for one in self._entries[village.folder] if self._stands_for(item, one)]
         owed = [one for one in entries if one.state in (State.DUE, State.OVERDUE)]
         begun = [one for one in entries if one not in owed and one.state is not State.OLD_DRAFT]
@@ -70,14 +70,14 @@ class AnnualTables:
             return begun[0]
         if records:
             # The board lists a table that was approved before December under that earlier month.
-            state = PublicationProof.at(self._context).state_of(village, records[0], None)
-            return Entry("", State.NIL if records[0].is_nil else state)
+            state = KnownPublication.at(self._context).state_of(village, records[0], None)
+            return BoardEntry("", State.NIL if records[0].is_nil else state)
         line = {"line.village": village.slug, "line.item": item.name, "line.period": self._year.text}
         button = Button(_("Submit tables"), "/packet", line, takes_files=True)
-        return Entry("", owed[0].state if owed else State.DUE, Turn.CLERK, button=button)
+        return BoardEntry("", owed[0].state if owed else State.DUE, Turn.CLERK, button=button)
 
 
-def _to_correct(entry: Entry, village: Village, record: RecordStatus) -> Entry:
+def _to_correct(entry: BoardEntry, village: Village, record: RecordStatus) -> BoardEntry:
     """Return the entry of a table whose closing balance is not December's."""
     difference = record.closing_difference
     wording = (

@@ -8,11 +8,11 @@ from typing import NamedTuple
 
 from generator.core.language.translate import _, ngettext, translate_message
 from generator.core.values.period import month_name
-from generator.desk.pages.board.entries import Button, Entry, Turn
+from generator.desk.pages.board.entries import BoardEntry, Button, Turn
 from generator.desk.pages.board.month_board import LedgerLine, MonthBoard, group_title
 from generator.desk.pages.board.states import State
 from generator.desk.pages.township.packet.check_month import check_month
-from generator.desk.pages.township.packet.row_marks import Mark, bank_mark
+from generator.desk.pages.township.packet.row_marks import RowMark, bank_mark
 from generator.desk.pages.township.packet.row_question import files_button
 from generator.desk.pages.township.packet.village_month import VillageMonth, village_months
 from generator.desk.pages.township.year_end.annual_tables import ANNUAL_TITLES, AnnualTables
@@ -20,7 +20,7 @@ from generator.desk.stores.month_checks import BankState
 from generator.desk.web.app_context import AppContext
 
 
-class Step(NamedTuple):
+class YearEndStep(NamedTuple):
     """What has to happen next in a village."""
 
     turn: Turn
@@ -33,8 +33,8 @@ class YearEndRow:
     """One village, with a mark for each column."""
 
     name: str
-    marks: Sequence[Mark]
-    step: Step
+    marks: Sequence[RowMark]
+    step: YearEndStep
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,36 +77,38 @@ def _row(context: AppContext, line: LedgerLine, source: VillageMonth, annual: An
     return YearEndRow(line.name, marks, min(steps, key=lambda step: list(Turn).index(step.turn)))
 
 
-def _mark(entry: Entry | None) -> Mark:
+def _mark(entry: BoardEntry | None) -> RowMark:
     if entry is None:
-        return Mark(_("Not required"))
-    return Mark(entry.state.word, entry.state.look, entry.state.icon, entry.url)
+        return RowMark(_("Not required"))
+    return RowMark(entry.state.word, entry.state.look, entry.state.icon, entry.url)
 
 
-def _table_steps(entries: Sequence[Entry]) -> Iterator[Step]:
+def _table_steps(entries: Sequence[BoardEntry]) -> Iterator[YearEndStep]:
     """Yield a step for each unfinished table, the most pressing first."""
     missing = [entry for entry in entries if entry.state in (State.DUE, State.OVERDUE)]
     count = len(missing)
     for entry in sorted(entries, key=lambda entry: entry.state.rank):
         if entry in missing:
-            yield Step(
+            yield YearEndStep(
                 entry.turn,
                 ngettext("{count} table is missing", "{count} tables are missing", count).format(count=count),
                 entry.button,
             )
         elif entry.turn is not Turn.NOBODY:
-            yield Step(entry.turn, entry.task or entry.note, entry.button)
+            yield YearEndStep(entry.turn, entry.task or entry.note, entry.button)
 
 
-def _bank(context: AppContext, source: VillageMonth, ledger: Entry | None) -> tuple[Mark, Step]:
+def _bank(
+    context: AppContext, source: VillageMonth, ledger: BoardEntry | None
+) -> tuple[RowMark, YearEndStep]:
     """Return December's comparison with the bank, and what is left to do about it."""
     check = check_month(context, source).bank
     mark = bank_mark(source, check)
     # A ledger that does not separate cash from bank cannot be compared with any statement.
     if check.state is BankState.UNDIVIDED:
-        return replace(mark, word=_("No account column")), Step(Turn.NOBODY)
+        return replace(mark, word=_("No account column")), YearEndStep(Turn.NOBODY)
     if ledger is None or mark.is_tick:
-        return mark, Step(Turn.NOBODY)
+        return mark, YearEndStep(Turn.NOBODY)
     if check.state is BankState.PARTIAL or (check.state is BankState.ABSENT and not source.own_statements):
         text = (
             _("A bank statement is needed even without transactions")
@@ -114,8 +116,8 @@ def _bank(context: AppContext, source: VillageMonth, ledger: Entry | None) -> tu
             else _("December's bank statement is missing")
         )
         mark = replace(mark, word=_("No bank statement"), look=State.DUE.look, icon=State.DUE.icon)
-        return mark, Step(Turn.CLERK, text, files_button(_("Upload statement"), source))
-    return mark, Step(
+        return mark, YearEndStep(Turn.CLERK, text, files_button(_("Upload statement"), source))
+    return mark, YearEndStep(
         Turn.CLERK,
         _("The ledger does not agree with the bank yet"),
         Button(_("View reconciliation"), mark.url),

@@ -10,7 +10,7 @@ from collections import defaultdict, deque
 from collections.abc import Sequence
 from itertools import count
 
-from generator.read.documents.prose.articles import Article
+from generator.read.documents.prose.articles import WrittenArticle
 from generator.read.documents.prose.markdown_lines import without_comments
 from generator.read.formats.markdown.tables import is_ruler
 
@@ -21,7 +21,9 @@ def with_markup_as_text(text: str) -> str:
     return "\n".join(line.replace("-", ":") if is_ruler(line) else line for line in escaped.split("\n"))
 
 
-def released_positions(articles: Sequence[Article], released: Sequence[Article]) -> tuple[int, ...]:
+def released_positions(
+    articles: Sequence[WrittenArticle], released: Sequence[WrittenArticle]
+) -> tuple[int, ...]:
     """Return for each article the position, from 1, of the ``released`` one that began on the same line.
 
     Any other article gets a number that no released anchor has.
