@@ -21,6 +21,7 @@ from generator.read.formats.text_piece import TOO_MANY_ROWS
 FILE = "site_config/privacy_allow.yaml"
 _ABOUT_FILES = (PERSON_LIST, PARTY_COLUMN, UNREAD_FILE)
 _LITERAL_CHAR = re.compile(r"[^*?/.]")
+_RULE_FILES = ("*.py", "*.txt", "*.yaml")
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,7 +125,7 @@ def ruleset_hash(phones: Iterable[str], allowlist: Allowlist, day: date) -> str:
     """Return the SHA-256 of the detectors' source, the office ``phones`` and the allowlist on ``day``."""
     digest = hashlib.sha256()
     folders = (Path(__file__).parent, Path(__file__).parents[1] / "read" / "formats")
-    for path in sorted(file for root in folders for end in ("*.py", "*.txt") for file in root.rglob(end)):
+    for path in sorted(file for root in folders for end in _RULE_FILES for file in root.rglob(end)):
         digest.update(hashlib.sha256(path.read_bytes()).digest())
     allowed = allowlist.in_force(day)
     digest.update(f"{sorted(phones)!r}\0{allowed!r}".encode())

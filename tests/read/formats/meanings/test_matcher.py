@@ -1,0 +1,64 @@
+"""The one matcher of words that change a meaning, and the files that list them."""
+
+import pytest
+
+from generator.read.formats.meanings.matcher import FOLDER, MeaningWords
+
+VOID = MeaningWords("void")
+NAMES = sorted(path.stem for path in FOLDER.glob("*.yaml"))
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_every_meaning_has_words_in_both_languages(name):
+    sections = MeaningWords(name).sections
+
+    assert [language for language, lists in sections.items() if lists.get("words")] == ["en", "zh"]
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_a_meaning_has_only_the_lists_that_the_matcher_reads(name):
+    keys = {key for lists in MeaningWords(name).sections.values() for key in lists}
+
+    assert keys <= {"words", "except", "fillers"}
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("Roof repair VOID", "VOID"),
+        ("ｖｏｉｄ", "void"),
+        ("entered-in-error", "entered-in-error"),
+        ("修路款作 廢", "作废"),
+        ("修路void", "void"),
+        ("Sign to avoid the ditch", ""),
+        ("Void fill for the road", ""),
+        ("Void fill, cancelled", "cancelled"),
+        ("", ""),
+    ],
+)
+def test_words_are_found_whole_in_any_case_width_and_script(text, words):
+    assert VOID.find(text) == words
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("Roof repair (VOID)", "VOID"),
+        ("Roof repair - this entry is cancelled", "cancelled"),
+        ("修路，此笔已作废", "作废"),
+        ("Refund for the cancelled concert", ""),
+    ],
+)
+def test_a_clause_counts_only_if_it_says_nothing_else(text, words):
+    assert VOID.find_clause(text) == words
+
+
+@pytest.mark.parametrize(
+    ("text", "words"), [("Cancelled roof repair", "Cancelled"), ("此笔作废重开", "作废"), ("Roof void", "")]
+)
+def test_only_fillers_may_precede_words_at_the_start(text, words):
+    assert VOID.find_at_start(text) == words
+
+
+def test_removing_words_keeps_an_exception():
+    assert VOID.removed_from("void fill (void)") == "void fill ( )"
