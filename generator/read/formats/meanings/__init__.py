@@ -4,6 +4,7 @@ Each YAML file here is one meaning, with a section for each language, and ``matc
 text. A section has these lists of plain phrases:
 
 - ``words`` have the meaning.
+- ``alone`` have the meaning only in a clause of their own, such as "returned", but not "returned deposit".
 - ``except`` are longer phrases that contain such a word without its meaning, such as 计划生育.
 - ``fillers`` may appear beside the words without changing them, such as "this" in "this entry is void".
 

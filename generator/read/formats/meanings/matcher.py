@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+import unicodedata
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import cast
 
 from generator.core.config.strict_yaml.yaml_reader import read_any
+from generator.read.formats.cells.damaged_text import without_unseen
 from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.formats.cells.simplified import simplified
 
@@ -42,14 +44,31 @@ class MeaningWords:
 
     def find_clause(self, text: str) -> str:
         """Return the words of the first clause that says nothing else, as in "Roof repair (void)"."""
-        if not self.find(text):
-            return ""
-        clauses = _CLAUSE_END.split(_comparable(text))
-        return next((self.find(clause) for clause in clauses if self.is_all_of(clause)), "")
+        return next(filter(None, map(self._only_words, clauses_of(text))), "")
+
+    def find_at_edge(self, text: str) -> str:
+        """Return the first words with this meaning that begin or end a clause, as in "Roof repair void"."""
+        for clause in clauses_of(text):
+            for match in self._matches(clause):
+                sides = (clause[: match.start()], clause[match.end() :])
+                if not all(any(map(str.isalpha, side)) for side in sides):
+                    return match[0]
+        return ""
 
     def is_all_of(self, text: str) -> bool:
         """Return whether ``text`` has this meaning, and no other words than fillers."""
-        return bool(self.find(text)) and not self._has_other_words(self.removed_from(text))
+        return bool(self._only_words(_comparable(text)))
+
+    def candidates(self, texts: Collection[str]) -> set[str]:
+        """Return those of ``texts`` in which the other methods may find something.
+
+        This is much faster than they are, and is meant for whole columns.
+        """
+        column = _squeezed("\n".join(texts))
+        phrases = [phrase for phrase in self._squeezed_phrases if phrase in column]
+        if not phrases:
+            return set()
+        return {text for text in texts if any(map(_squeezed(text).__contains__, phrases))}
 
     def removed_from(self, text: str) -> str:
         """Return ``text`` with a space in place of the words with this meaning."""
@@ -64,16 +83,35 @@ class MeaningWords:
     def _matches(self, comparable: str) -> Iterator[re.Match[str]]:
         return (match for match in self._words.finditer(comparable) if not match["exception"])
 
+    def _only_words(self, comparable: str) -> str:
+        """Return the first words with this meaning in a text that has only such words and fillers."""
+        matches = (match for match in self._words_or_alone.finditer(comparable) if not match["exception"])
+        first = next(matches, None)
+        if first is None:
+            return ""
+        rest = self._words_or_alone.sub(lambda match: match["exception"] or " ", comparable)
+        return "" if self._has_other_words(rest) else first[0]
+
     def _has_other_words(self, text: str) -> bool:
         """Return whether ``text`` has a letter outside the fillers. Figures and punctuation do not count."""
         return any(map(str.isalpha, self._fillers.sub("", text)))
 
     @cached_property
     def _words(self) -> re.Pattern[str]:
+        return self._pattern(self._listed("words"))
+
+    @cached_property
+    def _words_or_alone(self) -> re.Pattern[str]:
+        return self._pattern(self._listed("words") + self._listed("alone"))
+
+    @cached_property
+    def _squeezed_phrases(self) -> set[str]:
+        return set(map(_squeezed, self._listed("words") + self._listed("alone")))
+
+    def _pattern(self, phrases: Iterable[str]) -> re.Pattern[str]:
         # An exception comes first, so that it uses up the word that it contains.
         exceptions = _any_of(self._listed("except"))
-        words = _any_of(self._listed("words"))
-        return re.compile(f"(?P<exception>{exceptions})|{words}", re.IGNORECASE)
+        return re.compile(f"(?P<exception>{exceptions})|{_any_of(phrases)}", re.IGNORECASE)
 
     @cached_property
     def _fillers(self) -> re.Pattern[str]:
@@ -81,6 +119,19 @@ class MeaningWords:
 
     def _listed(self, key: str) -> list[str]:
         return [phrase for section in self.sections.values() for phrase in section.get(key, ())]
+
+
+def clauses_of(text: str) -> list[str]:
+    """Return the parts of ``text`` between its punctuation marks, in the form in which words are returned."""
+    return _CLAUSE_END.split(_comparable(text))
+
+
+def _squeezed(text: str) -> str:
+    """Return a text in lower case, with its words joined up. Whole columns are too big to cache."""
+    letters = unicodedata.normalize("NFKC", without_unseen(text)).lower()
+    for joiner in " _-":
+        letters = letters.replace(joiner, "")
+    return simplified(letters).replace("’", "'")
 
 
 @lru_cache(maxsize=8192)

@@ -19,7 +19,7 @@ def test_every_meaning_has_words_in_both_languages(name):
 def test_a_meaning_has_only_the_lists_that_the_matcher_reads(name):
     keys = {key for lists in MeaningWords(name).sections.values() for key in lists}
 
-    assert keys <= {"words", "except", "fillers"}
+    assert keys <= {"words", "alone", "except", "fillers"}
 
 
 @pytest.mark.parametrize(
@@ -62,3 +62,21 @@ def test_only_fillers_may_precede_words_at_the_start(text, words):
 
 def test_removing_words_keeps_an_exception():
     assert VOID.removed_from("void fill (void)") == "void fill ( )"
+
+
+@pytest.mark.parametrize(("text", "words"), [("Rent (deleted)", "deleted"), ("Deleted files restored", "")])
+def test_some_words_count_only_in_a_clause_of_their_own(text, words):
+    assert (VOID.find_clause(text), VOID.find(text)) == (words, "")
+
+
+@pytest.mark.parametrize(
+    ("text", "words"), [("Roof repair VOID, sorry", "VOID"), ("作废修路款", "作废"), ("Old void stamp", "")]
+)
+def test_words_are_found_at_either_end_of_a_clause(text, words):
+    assert VOID.find_at_edge(text) == words
+
+
+def test_a_column_is_narrowed_to_the_texts_that_may_have_the_words():
+    marked = {"Rent ＶＯＩＤ", "修路款作 廢", "Entered-in-error", "Rent (deleted)"}
+
+    assert VOID.candidates({*marked, "Hall hire", "修路款"}) == marked
