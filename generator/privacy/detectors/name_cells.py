@@ -42,8 +42,8 @@ def names_in_cell(cell: str) -> tuple[str, ...]:
 def may_be_person(cell: str) -> bool:
     """Return whether a cell below a heading such as Payee may be a person, and not a firm or an office."""
     from generator.privacy.detectors.analyse_text import every_name
-    from generator.privacy.detectors.english.dictionary import Usage, usage_of
     from generator.privacy.detectors.english.words import is_listed, words_of
+    from generator.read.formats.cells.english_dictionary import Usage, usage_of
 
     text = _NOTE.sub("", cell).strip()
     if _is_chinese(text) and not names_in_cell(cell):

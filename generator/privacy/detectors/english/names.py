@@ -7,9 +7,9 @@ from functools import cache
 from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
-from generator.privacy.detectors.english.dictionary import Usage, usage_of
 from generator.privacy.detectors.english.keywords import Keyword
 from generator.privacy.detectors.english.words import Word, is_listed, listed
+from generator.read.formats.cells.english_dictionary import Usage, usage_of
 
 _PINYIN = lazy_regex(
     "(?:(?:[zcs]h|[bpmfdtnlgkhjqxrzcsyw])?"
