@@ -8,9 +8,8 @@ from pathlib import Path
 
 from generator.commands.standby import stand_by
 from generator.core.system.lazy_regex import compile_all
+from generator.core.system.loaded_program import engine_state, require_unchanged_program
 from generator.core.values.finding import SetupError
-from generator.publish.builder.digests import engine_state
-from generator.publish.builder.loaded_program import require_unchanged_program
 
 # With all that they import. None may start a thread or read a county.
 _MODULES = (

@@ -1,4 +1,8 @@
-"""The build's cache: checksummed values in one SQLite file, which anybody may delete between builds."""
+"""The build's cache: checksummed values in one SQLite file, which anybody may delete between builds.
+
+A value is valid only for the program that wrote it, because another version may give it another form, or
+pickle classes that no longer exist. No kind of entry needs a version number of its own.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +17,7 @@ from typing import Any, NoReturn
 
 from generator.core.system.cache_file import remove_file
 from generator.core.system.disk_errors import build_disk_errors, raise_if_database_is_full
+from generator.core.system.loaded_program import ProgramState, engine_state
 
 _WRITER = (
     # A cache need not survive a power cut: checksums reveal the damage.
@@ -20,6 +25,7 @@ _WRITER = (
     # Replaced entries may quote a value that was purged from the records since.
     "PRAGMA secure_delete = ON",
     "CREATE TABLE IF NOT EXISTS entries (kind, name, checksum, value, PRIMARY KEY (kind, name))",
+    "CREATE TABLE IF NOT EXISTS writer (stats, program)",
 )
 _READER = ("PRAGMA query_only = ON", "SELECT 1 FROM entries LIMIT 1")
 _IN_MEMORY = Path(":memory:")
@@ -45,17 +51,23 @@ class DamagedCacheError(Exception):
 
 
 class CacheDatabase:
-    """Values by kind and name. Only the process that holds the build lock writes them."""
+    """Values by kind and name. Only the process that holds the build lock writes them.
 
-    def __init__(self, connection: sqlite3.Connection, path: Path = _IN_MEMORY) -> None:
+    ``program`` is the running program's content digest. Every checksum covers it, so a value that another
+    program wrote counts as damaged, even in a copy that does not name its writer.
+    """
+
+    def __init__(self, connection: sqlite3.Connection, program: str, path: Path = _IN_MEMORY) -> None:
+        self.program = program
         self._connection = connection
         self._path = path
+        self._seed = zlib.crc32(program.encode())
 
     def get(self, kind: str, name: str = "") -> bytes | None:
         """Return one value, None where there is none; raises DamagedCacheError."""
         query = "SELECT checksum, value FROM entries WHERE kind = ? AND name = ?"
         row = self._execute(query, (kind, os.fsencode(name)))
-        return None if row is None else _verified(os.fsencode(name), *row)
+        return None if row is None else self._verified(os.fsencode(name), *row)
 
     def require(self, kind: str, name: str) -> bytes:
         """Return a value that another entry refers to; raises DamagedCacheError where it is missing."""
@@ -69,7 +81,7 @@ class CacheDatabase:
         query = "SELECT name, checksum, value FROM entries WHERE kind = ?"
         try:
             for name, checksum, value in self._connection.execute(query, (kind,)):
-                content = _verified(name, checksum, value)
+                content = self._verified(name, checksum, value)
                 yield os.fsdecode(name), content
         except sqlite3.Error as error:
             _fail(error, self._path)
@@ -77,7 +89,7 @@ class CacheDatabase:
     def put(self, kind: str, name: str, value: bytes) -> None:
         """Store a value; it lasts once ``commit`` was called."""
         encoded = os.fsencode(name)
-        row = (kind, encoded, _checksum(encoded, value), value)
+        row = (kind, encoded, self._checksum(encoded, value), value)
         self._execute("REPLACE INTO entries VALUES (?, ?, ?, ?)", row)
 
     def delete(self, kind: str, name: str | None = None) -> None:
@@ -109,16 +121,25 @@ class CacheDatabase:
             _fail(error, self._path)
 
     def _execute(self, statement: str, parameters: tuple[object, ...]) -> Any:
-        """Run a statement, and return its first row or None."""
-        try:
-            return self._connection.execute(statement, parameters).fetchone()
-        except sqlite3.Error as error:
-            _fail(error, self._path)
+        return _first_row(self._connection, statement, parameters, self._path)
+
+    def _checksum(self, name: bytes, value: bytes) -> int:
+        return zlib.crc32(value, zlib.crc32(name, self._seed))
+
+    def _verified(self, name: object, checksum: object, value: object) -> bytes:
+        if isinstance(name, bytes) and isinstance(value, bytes) and self._checksum(name, value) == checksum:
+            return value
+        raise DamagedCacheError("checksum")
 
 
 @contextmanager
-def open_database(path: Path, *, read_only: bool = False) -> Iterator[CacheDatabase]:
+def open_database(
+    path: Path, program: ProgramState | None = None, *, read_only: bool = False
+) -> Iterator[CacheDatabase]:
     """Open the cache at ``path`` and commit at the end of the block.
+
+    A cache that another program wrote is emptied, or with ``read_only`` counts as damaged. A caller that has
+    the ``engine_state`` already passes it as ``program``.
 
     Raises HaltError where the disk is full, DamagedCacheError for any other failure of this database. The
     errors of another database that the block uses pass unchanged.
@@ -129,7 +150,8 @@ def open_database(path: Path, *, read_only: bool = False) -> Iterator[CacheDatab
         _fail(error, path)
     with closing(connection):
         _prepare(connection, _READER if read_only else _WRITER, path)
-        cache = CacheDatabase(connection, path)
+        program_digest = _claim(connection, program or engine_state(), path, read_only=read_only)
+        cache = CacheDatabase(connection, program_digest, path)
         yield cache
         cache.commit()
 
@@ -138,25 +160,57 @@ def memory_database() -> CacheDatabase:
     """Return a cache that lasts as long as its object; threads must take turns with it."""
     connection = sqlite3.connect(":memory:", check_same_thread=False, isolation_level=None)
     _prepare(connection, _WRITER)
-    return CacheDatabase(connection)
+    return CacheDatabase(connection, program="")
 
 
 @contextmanager
-def open_copy(content: bytes) -> Iterator[CacheDatabase]:
-    """Open a cache from the bytes of its file, for reading; raises DamagedCacheError."""
+def open_copy(content: bytes, program: str) -> Iterator[CacheDatabase]:
+    """Open a cache from the bytes of its file, for ``program`` to read; raises DamagedCacheError."""
     with closing(sqlite3.connect(":memory:")) as connection:
         try:
             connection.deserialize(content)
         except sqlite3.Error as error:
             _fail(error, _IN_MEMORY)
         _prepare(connection, _READER)
-        yield CacheDatabase(connection)
+        yield CacheDatabase(connection, program)
 
 
 def delete_database(path: Path) -> None:
     """Delete the cache and SQLite's journal beside it; raises HaltError."""
     remove_file(path)
     remove_file(path.with_name(f"{path.name}-journal"))
+
+
+def _claim(connection: sqlite3.Connection, program: ProgramState, path: Path, *, read_only: bool) -> str:
+    """Return the content digest of ``program``, after dropping the entries of any other program."""
+    stats, writer = _first_row(connection, "SELECT stats, program FROM writer", (), path) or ("", "")
+    # Unchanged file stats spare reading all files of the program.
+    if program.stats and stats == program.stats:
+        return str(writer)
+    running = program.content_digest()
+    if read_only:
+        if writer != running:
+            raise DamagedCacheError("writer")
+        return running
+    try:
+        with connection:
+            if writer != running:
+                connection.execute("DELETE FROM entries")
+            connection.execute("DELETE FROM writer")
+            connection.execute("INSERT INTO writer VALUES (?, ?)", (program.stats, running))
+    except sqlite3.Error as error:
+        _fail(error, path)
+    return running
+
+
+def _first_row(
+    connection: sqlite3.Connection, statement: str, parameters: tuple[object, ...], path: Path
+) -> Any:
+    """Run a statement, and return its first row or None."""
+    try:
+        return connection.execute(statement, parameters).fetchone()
+    except sqlite3.Error as error:
+        _fail(error, path)
 
 
 def _prepare(connection: sqlite3.Connection, statements: tuple[str, ...], path: Path = _IN_MEMORY) -> None:
@@ -175,13 +229,3 @@ def _fail(error: sqlite3.Error, path: Path) -> NoReturn:
     with build_disk_errors(str(path)):
         raise_if_database_is_full(error, path)
     raise DamagedCacheError(str(error)) from error
-
-
-def _checksum(name: bytes, value: bytes) -> int:
-    return zlib.crc32(value, zlib.crc32(name))
-
-
-def _verified(name: object, checksum: object, value: object) -> bytes:
-    if isinstance(name, bytes) and isinstance(value, bytes) and _checksum(name, value) == checksum:
-        return value
-    raise DamagedCacheError("checksum")

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import posixpath
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from functools import cache
 from io import FileIO
 from operator import attrgetter
@@ -49,6 +50,17 @@ def is_program_file(name: str, content: bytes) -> bool:
 def files_below(folder: Path, names: tuple[str, ...]) -> dict[str, Path]:
     """Return the files that ``names`` are or hold, without compiled Python, by their paths in ``folder``."""
     return {file: folder / file for name in names for file in file_names(folder, name)}
+
+
+def files_digest(base: Path, names: Iterable[str], left_out: Container[str] = ()) -> bytes:
+    """Return a digest of the names and contents of the files that ``names`` are or hold, below ``base``."""
+    digest = hashlib.blake2b(digest_size=16)
+    files = (file for top_folder in names for file in file_names(base, top_folder))
+    for name in sorted(file for file in files if file not in left_out):
+        # Strings are faster than Path objects, and the package has more than a thousand files.
+        with FileIO(f"{base}/{name}") as file:
+            digest.update(os.fsencode(name) + b"\0" + hashlib.sha256(file.read()).digest())
+    return digest.digest()
 
 
 def file_names(base: Path, name: str) -> Iterator[str]:

@@ -14,6 +14,7 @@ from generator.audit.pages.worklist import ExaminedVillage
 from generator.compare.versions.history_cache import PackedHistory
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.cache_database import DamagedCacheError, open_copy
+from generator.core.system.loaded_program import engine_state
 from generator.core.system.run_program import run_program
 from generator.core.values.village import Village
 from generator.desk.stores.keyed_cache import KeyedCache
@@ -43,6 +44,8 @@ class ServerFlags:
 
     def __init__(self, gate: Sequence[str]) -> None:
         self._gate = gate
+        # Taken at the start: after an upgrade, the files on disk are not the code that this process runs.
+        self._program = engine_state().content_digest() if gate else ""
         self._files: KeyedCache[HashedFiles] = KeyedCache(1, lambda _files: 0)
 
     def matching(self, villages: Sequence[VillageInputs]) -> Mapping[str, FlagsAndIndex]:
@@ -56,7 +59,7 @@ class ServerFlags:
             answer = run_program([*self._gate, FLAGS, *batch])
             if answer.returncode:
                 break
-            with suppress(DamagedCacheError), open_copy(answer.stdout) as database:
+            with suppress(DamagedCacheError), open_copy(answer.stdout, self._program) as database:
                 asked = (one.village for one in batch.values())
                 cache = FlagCache(database, villages[0].day, villages[0].config, asked)
                 found |= {slug: own for slug, one in batch.items() if (own := self._load(cache, one, setup))}

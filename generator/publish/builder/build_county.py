@@ -9,7 +9,6 @@ from datetime import date
 from pathlib import Path
 from typing import Protocol
 
-from generator import PACKAGE_FOLDER
 from generator.check.reports.finding_json import masked
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.engine_version import engine_of, engine_version, is_older
@@ -25,6 +24,7 @@ from generator.core.system.cache_database import (
 from generator.core.system.cache_file import write_bytes_atomic
 from generator.core.system.disk_errors import build_disk_errors
 from generator.core.system.file_stats import digest, racy_threshold
+from generator.core.system.loaded_program import ProgramState, engine_state, require_unchanged_program
 from generator.core.system.verbose import log_step
 from generator.core.values.finding import SetupError
 from generator.core.values.manifest import NAME as MANIFEST
@@ -44,8 +44,8 @@ from generator.publish.builder.find_changes import find_changed_villages, open_r
 from generator.publish.builder.flag_cache import FlagCache
 from generator.publish.builder.forget_purged import PurgedListsError, forget_purged, predates_erasure
 from generator.publish.builder.jobs import BuildContext, BuildResult, VillageJob
-from generator.publish.builder.loaded_program import program_state, require_unchanged_program
 from generator.publish.builder.portal.build_portal import PortalVillage, write_portal
+from generator.publish.builder.portal.page_groups import SiteTarget, adopt_unrecorded_files
 from generator.publish.builder.portal.portal_context import PortalContext
 from generator.publish.builder.scan_other_files import has_stray_folders, other_file_leaks
 from generator.publish.builder.village_output import manifest_at, village_files
@@ -63,7 +63,10 @@ class AuditWithWorklist(AuditStep, Protocol):
     def write_worklist(
         self, config: CountyConfig, county: County, context: PortalContext, flags: FlagCache, lists_head: str
     ) -> tuple[list[str], WriteResult]:
-        """Return the worklist's front page in each edition, and write its other pages to disk."""
+        """Return the worklist's front page in each edition, and write its other pages to disk.
+
+        The result's stats name all those pages, including the unchanged ones.
+        """
 
 
 def run_build(
@@ -97,7 +100,9 @@ def run_build(
     def run_steps() -> BuildReport:
         with build_disk_errors(str(paths.flags)):
             paths.flags.parent.mkdir(parents=True, exist_ok=True)
-        with open_database(paths.cache) as cache, ExitStack() as stack:
+        program = engine_state()
+        require_unchanged_program(program)
+        with open_database(paths.cache, program) as cache, ExitStack() as stack:
             log_step(_("Reading the settings and the villages' names"))
             build = _Build(
                 root,
@@ -108,6 +113,7 @@ def run_build(
                 stack,
                 today,
                 audit_step,
+                program=program,
                 has_audit_site=has_audit_site,
                 is_audit_next=is_audit_next,
             )
@@ -161,6 +167,7 @@ class _Build:
         today: date | None,
         audit_step: AuditWithWorklist,
         *,
+        program: ProgramState,
         has_audit_site: bool,
         is_audit_next: bool,
     ) -> None:
@@ -169,7 +176,7 @@ class _Build:
         self._cache = cache
         self._audit_step = audit_step
         before = racy_threshold()
-        self._loaded = _checked_config(root, cache, before, notify)
+        self._loaded = _checked_config(root, cache, before, program, notify)
         self._config = config = self._loaded.config
         # A purge of the private repository can be detected only now, because its folder is named in the
         # settings, which were just loaded.
@@ -194,7 +201,7 @@ class _Build:
         if today != day and not config.settings.is_demo:
             self._context = replace(self._context, today=today)
         self._flags = FlagCache(
-            stack.enter_context(open_database(paths.flags)), day, config, self._county.villages
+            stack.enter_context(open_database(paths.flags, program)), day, config, self._county.villages
         )
         self.report = BuildReport()
 
@@ -235,7 +242,7 @@ class _Build:
         self, jobs: Sequence[VillageJob], executor: BuildExecutor, progress: Callable[[int, int, str], None]
     ) -> None:
         """Run the jobs on ``executor``, and save a cache entry for each village that succeeds."""
-        discard_foreign_cache(self._context.templates)
+        discard_foreign_cache(self._context.templates, self._cache.program)
         by_slug = {job.village.slug: job for job in jobs}
         # Clear each village's cached input digest first. If its job fails or is killed, the next build then
         # sees it as changed.
@@ -313,6 +320,7 @@ class _Build:
             front, flags = self._audit_step.write_worklist(
                 self._config, self._county, context, self._flags, lists_head
             )
+            adopt_unrecorded_files(SiteTarget(AUDIT, paths.audit, self._sites), others=flags.stats)
         written = write_portal(self._config, self._county, villages, context, self._sites, self._cache, front)
         self.report.changed += written.changed + flags.changed
         self.report.removed += written.removed + flags.removed
@@ -333,11 +341,9 @@ class _Build:
 
 
 def _checked_config(
-    root: Path, cache: CacheDatabase, before: int, notify: Callable[[str], None]
+    root: Path, cache: CacheDatabase, before: int, program: ProgramState, notify: Callable[[str], None]
 ) -> LoadedConfig:
     """Return the configuration of a county that is safe to build; raises SetupError."""
-    program = program_state(PACKAGE_FOLDER, before)
-    require_unchanged_program(program)
     try:
         loaded = cached_config(root, cache, before, program)
     except SetupError:

@@ -17,8 +17,7 @@ from generator.publish.builder.write_output import FileStat
 
 PORTAL = "_portal"
 AUDIT = "_audit"
-# Cache entries survive an upgrade: increment this when the fields of BuiltSite change.
-_KIND = "site 5"
+_KIND = "site"
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,6 +137,5 @@ def _finding_fields(finding: Finding) -> dict[str, object]:
 
 def _findings(dicts: Sequence[Any]) -> list[Finding]:
     for fields in dicts:
-        if "lazy" in fields:
-            fields.update(unpickled_values(fields["lazy"].encode("latin-1")) or {})
+        fields.update(unpickled_values(fields["lazy"].encode("latin-1")) or {})
     return list(map(finding_from_dict, dicts))

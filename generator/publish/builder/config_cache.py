@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 import os
 import pickle
-import sys
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, fields, is_dataclass
@@ -16,6 +15,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import Any, ClassVar, TypeVar
 
+from generator import PACKAGE_FOLDER
 from generator.core.config.county_config import CountyConfig, load_config, mask_digits, printable
 from generator.core.config.engine_version import engine_version
 from generator.core.config.rule_files import built_in_folders
@@ -34,11 +34,11 @@ from generator.core.system.file_stats import (
     racy_threshold,
     tree_stats,
 )
+from generator.core.system.loaded_program import ProgramState, engine_state, program_state
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.core.values.village import Contact, Village
 from generator.publish.builder.build_paths import BuildPaths
-from generator.publish.builder.digests import ENGINE, config_digest, site_chapters
-from generator.publish.builder.loaded_program import ProgramState, program_state
+from generator.publish.builder.digests import config_digest, site_chapters
 from generator.read.folders.find_files import County, sorted_entries, walk_county
 
 _CONFIG = "config"
@@ -88,7 +88,7 @@ def cached_config(
     The cache is bypassed if a file was modified after ``before`` (in nanoseconds), because such a recent
     timestamp could hide a further change. ``program`` is the program's state, if the caller has read it.
     """
-    program = program or program_state(ENGINE, before)
+    program = program or program_state(PACKAGE_FOLDER, before)
     key = _config_key(root, before, program)
     loaded = _config_in(cache, key)
     if loaded is None:
@@ -120,8 +120,9 @@ def load_county(root: Path, *, needs_private: bool = False) -> tuple[CountyConfi
     before = racy_threshold()
     loaded = county = None
     if path.is_file():
-        with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:
-            loaded = _config_in(cache, _config_key(root, before, program_state(ENGINE, before)))
+        program = engine_state()
+        with suppress(DamagedCacheError), open_database(path, program, read_only=True) as cache:
+            loaded = _config_in(cache, _config_key(root, before, program))
             county = _load(cache, _VILLAGES, layout_digest(loaded, before), County) if loaded else None
     config = loaded.config if loaded else load_config(root, needs_private=needs_private)
     return config, county or walk_county(config)
@@ -134,12 +135,13 @@ def copied_histories(root: Path) -> tuple[CacheDatabase, str] | None:
     """
     path = BuildPaths.below(root).cache
     if path.is_file():
-        with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:
+        program = engine_state()
+        with suppress(DamagedCacheError), open_database(path, program, read_only=True) as cache:
             copy = memory_database()
             for kind in _HISTORIES:
                 for name, value in cache.items(kind):
                     copy.put(kind, name, value)
-            return copy, config_digest(root)
+            return copy, config_digest(root, program)
     return None
 
 
@@ -188,7 +190,7 @@ def _config_key(root: Path, before: int, program: ProgramState) -> str:
     """Return a digest of the stats of the configuration and of the program; "" if they are unreliable."""
     if not program.stats:
         return ""
-    stats: list[object] = [str(root), sys.version, program.stats]
+    stats: list[object] = [str(root), program.stats]
     of_county = [root / name for name in SET_UP_PATHS]
     try:
         for path in (*of_county, *built_in_folders(root), *site_chapters()):
@@ -198,10 +200,6 @@ def _config_key(root: Path, before: int, program: ProgramState) -> str:
                 stats.append(file_stat_digest(str(path), before) if path.exists() else None)
     except StatUnreliableError:
         return ""
-    for folder in sys.path:
-        # A .dist-info folder's name includes the version, so upgrading a library changes the key.
-        names = os.listdir(folder) if os.path.isdir(folder) else []  # noqa: PTH112, PTH208
-        stats += sorted(name for name in names if name.endswith(".dist-info"))
     return digest(stats)
 
 

@@ -3,41 +3,24 @@
 from __future__ import annotations
 
 import hashlib
-import os
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from functools import lru_cache
-from io import FileIO
-from itertools import islice
 from pathlib import Path
 
-from generator import MANUAL_FOLDER, PACKAGE_FOLDER, SHIPPED_FOLDER
+from generator import MANUAL_FOLDER, SHIPPED_FOLDER
 from generator.core.config.rule_files import RULE_FOLDERS, uses_built_in
 from generator.core.git.queries import LastCommits
-from generator.core.system.file_stats import racy_threshold
-from generator.core.system.program_files import file_names
+from generator.core.system.loaded_program import ProgramState, engine_state
+from generator.core.system.program_files import files_digest
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.core.values.receipt import digests_in
 from generator.core.values.village import Village
-from generator.publish.builder.loaded_program import ProgramState, program_state
 from generator.read.folders.find_files import VillageFiles
 from generator.read.registers.receipt_store import ReceiptStore, receipt_stat
 
-# mkdocs-ng is a drop-in replacement for mkdocs, so either may be installed.
-_LIBRARIES = (
-    "mkdocs",
-    "mkdocs-ng",
-    "mkdocs-material",
-    "jinja2",
-    "frictionless",
-    "pyyaml",
-    "markupsafe",
-    "pillow",
-)
 # These files are left out of the digest. No page uses them, and they change whenever a reviewer joins or
 # changes their password.
 _REVIEWER_LISTS = ("site_config/people.yaml", "site_config/allowed_signers")
-ENGINE = PACKAGE_FOLDER
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,47 +36,22 @@ class VillageDigest:
     records: str = ""
 
 
-def engine_state() -> ProgramState:
-    """Return the present state of the program's files."""
-    return program_state(ENGINE, racy_threshold())
-
-
 def config_digest(root: Path, program: ProgramState | None = None) -> str:
     """Return the hash of schemas, settings, theme, mkdocs.yml, the engine itself and its libraries.
 
     The lists of reviewers and of allowed signers are left out, because no page uses them. A caller that has
     the ``engine_state`` already passes it as ``program``.
     """
-    stats = (program or engine_state()).stats
-    engine = _engine_digest(stats) if stats else _engine_digest.__wrapped__(stats)
+    engine = (program or engine_state()).content_digest().encode()
     chapters = [path.relative_to(MANUAL_FOLDER).as_posix() for path in site_chapters()]
-    parts = engine + _files_digest(MANUAL_FOLDER, chapters) + _files_digest(root, SET_UP_PATHS)
+    parts = engine + files_digest(MANUAL_FOLDER, chapters) + files_digest(root, SET_UP_PATHS, _REVIEWER_LISTS)
     parts += built_in_digest(root)
     return hashlib.blake2b(parts, digest_size=16).hexdigest()
 
 
 def built_in_digest(root: Path) -> bytes:
     """Return the hash of the program's schemas and profiles; empty if the county does not use them."""
-    return _files_digest(SHIPPED_FOLDER, RULE_FOLDERS) if uses_built_in(root) else b""
-
-
-@lru_cache(maxsize=1)
-def _engine_digest(_stats: str) -> bytes:
-    # Imported here because reading package metadata takes longer than a whole build with no changes.
-    from importlib.metadata import distributions
-
-    versions = (found.version for name in _LIBRARIES for found in islice(distributions(name=name), 1))
-    return _files_digest(ENGINE.parent, [ENGINE.name]) + " ".join(versions).encode()
-
-
-def _files_digest(base: Path, names: Iterable[str]) -> bytes:
-    digest = hashlib.blake2b(digest_size=16)
-    files = (file for top_folder in names for file in file_names(base, top_folder))
-    for name in sorted(file for file in files if file not in _REVIEWER_LISTS):
-        # Strings are faster than Path objects, and the package has more than a thousand files.
-        with FileIO(f"{base}/{name}") as file:
-            digest.update(os.fsencode(name) + b"\0" + hashlib.sha256(file.read()).digest())
-    return digest.digest()
+    return files_digest(SHIPPED_FOLDER, RULE_FOLDERS) if uses_built_in(root) else b""
 
 
 def site_chapters() -> list[Path]:

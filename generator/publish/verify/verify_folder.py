@@ -28,6 +28,7 @@ from generator.core.system.file_stats import (
     racy_threshold,
     tree_stats,
 )
+from generator.core.system.loaded_program import engine_state
 from generator.core.system.parallel_map import parallel_map
 from generator.core.system.server_user import would_leave_root_files
 from generator.core.values.finding import Finding, HaltError, Place
@@ -40,7 +41,6 @@ from generator.publish.verify.verify_site import verify_part
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
 
-_FORMAT = 1
 _UNTIL = re.compile(rb' data-until="([0-9]{4}-[0-9]{2}-[0-9]{2})"')
 
 
@@ -80,27 +80,27 @@ class ExpiryWatcher:
 class VerifyCache:
     """A cache of what passed verification, in the file ``path``; None turns it off.
 
-    ``place`` is the verified folder. File stats later than ``before`` (ns) are too recent to rely on. With
-    ``forgets`` the cache is written but not read.
+    ``key`` names the verified folder and the program. File stats later than ``before`` (ns) are too recent to
+    rely on. With ``forgets`` the cache is written but not read.
     """
 
     path: Path | None
-    place: str
+    key: str
     before: int
     forgets: bool = False
 
     def known(self) -> dict[str, list[Any]]:
-        """Return the cached entries; {} if they are about another folder, or if ``forgets`` is set."""
+        """Return the cached entries; {} if they have another key, or if ``forgets`` is set."""
         content = read_cache(self.path) if self.path is not None and not self.forgets else None
-        format_version, place, cached = json.loads(content) if content is not None else (_FORMAT, "", {})
-        return cached if (format_version, place) == (_FORMAT, self.place) else {}
+        stored = json.loads(content) if content is not None else [None]
+        return stored[1] if stored[0] == self.key else {}
 
     def keep(self, now: Mapping[str, Sequence[object]]) -> None:
         """Save the entries ``now``; if that fails, the next run verifies the files again."""
         if self.path is None:
             return
         with suppress(HaltError):
-            write_cache(self.path, json.dumps([_FORMAT, self.place, now]).encode())
+            write_cache(self.path, json.dumps([self.key, now]).encode())
 
 
 def verify_cache_of(root: Path, site: str, reads_all: bool) -> VerifyCache:
@@ -111,7 +111,9 @@ def verify_cache_of(root: Path, site: str, reads_all: bool) -> VerifyCache:
     may_cache = (root / "site_config" / "county.yaml").is_file() and not would_leave_root_files(root)
     path = root / "build" / "state" / "verified" / ("site" if site else "lists") if may_cache else None
     location = str(Path(site).absolute()) if site else ""
-    return VerifyCache(path, location, racy_threshold(), forgets=reads_all)
+    program = engine_state()
+    key = digest((location, program.stats or program.content_digest()))
+    return VerifyCache(path, key, racy_threshold(), forgets=reads_all)
 
 
 @dataclass(frozen=True, slots=True)

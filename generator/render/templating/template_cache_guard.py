@@ -1,4 +1,4 @@
-"""Discards compiled templates that this machine did not compile itself."""
+"""Discards compiled templates that this program did not compile on this machine."""
 
 from __future__ import annotations
 
@@ -9,31 +9,31 @@ _MARKER = "made-here"
 _NOTE = "made-here.txt"
 
 
-def discard_foreign_cache(folder: Path) -> None:
-    """Empty the ``folder`` of compiled templates, unless an earlier call of this function created it.
+def discard_foreign_cache(folder: Path, program: str) -> None:
+    """Empty the ``folder`` of compiled templates, unless an earlier call for ``program`` created it.
 
     Compiled templates are executed, so a file that arrived in a commit or an archive could run any code. A
     marker proves the origin: the system assigns its inode and change time, and the author of an archive
-    cannot predict either.
+    cannot predict either. ``program`` is the content digest of cunwu, which the compiled code calls.
     """
     marker = folder / _MARKER
     note = folder / _NOTE
-    if not folder.is_symlink() and _recorded_origin(note) == _origin(marker) != "":
+    if not folder.is_symlink() and _recorded_origin(note) == _origin(marker, program) != "":
         return
     if folder.is_symlink() or folder.is_file():
         folder.unlink()
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     marker.mkdir()
-    note.write_text(_origin(marker), encoding="utf-8")
+    note.write_text(_origin(marker, program), encoding="utf-8")
 
 
-def _origin(marker: Path) -> str:
+def _origin(marker: Path, program: str) -> str:
     try:
         stat = marker.lstat()
     except OSError:
         return ""
-    return f"{stat.st_ino} {stat.st_ctime_ns}"
+    return f"{stat.st_ino} {stat.st_ctime_ns} {program}"
 
 
 def _recorded_origin(note: Path) -> str:

@@ -21,8 +21,6 @@ from generator.core.system.cache_file import read_cache, write_cache
 from generator.render.templating.escaping import escape_html
 
 _PACKAGE = str(Path(__file__).parents[2])
-# Increase when the code generated here changes, to invalidate cached templates.
-_CODE_VERSION = "9"
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
 # Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
@@ -121,9 +119,9 @@ class HashedBytecodeCache(BytecodeCache):
         self._folder = folder
 
     def get_source_checksum(self, source: str) -> str:
-        """Return a hash of a template, of its Chinese messages, and of how templates are compiled."""
+        """Return a hash of a template and of its Chinese messages."""
         source = with_chinese_messages(source)
-        return hashlib.sha256(f"{_CODE_VERSION}\0{source}".encode()).hexdigest()
+        return hashlib.sha256(source.encode()).hexdigest()
 
     def load_bytecode(self, bucket: Bucket) -> None:
         """Fill ``bucket`` with the cached code, if there is any."""
@@ -163,7 +161,7 @@ class LocalisedBytecodeCache(HashedBytecodeCache):
         """Return a hash of a template and of the translations that it uses."""
         source = with_chinese_messages(source)
         translations = [translate_message(text[1:-1]) for text in _CALL.findall(source)]
-        return hashlib.sha256("\0".join((_CODE_VERSION, source, *translations)).encode("utf-8")).hexdigest()
+        return hashlib.sha256("\0".join((source, *translations)).encode("utf-8")).hexdigest()
 
 
 def _memory_key(bucket: Bucket) -> tuple[type[Environment], str, str]:

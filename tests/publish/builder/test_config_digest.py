@@ -9,8 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.core.system import file_stats
-from generator.publish.builder import digests
+from generator.core.system import file_stats, loaded_program
 from generator.publish.builder.digests import config_digest
 from tests.support.sample import ROOT, lean_sample
 
@@ -55,7 +54,7 @@ county.build(day)
 @pytest.mark.parametrize("too_young", [0, 10**12])
 def test_a_changed_template_of_the_program_changes_the_digest(tmp_path: Path, monkeypatch, too_young: int):
     monkeypatch.setattr(file_stats, "RACY_NS", too_young)
-    monkeypatch.setattr(digests, "ENGINE", tmp_path)
+    monkeypatch.setattr(loaded_program, "PACKAGE_FOLDER", tmp_path)
     (tmp_path / "page.j2").write_text("one", "utf-8")
     before = config_digest(tmp_path)
 

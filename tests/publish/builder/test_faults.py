@@ -10,10 +10,13 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from generator.core.system.cache_database import open_database
+from generator.core.system.loaded_program import engine_state
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
 from tests.support.cli import cunwu
@@ -99,6 +102,22 @@ def test_without_a_cache_the_pages_of_deleted_records_and_villages_are_still_rem
 
         assert build(copied).removed
         assert tree(copied / "site") == tree(clean / "site")
+
+
+def test_another_program_s_build_leaves_no_stale_file_in_either_site(copied):
+    folders = (copied / "site", copied / "site-audit")
+    (copied / "site-audit/.htpasswd").write_text("auditor", "utf-8")
+    expected = [tree(folder) for folder in folders]
+    for folder in (copied / "site/xi", copied / "site-audit/assets"):
+        (folder / "of-another-program.css").write_text("", "utf-8")
+    other = replace(engine_state(), folder=copied / "site_config", stats="")
+    for database in ("build/state/cache.sqlite", "build/flags/cache.sqlite"):
+        with open_database(copied / database, other) as cache:
+            cache.put("site", "xi", b"an entry in another format")
+
+    build(copied)
+
+    assert [tree(folder) for folder in folders] == expected
 
 
 def test_a_memory_of_other_records_is_not_taken_for_that_of_these(built, tmp_path, noted):

@@ -308,7 +308,7 @@ def test_a_compiled_template_that_came_with_the_records_is_not_run(
     theme, proof = county / "site_config" / "theme", tmp_path / "PWNED"
     written(county, "site_config/theme/items/own.html.j2", "{{ 1 }}")
     made = tmp_path / "made"
-    discard_foreign_cache(made)
+    discard_foreign_cache(made, "program")
     Renderer(theme, made).content("items/own.html.j2", "xi/")
     for path in made.rglob("*.cache"):
         # Whoever wrote the program writes its hash beside it.
@@ -322,7 +322,7 @@ def test_a_compiled_template_that_came_with_the_records_is_not_run(
     proof.unlink()
     # Whoever packs the folder takes its note along, and cannot know what its mark will be elsewhere.
     carried = copy_whole(made, tmp_path / "carried")
-    discard_foreign_cache(carried)
+    discard_foreign_cache(carried, "program")
     monkeypatch.setattr(template_compiler, "_compiled", {})
     assert Renderer(theme, carried).content("items/own.html.j2", "xi/") == "1"
 
@@ -330,13 +330,23 @@ def test_a_compiled_template_that_came_with_the_records_is_not_run(
 
 
 def test_templates_that_were_compiled_here_are_kept(tmp_path: Path):
-    discard_foreign_cache(tmp_path / "templates")
+    discard_foreign_cache(tmp_path / "templates", "program")
     kept = tmp_path / "templates" / "x.cache"
     kept.write_bytes(b"x")
 
-    discard_foreign_cache(tmp_path / "templates")
+    discard_foreign_cache(tmp_path / "templates", "program")
 
     assert kept.exists()
+
+
+def test_templates_that_another_program_compiled_are_discarded(tmp_path: Path):
+    discard_foreign_cache(tmp_path / "templates", "old program")
+    compiled = tmp_path / "templates" / "x.cache"
+    compiled.write_bytes(b"x")
+
+    discard_foreign_cache(tmp_path / "templates", "program")
+
+    assert not compiled.exists()
 
 
 def test_a_link_in_the_place_of_the_compiled_templates_is_taken_away_and_not_followed(tmp_path: Path):
@@ -345,7 +355,7 @@ def test_a_link_in_the_place_of_the_compiled_templates_is_taken_away_and_not_fol
     other.write_bytes(b"x")
     (tmp_path / "templates").symlink_to(other.parent)
 
-    discard_foreign_cache(tmp_path / "templates")
+    discard_foreign_cache(tmp_path / "templates", "program")
 
     assert other.exists()
     assert not (tmp_path / "templates").is_symlink()

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TypeAlias
 
 from generator.core.system.packed_text import pack_text, unpack_text
+from generator.core.system.program_files import file_names
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.core.values.site import File
 from generator.publish.builder.built_sites import BuiltSite, BuiltSites
@@ -25,6 +26,8 @@ from generator.publish.builder.write_output import (
 
 # A file that is not rendered yet: its path, and a function that returns its content.
 LazyFile: TypeAlias = tuple[str, Callable[[], bytes]]
+# A size and time that no file has.
+_OUTDATED = (-1, -1)
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,13 +94,29 @@ def write_changed_groups(
     return written
 
 
+def adopt_unrecorded_files(target: SiteTarget, others: Container[str]) -> None:
+    """If the cache has no entry for a site without a manifest, record the files in its folder as outdated.
+
+    Writing the site then removes those that it no longer has. ``others`` are files that another entry
+    records. Hidden files, such as a web server's passwords, are not ours.
+    """
+    if target.states.get(target.name).stats:
+        return
+    outdated = {}
+    for path in file_names(target.folder, ""):
+        is_hidden = "/." in f"/{path}"
+        if not is_hidden and path not in others:
+            outdated[path] = _OUTDATED
+    target.states.save({target.name: BuiltSite(stats=outdated)})
+
+
 def _begin(target: SiteTarget, former: BuiltSite, paths: Iterable[str]) -> set[str]:
     """Note in the cache that ``paths`` are being written, and return the files that earlier builds left.
 
     If this build is killed, the next one uses the note to find its files, including half-written ones.
     """
     earlier = set(former.stats or manifest_at(target.folder / MANIFEST).files)
-    target.states.save({target.name: BuiltSite(stats=dict.fromkeys({*earlier, *paths}, (-1, -1)))})
+    target.states.save({target.name: BuiltSite(stats=dict.fromkeys({*earlier, *paths}, _OUTDATED))})
     return earlier if former.source_digest else {*earlier, *partial_files(target.folder, earlier)}
 
 

@@ -1,17 +1,33 @@
-"""Notices changes of the program's own files: between builds, and under a process that builds again."""
+"""Identifies the installed program, so that caches and long-lived processes notice when it changes."""
 
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import lru_cache
+from itertools import islice
 from operator import attrgetter
 from pathlib import Path
 
+from generator import PACKAGE_FOLDER
 from generator.core.language import _
-from generator.core.system.file_stats import StatUnreliableError, digest, trusted_stat
+from generator.core.system.file_stats import StatUnreliableError, digest, racy_threshold, trusted_stat
+from generator.core.system.program_files import files_digest
 from generator.core.values.finding import SetupError
 
+# The libraries whose version can change a page. mkdocs-ng replaces mkdocs, so either may be installed.
+_LIBRARIES = (
+    "mkdocs",
+    "mkdocs-ng",
+    "mkdocs-material",
+    "jinja2",
+    "frictionless",
+    "pyyaml",
+    "markupsafe",
+    "pillow",
+)
 # By folder, the ``modules`` at this process's first build.
 _first_seen: dict[Path, int] = {}
 
@@ -23,8 +39,20 @@ class ProgramState:
     folder: Path
     # A hash of the times and sizes of the Python modules, which only this process can compare.
     modules: int
-    # A digest of the stats of all files. It is "" if the stats are unreliable.
+    # A digest of the stats of all files, and of the versions of Python and the installed packages. It is
+    # valid on this machine only, and is "" if the stats are unreliable.
     stats: str
+
+    def content_digest(self) -> str:
+        """Return a digest of the program that is the same on every machine. This reads all its files."""
+        if not self.stats:
+            return _content_digest(self.folder)
+        return _known_content_digest(self.folder, self.stats)
+
+
+def engine_state() -> ProgramState:
+    """Return the present state of cunwu's own files."""
+    return program_state(PACKAGE_FOLDER, racy_threshold())
 
 
 def program_state(folder: Path, before: int) -> ProgramState:
@@ -46,7 +74,8 @@ def program_state(folder: Path, before: int) -> ProgramState:
             stats.append((entry.path, *trusted_stat(status, before)))
         except StatUnreliableError:
             is_reliable = False
-    return ProgramState(folder, hash(tuple(modules)), digest(stats) if is_reliable else "")
+    stats_digest = digest((stats, sys.version, _installed_packages())) if is_reliable else ""
+    return ProgramState(folder, hash(tuple(modules)), stats_digest)
 
 
 def require_unchanged_program(program: ProgramState) -> None:
@@ -57,6 +86,28 @@ def require_unchanged_program(program: ProgramState) -> None:
     """
     if _first_seen.setdefault(program.folder, program.modules) != program.modules:
         raise SetupError(_("cunwu was changed or upgraded while it was running; restart it"))
+
+
+def _content_digest(folder: Path) -> str:
+    # Imported here because reading package metadata takes longer than a whole build with no changes.
+    from importlib.metadata import distributions
+
+    versions = [library.version for name in _LIBRARIES for library in islice(distributions(name=name), 1)]
+    files = files_digest(folder.parent, [folder.name])
+    return digest((files, versions, sys.implementation.cache_tag))
+
+
+@lru_cache(maxsize=1)
+def _known_content_digest(folder: Path, _stats: str) -> str:
+    return _content_digest(folder)
+
+
+def _installed_packages() -> list[str]:
+    """Return the names of the .dist-info folders, which include each package's version."""
+    packages = []
+    for folder in filter(os.path.isdir, sys.path):
+        packages += sorted(name for name in os.listdir(folder) if name.endswith(".dist-info"))  # noqa: PTH208
+    return packages
 
 
 def _files_in(folder: str) -> Iterator[os.DirEntry[str]]:

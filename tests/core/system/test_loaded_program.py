@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from generator.core.system.loaded_program import program_state, require_unchanged_program
 from generator.core.values.finding import SetupError
-from generator.publish.builder.loaded_program import program_state, require_unchanged_program
 
 FAR_FUTURE = 2**62
 
