@@ -11,11 +11,11 @@ from datetime import date
 from pathlib import Path
 
 from generator.check.check_village import check_village
-from generator.check.receipt_checks import read_with_receipts
 from generator.core.config.county_config import load_config
 from generator.privacy.scan.privacy_gate import PrivacyGate
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 
 DAY = date(2026, 10, 20)
 OFFICES = ("county", "township")

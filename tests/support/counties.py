@@ -10,7 +10,6 @@ from pathlib import Path
 
 from generator.check.books.parties import party_findings
 from generator.check.check_village import CheckedVillage, check_village
-from generator.check.receipt_checks import read_with_receipts
 from generator.check.registry import require_valid_checks
 from generator.check.succession import succession_findings, successions
 from generator.core.config.county_config import CountyConfig, load_config
@@ -19,6 +18,7 @@ from generator.core.values.finding import Finding
 from generator.core.values.resource import Package
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 from tests.support.chinese_sample import chinese_sample
 from tests.support.copies import lay
 

@@ -23,7 +23,6 @@ from generator.audit.flags.find_flags import (
 from generator.audit.flags.flag_log import FlagStatus, GoneFlag, read_flag_log
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import tables_as_shown
-from generator.check.receipt_checks import read_with_receipts
 from generator.compare.corrections.correction_kinds import CorrectionHistory
 from generator.compare.corrections.published_corrections import read_corrections
 from generator.compare.corrections.register_corrections import corrected_lines, with_register
@@ -40,6 +39,7 @@ from generator.core.values.per_village import forget_village
 from generator.core.values.village import Village
 from generator.read.folders.find_files import County
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 
 
 def read_books(

@@ -11,7 +11,6 @@ from typing import Generic, TypeVar
 
 from generator.check.check_village import CheckedVillage, check_village
 from generator.check.kept_versions import check_as_shown
-from generator.check.receipt_checks import read_with_receipts
 from generator.check.registry import (
     REPORT_CHECKS,
     SUCCESSION_CHECKS,
@@ -36,6 +35,7 @@ from generator.read.folders.find_files import County, list_files, walk_county
 from generator.read.folders.own_addresses import require_free_addresses
 from generator.read.formats.cells.text_file import ROW_LIMIT
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 
 _Findings = TypeVar("_Findings", FindingStore, FindingDicts)
 _ABOUT_PEOPLE = ("header-personal", "private-person-list", "private-unread-file")

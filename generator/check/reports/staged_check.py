@@ -10,7 +10,6 @@ from tempfile import TemporaryDirectory
 
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import check_as_shown
-from generator.check.receipt_checks import read_with_receipts
 from generator.core.config.county_config import CountyConfig
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.queries import list_files_at, resolve_commit
@@ -20,6 +19,7 @@ from generator.privacy.allowlist import load_allowances
 from generator.privacy.scan.scan_git import scan_staged
 from generator.read.folders.find_files import County, list_files
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 
 
 @dataclass(frozen=True, slots=True)

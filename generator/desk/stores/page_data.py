@@ -5,11 +5,11 @@ from __future__ import annotations
 import threading
 from datetime import date
 
-from generator.check.receipt_checks import read_with_receipts
 from generator.compare.versions.kept_histories import KeptHistories
 from generator.core.values.village import Village
 from generator.desk.stores.county_cache import CountySnapshot
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village
 from generator.render.data.village_data import VillageData
 

@@ -8,7 +8,6 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import partial
 
-from generator.check.receipt_checks import check_receipts
 from generator.compare.versions.kept_histories import KeptHistories
 from generator.compare.versions.timeline import VillageHistory
 from generator.core.language import use_language
@@ -24,6 +23,7 @@ from generator.importer.staging.preview_checks import StagedTable, with_staged
 from generator.publish.builder.make_site import print_site
 from generator.read.package_reader import PackageReader
 from generator.read.registers.receipt_store import look_up, store_of
+from generator.read.village_receipts import check_receipts
 from generator.render.data.load_village import load_village
 from generator.render.data.public_receipts import receipt_file
 from generator.render.localised_sites import editions_of, with_url_prefix

@@ -14,7 +14,6 @@ from generator.check.books.stated_balances import closing_difference
 from generator.check.calendar.obligations import Obligation, ObligationStatus
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import check_as_shown
-from generator.check.receipt_checks import read_with_receipts
 from generator.compare.corrections.register_aspects import nil_aspects, register_aspects
 from generator.compare.versions.public_versions import record_name
 from generator.core.config.catalogue.due_dates import DueDate
@@ -34,6 +33,7 @@ from generator.desk.stores.county_cache import (
     village_stats,
 )
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 from generator.render.data.mask_records import masked_village
 
 # An item's name and a file's stem.

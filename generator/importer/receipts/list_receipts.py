@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from generator.check.receipt_checks import receipts_of
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.receipt import Receipt, Stored, digests_in, receipts_in
 from generator.core.values.resource import Resource
@@ -13,6 +12,7 @@ from generator.core.values.village import Village
 from generator.read.folders.find_files import County, list_files
 from generator.read.package_reader import PackageReader
 from generator.read.registers.receipt_store import ReceiptStore, look_up, store_of
+from generator.read.village_receipts import receipts_of
 
 
 @dataclass(frozen=True, slots=True)

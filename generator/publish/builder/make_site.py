@@ -8,7 +8,6 @@ from itertools import chain
 
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import check_as_shown
-from generator.check.receipt_checks import read_with_receipts
 from generator.compare.corrections.correction_kinds import CorrectionHistory
 from generator.compare.corrections.published_corrections import read_corrections
 from generator.compare.versions.timeline import Timeline
@@ -30,6 +29,7 @@ from generator.publish.builder.jobs import BuildContext
 from generator.read.folders.find_files import VillageFiles
 from generator.read.formats.jpeg_metadata import is_bare_jpeg
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village
 from generator.render.data.public_receipts import receipt_file
 from generator.render.data.village_data import VillageData

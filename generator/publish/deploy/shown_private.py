@@ -6,7 +6,6 @@ from collections.abc import Collection, Mapping
 from datetime import date
 from pathlib import Path
 
-from generator.check.receipt_checks import named_receipts
 from generator.compare.versions.public_versions import record_name
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.git.remote.receipt_refs import named_digests
@@ -26,6 +25,7 @@ from generator.read.folders.find_files import walk_county
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX
 from generator.read.package_reader import PackageReader
 from generator.read.registers.receipt_store import look_up, store_of
+from generator.read.village_receipts import named_receipts
 
 
 def lacks_what_was_shown(root: Path, lists: Path) -> bool:

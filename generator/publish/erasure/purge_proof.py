@@ -15,7 +15,6 @@ from datetime import date
 from functools import partial
 from pathlib import Path
 
-from generator.check.receipt_checks import read_with_receipts
 from generator.compare.corrections.erasures import read_erasures
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.git.run_git import git_output
@@ -35,6 +34,7 @@ from generator.read.folders.stored_files import format_of
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.text_piece import Piece
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 
 _INLINE_TAG = re.compile(r"</?(?:a|b|i|u|s|em|strong|span|mark|small|code|br|wbr)\b[^<>]*>")
 _TAG = re.compile(r"<[^<>]*>")

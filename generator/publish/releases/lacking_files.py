@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from datetime import date
 
 from generator.check.kept_versions import check_as_shown
-from generator.check.receipt_checks import check_receipts
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.period import read_stem
 from generator.core.values.receipt import KINDS, Stored
@@ -16,6 +15,7 @@ from generator.publish.display_periods import PublicationRegisters
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
 from generator.read.registers.receipt_store import erased_receipts, look_up, store_of
+from generator.read.village_receipts import check_receipts
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,6 @@ from functools import partial
 
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import check_as_shown
-from generator.check.receipt_checks import check_receipts
 from generator.compare.corrections.correction_kinds import (
     CorrectionHistory,
 )
@@ -24,6 +23,7 @@ from generator.core.values.resource import Package
 from generator.core.values.shown_records import ShownVillage
 from generator.core.values.village import Village
 from generator.read.registers.receipt_store import look_up, store_of
+from generator.read.village_receipts import check_receipts
 from generator.render.data.village_data import (
     VillageData,
     closed_unless_displayed,

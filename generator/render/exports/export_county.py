@@ -11,7 +11,6 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Protocol
 
-from generator.check.receipt_checks import read_with_receipts
 from generator.check.registry import require_valid_checks
 from generator.compare.corrections.published_corrections import with_log
 from generator.compare.versions.history_index import read_timeline
@@ -25,6 +24,7 @@ from generator.privacy.scan.privacy_gate import PrivacyGate
 from generator.privacy.scan.private_folders import require_private_root
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village
 from generator.render.exports.csv_export import CsvWriter, PackageWriter
 from generator.render.exports.datasette_metadata import write_metadata

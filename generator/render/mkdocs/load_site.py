@@ -6,7 +6,6 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
-from generator.check.receipt_checks import read_with_receipts
 from generator.check.registry import require_valid_checks
 from generator.core.config.county_config import load_config
 from generator.core.language import _, use_language
@@ -15,6 +14,7 @@ from generator.core.values.finding import SetupError
 from generator.core.values.site import Site
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village, read_history
 from generator.render.data.public_receipts import receipt_file
 from generator.render.localised_sites import language_argument

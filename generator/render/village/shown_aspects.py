@@ -14,7 +14,6 @@ from markupsafe import escape
 
 from generator.check.arithmetic.own_words import words_set_apart
 from generator.check.calendar.obligations import Obligation, legal_basis_of
-from generator.check.receipt_checks import named_receipts
 from generator.check.stored.digested_categories import lines_read_by_chart
 from generator.check.stored.newer_checks import is_newly_refused
 from generator.compare.changes.rows.manual_changes import MONEY_ROLES
@@ -45,6 +44,7 @@ from generator.read.formats.cells.units import money_factor
 from generator.read.tables.csv_file import saved_table
 from generator.read.tables.row_doubts import NOTE
 from generator.read.tables.standard_words import english_category_lines
+from generator.read.village_receipts import named_receipts
 from generator.render.data.ledger_summary import LedgerSummary, summarise
 from generator.render.data.public_table import Totals, is_on_display
 from generator.render.data.village_data import VillageData

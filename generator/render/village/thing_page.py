@@ -8,12 +8,12 @@ from decimal import ROUND_HALF_UP, Decimal
 
 from markupsafe import Markup
 
-from generator.check.receipt_checks import receipts_of
 from generator.core.language import _, ngettext, pgettext, translate_term
 from generator.core.values.receipt import Receipt
 from generator.core.values.resource import Resource
 from generator.core.values.site import File, Page
 from generator.core.values.spoken_references import is_sayable
+from generator.read.village_receipts import receipts_of
 from generator.render.answers.answer import Answer
 from generator.render.answers.project_funding import PROJECTS
 from generator.render.answers.village_answers import thing_answer

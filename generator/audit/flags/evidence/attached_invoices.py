@@ -10,10 +10,10 @@ from generator.audit.flags.evidence.invoice_cover import Limits, overpaid, shari
 from generator.audit.flags.evidence.packed_rows import ReceiptUse
 from generator.check.books.links import words_in
 from generator.check.books.village_books import LEDGER, Books
-from generator.check.receipt_checks import receipts_of
 from generator.core.values.receipt import Receipt
 from generator.read.formats.invoices.invoice import Invoice, by_number
 from generator.read.registers.invoice_file import Invoices, village_invoices
+from generator.read.village_receipts import receipts_of
 from generator.subjects.finance.rows import LedgerEntry
 
 

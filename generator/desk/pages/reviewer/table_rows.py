@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from generator.check.receipt_checks import receipts_of
 from generator.compare.changes.rows.manual_changes import MONEY_ROLES
 from generator.core.language import _, join_texts, translate_term
 from generator.core.language.translate import ngettext
@@ -13,6 +12,7 @@ from generator.core.values.receipt import Receipt
 from generator.core.values.table import Table
 from generator.desk.submissions.submission_contents import SubmittedVersions
 from generator.read.registers.party_file import NOBODY, Parties, entry_keys, fit_lines, read_party_lines
+from generator.read.village_receipts import receipts_of
 from generator.render.parts.html_tables import TableLayout, format_cell, heading
 
 

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
-from generator.check.receipt_checks import read_with_receipts
 from generator.check.registry import require_valid_checks
 from generator.core.config.county_config import load_config
 from generator.core.language import _
@@ -19,6 +18,7 @@ from generator.core.values.site import File
 from generator.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
+from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village, read_history
 from generator.render.data.public_table import is_on_display
 from generator.render.data.village_data import VillageData

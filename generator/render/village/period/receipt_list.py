@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable, Mapping
 
 from markupsafe import Markup, escape
 
-from generator.check.receipt_checks import receipts_of
 from generator.core.language import _, ngettext
 from generator.core.values.receipt import ROLE, Receipt, Stored, receipts_in
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
+from generator.read.village_receipts import receipts_of
 from generator.render.data.public_receipts import receipt_path
 from generator.render.data.village_data import VillageData
 from generator.render.renderer import relative_link_function

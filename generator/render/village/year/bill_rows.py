@@ -9,10 +9,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 
-from generator.check.receipt_checks import receipts_of
 from generator.core.language import _, translate_term
 from generator.core.values.book_names import book_name
 from generator.core.values.resource import Resource
+from generator.read.village_receipts import receipts_of
 from generator.render.answers.ledger_payments import payments_of
 from generator.render.answers.named_persons import names_somebody
 from generator.render.data.money_sums import MoneySums

@@ -1,0 +1,108 @@
+"""Reads a village's records together with the state of the receipts that they refer to."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import _
+from generator.core.values.finding import Finding, Place
+from generator.core.values.item import TableSchema
+from generator.core.values.receipt import ROLE, Receipt, Stored, receipts_in
+from generator.core.values.resource import (
+    Package,
+    Publication,
+    RegisterKind,
+    Resource,
+)
+from generator.core.values.table import Table
+from generator.core.values.village import Village
+from generator.read.folders.find_files import VillageFiles
+from generator.read.package_reader import PackageReader
+from generator.read.registers.receipt_store import look_up, store_of
+
+_SHORT_DIGEST = 8
+
+
+def read_with_receipts(
+    package_reader: PackageReader, village: Village, config: CountyConfig, listing: VillageFiles | None = None
+) -> tuple[Package, Mapping[str, Stored]]:
+    """Return the village's package and the stored state of each receipt that it names."""
+    store = store_of(config.settings)
+    return check_receipts(package_reader.read_package(village, listing), config, partial(look_up, store))
+
+
+def receipts_of(table: Table) -> dict[int, tuple[Receipt, ...]]:
+    """Return the receipts of each row that names any; malformed cells are skipped."""
+    name = table.schema.name_of(ROLE)
+    texts = table.texts.get(name, ()) if name is not None else ()
+    found = {index: receipts_in(text) for index, text in enumerate(texts) if text}
+    return {index: receipts for index, receipts in found.items() if receipts}
+
+
+def named_receipts(resource: Resource, lines: Sequence[Publication], digests: Iterable[str]) -> list[str]:
+    """Return, sorted, the ``digests`` that a table or its ``lines`` in publications.csv refer to."""
+    named = {receipt.sha256 for receipts in receipts_of(resource.table).values() for receipt in receipts}
+    return sorted(one for one in digests if one in named or any(one in line.receipts for line in lines))
+
+
+def check_receipts(
+    package: Package, config: CountyConfig, ask: Callable[[str], Stored]
+) -> tuple[Package, Mapping[str, Stored]]:
+    """Return ``package`` with a finding for each missing or changed receipt, and each receipt's state.
+
+    ``ask`` looks up a SHA-256 in the store, and is called once per receipt.
+    """
+    stored: dict[str, Stored] = {}
+
+    def wrong(receipts: tuple[Receipt, ...], place: Place) -> Iterator[Finding]:
+        for receipt in receipts:
+            if receipt.sha256 not in stored:
+                stored[receipt.sha256] = ask(receipt.sha256)
+            found = stored[receipt.sha256]
+            if not found.is_sound:
+                code = "receipt-changed" if found.is_changed else "receipt-missing"
+                yield Finding.of(code, place, digest=receipt.sha256[:_SHORT_DIGEST])
+
+    register = config.catalogue.register.schema
+    resources = []
+    for resource in package.resources:
+        findings = [
+            finding
+            for index, receipts in receipts_of(resource.table).items()
+            for finding in wrong(
+                receipts,
+                Place(resource.path, resource.table.lines[index], resource.table.schema.name_of(ROLE)),
+            )
+        ]
+        resources.append(
+            replace(resource, findings=(*resource.findings, *findings)) if findings else resource
+        )
+    register_findings = [
+        finding
+        for line in package.publications
+        if line.receipts and not why_receipts_refused(line, config)
+        for finding in wrong(receipts_in(line.receipts), place_of_receipts(package, line, register))
+    ]
+    if not stored:
+        return package, {}
+    all_findings = (*package.findings, *register_findings)
+    return replace(package, resources=tuple(resources), findings=all_findings), stored
+
+
+def why_receipts_refused(line: Publication, config: CountyConfig) -> str:
+    """Return why a row of publications.csv may have no receipts, or "" if it may."""
+    if config.catalogue.versions[line.item][-1].is_private:
+        return _("this item lists people's names, and names in an image cannot be masked")
+    return (
+        _("this period is registered as “nothing this period”")
+        if line.kind == RegisterKind.NOTHING_TO_REPORT
+        else ""
+    )
+
+
+def place_of_receipts(package: Package, line: Publication, schema: TableSchema) -> Place:
+    """Return the cell in which a row of publications.csv refers to receipts."""
+    return Place(package.publications_path, line.line, schema.name_of(ROLE))
