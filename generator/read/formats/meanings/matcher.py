@@ -55,6 +55,22 @@ class MeaningWords:
                     return match[0]
         return ""
 
+    def partition(self, text: str) -> tuple[str, str, str]:
+        """Return the text before the first words with this meaning, those words, and the text after them."""
+        comparable = _comparable(text)
+        match = next(self._matches(comparable), None)
+        if match is None:
+            return comparable, "", ""
+        return comparable[: match.start()], match[0], comparable[match.end() :]
+
+    def without_start(self, text: str) -> str:
+        """Return ``text`` from its first letter that is neither in these words nor in a filler."""
+        comparable = _comparable(text)
+        matches = (*self._matches(comparable), *self._fillers.finditer(comparable))
+        known = {position for match in matches for position in range(*match.span())}
+        others = (n for n, letter in enumerate(comparable) if letter.isalpha() and n not in known)
+        return comparable[next(others, len(comparable)) :]
+
     def is_all_of(self, text: str) -> bool:
         """Return whether ``text`` has this meaning, and no other words than fillers."""
         return bool(self._only_words(_comparable(text)))

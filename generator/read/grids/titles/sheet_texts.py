@@ -8,19 +8,19 @@ from enum import Enum, auto
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.grid import Grid, Kind
-from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
+from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.grids.heading.row_kinds import RowKind, role_of
 from generator.read.grids.heading.split_tables import SheetTable
 
-_OWNER = "(?<!金额)(?<!计量)(?<!监督)(?<!代理)(?<!审核)单位(?:名称)?|村名|村别|行政村|户名|[账帐]套|主体"
 _TIME = "所属(?:期间?|月份|时间|季度|年度)|(?<!公[示开])期间|(?:发放|补贴)(?:月份|时段|季度)|期别"
-_OF_OWNER = lazy_regex(rf"(?:{_OWNER})(?:\(.*\))?$")
 _OF_TIME = lazy_regex(f"(?:{_TIME}|[本此]表[为是系])$")
 _SCHEME = "(?:补贴|补助|资金)(?:项目|名称|类型|种类)"
 SCHEME_LABEL = lazy_regex(f"(?:{_SCHEME}|[本此]表[为是系])$")
 _LABEL = lazy_regex(r".*?[本此]表[为是系]|[^:]*:")
-_NEXT_LABEL = lazy_regex(r"(?<=[^\s:：])[\s,，;；]+(?=[^\s:：,，;；]{2,10}[:：])")
-_NOTE = lazy_regex("^(?:[备附]?注|(?:填表|编制)?说明)[0-9]*$")
+NEXT_LABEL = lazy_regex(r"(?<=[^\s:：])[\s,，;；]+(?=[^\s:：,，;；]{2,10}[:：])")
+_NOTE = MeaningWords("note_label")
+_OWNER = MeaningWords("owner_label")
 _SENTENCE = lazy_regex("[,;。]|[0-9]元|结余|余额|结转|结存")
 _LINES = (RowKind.FOOTER, RowKind.NOTE, RowKind.CAPTION, RowKind.LONE)
 
@@ -61,12 +61,14 @@ class SheetText:
         """Return whether this is a remark, which may speak of other places and times."""
         is_in_sheet = self.where in (Where.TITLE, Where.LINE)
         is_sentence = is_in_sheet and not self.label and _SENTENCE.search(self.value)
-        return bool(is_sentence or _NOTE.match(self.label))
+        return bool(is_sentence or _NOTE.is_all_of(self.label))
 
     @property
     def is_of_owner(self) -> bool:
         """Return whether the label announces whose table it is."""
-        return _OF_OWNER.search(self.label) is not None
+        label = without_brackets(self.label)[0]
+        words = _OWNER.find(label)
+        return bool(words) and label.endswith(words)
 
     @property
     def is_signature(self) -> bool:
@@ -107,11 +109,16 @@ def texts_in(grid: Grid, rows: Iterable[int], where: Where) -> Iterator[SheetTex
         label = ""  # its value may be in the next cell
         for column, cell in enumerate(grid.rows[row]):
             if cell.kind is Kind.TEXT:
-                for segment in _NEXT_LABEL.split(cell.text):
-                    value = normalise_label(segment)
-                    if match := _LABEL.match(value):
-                        label = match[0].rstrip(":")
-                        value = value[match.end() :]
+                for segment in NEXT_LABEL.split(cell.text):
+                    own_label, value = split_label(segment)
+                    label = own_label or label
                     if value:
                         yield SheetText(where, value, label, row, column)
                         label = ""
+
+
+def split_label(text: str) -> tuple[str, str]:
+    """Return the normalised label of a text, which may be "", and the value after that label."""
+    words = normalise_label(text)
+    match = _LABEL.match(words)
+    return (match[0].rstrip(":"), words[match.end() :]) if match else ("", words)

@@ -80,3 +80,11 @@ def test_a_column_is_narrowed_to_the_texts_that_may_have_the_words():
     marked = {"Rent ＶＯＩＤ", "修路款作 廢", "Entered-in-error", "Rent (deleted)"}
 
     assert VOID.candidates({*marked, "Hall hire", "修路款"}) == marked
+
+
+def test_a_text_is_divided_at_its_first_words():
+    assert VOID.partition("Roof (VOID) twice") == ("Roof (", "VOID", ") twice")
+
+
+def test_words_and_fillers_are_removed_only_from_the_start():
+    assert VOID.without_start("This is void: roof of the hall") == "roof of the hall"
