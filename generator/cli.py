@@ -1,4 +1,7 @@
-"""The command line: one verb per module of ``commands``, loaded when it is used."""
+"""The command line: one verb per module of ``commands``, loaded when it is used.
+
+Hooks, services and launchers are stored and outlive an upgrade, so they name no module but this one.
+"""
 
 from __future__ import annotations
 
@@ -13,9 +16,19 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from generator.core.language.languages import ENGLISH
 from generator.core.system.crash import exit_crashed
 from generator.core.system.verbose import VERBOSE, log_step
+
+# A server runs these two hidden options for every fetch or push, so they come before the slow imports.
+if __name__ == "__main__" and sys.argv[1:2] == ["--gate"]:
+    from generator.admin.server.desk_gate import run_gate
+
+    sys.exit(run_gate(*sys.argv[2:]))
+if __name__ == "__main__" and sys.argv[1:] == ["--digest-ids"]:
+    from generator.privacy.purge.id_digest import id_digest
+
+    sys.stdout.writelines(f"{id_digest(line.strip())}\n" for line in sys.stdin)
+    sys.exit(0)
 
 # Set by a server's hooks. Handing a hook's command over comes before the imports that it saves.
 _STANDBY = os.environ.get("CUNWU_STANDBY") if __name__ == "__main__" else None
@@ -34,6 +47,7 @@ try:
     from generator.commands.command_language import command_language
     from generator.commands.terminal import say, warn
     from generator.core.language import N_, _, for_user, in_user_language, translate_message
+    from generator.core.language.languages import ENGLISH
     from generator.core.system.disk_errors import disk_problem, problem_text
     from generator.core.values.finding import SetupError
 except Exception:

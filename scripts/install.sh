@@ -30,8 +30,11 @@ trap 'rm -f "$lock"' EXIT
 python3 -c '
 import sys, zipfile
 try:
-    sys.stdout.buffer.write(zipfile.ZipFile(sys.argv[1]).read("generator/admin/county/shipped/requirements/run.lock"))
-except (KeyError, zipfile.BadZipFile):
+    wheel = zipfile.ZipFile(sys.argv[1])
+    # Copies of this script install later wheels too, in which the folder of the lock may have moved.
+    [lock] = [name for name in wheel.namelist() if name.endswith("/requirements/run.lock")]
+    sys.stdout.buffer.write(wheel.read(lock))
+except (ValueError, zipfile.BadZipFile):
     sys.exit(1)' "$wheel" >"$lock" ||
     fail 1 "$wheel is not a cunwu wheel, or is incomplete" "$wheel 不是 cunwu 的安装包，或者不完整"
 

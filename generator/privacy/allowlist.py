@@ -7,12 +7,14 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date
-from functools import lru_cache
+from functools import cache, lru_cache
 from pathlib import Path
 
+from generator import PACKAGE_FOLDER
 from generator.core.config.config_reader import load_section
 from generator.core.language import _
 from generator.core.language.findings.privacy_findings import KINDS
+from generator.core.system.program_files import files_digest
 from generator.core.values.finding import Severity
 from generator.privacy.leaks import PARTY_COLUMN, PERSON_LIST, UNREAD_FILE, UNUSED, Leak
 from generator.read.formats.csv_layout import labels_of
@@ -21,7 +23,8 @@ from generator.read.formats.text_piece import TOO_MANY_ROWS
 FILE = "site_config/privacy_allow.yaml"
 _ABOUT_FILES = (PERSON_LIST, PARTY_COLUMN, UNREAD_FILE)
 _LITERAL_CHAR = re.compile(r"[^*?/.]")
-_RULE_FILES = ("*.py", "*.txt", "*.yaml")
+# The scan's own folder, and every folder that the layers in pyproject.toml let it import.
+_SCAN_FOLDERS = ("privacy", "subjects", "read", "core")
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,11 +125,13 @@ def _pattern(file: str) -> re.Pattern[str]:
 
 
 def ruleset_hash(phones: Iterable[str], allowlist: Allowlist, day: date) -> str:
-    """Return the SHA-256 of the detectors' source, the office ``phones`` and the allowlist on ``day``."""
-    digest = hashlib.sha256()
-    folders = (Path(__file__).parent, Path(__file__).parents[1] / "read" / "formats")
-    for path in sorted(file for root in folders for end in _RULE_FILES for file in root.rglob(end)):
-        digest.update(hashlib.sha256(path.read_bytes()).digest())
+    """Return the SHA-256 of the scan's source, the office ``phones`` and the allowlist on ``day``."""
+    digest = hashlib.sha256(_source_digest(PACKAGE_FOLDER))
     allowed = allowlist.in_force(day)
     digest.update(f"{sorted(phones)!r}\0{allowed!r}".encode())
     return digest.hexdigest()
+
+
+@cache
+def _source_digest(package: Path) -> bytes:
+    return files_digest(package, _SCAN_FOLDERS)

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from http import HTTPStatus
+from pathlib import Path
 from urllib.parse import urlsplit
 
 from generator.admin.backups.backup_state import backup_destination, read_outcome, tip_of
@@ -20,7 +21,7 @@ _LONGEST_SILENCE = timedelta(minutes=10)
 _ANSWER_SECONDS = 10
 
 
-def desk_readings(state: ServerState, now: datetime) -> Iterator[HealthReading]:
+def desk_readings(state: ServerState, now: datetime, etc: Path = Path("/etc")) -> Iterator[HealthReading]:
     """Yield the readings of the server's desk, if it has one."""
     desk = installed_desk(state.repository)
     if desk is None:
@@ -28,6 +29,11 @@ def desk_readings(state: ServerState, now: datetime) -> Iterator[HealthReading]:
     status = _status(desk)
     advice = _("To see why, run journalctl -u {name}. To restart it, run systemctl restart {name}")
     advice = advice.format(name=desk.name)
+    gate_unit = etc / "systemd/system" / desk.gate_unit
+    if gate_unit.is_file() and b" -m generator.cli " not in gate_unit.read_bytes():
+        advice = _("Run cunwu install-server again as root, with --user and the user that receives pushes")
+        message = _("The service {file} is from an earlier version, so the desk cannot send submissions")
+        yield HealthReading("desk", Health.BAD, message.format(file=gate_unit), advice)
     if status == HTTPStatus.OK:
         yield HealthReading(
             "desk", Health.GOOD, _("The desk is responding on local port {port}").format(port=desk.port)

@@ -57,8 +57,8 @@ PIPELINES: Mapping[str, Mapping[str, str]] = {
 }
 HOSTS = tuple(name for name in PIPELINES if name != "all")
 _COMMENT = "#"
-# What a server's hook runs: its path outlasts upgrades.
-PUBLISH_SCRIPT = PACKAGE_FOLDER / "admin/county/files/publish.sh"
+# A server's hooks store this path, so it must never change.
+PUBLISH_SCRIPT = PACKAGE_FOLDER / "scaffold/files/publish.sh"
 _SETTINGS = "site_config/county.yaml"
 _SAMPLE = ("content", "content_private", _SETTINGS, "site_config/demo_receipts")
 

@@ -106,7 +106,7 @@ def _check_hooks(state: ServerState, publish: Path) -> HealthReading:
     }
     found = {hook: hook.read_bytes() if os.access(hook, os.R_OK | os.X_OK) else b"" for hook in texts}
     advice = _("Run cunwu install-server again")
-    if inactive := [str(hook) for hook, text in found.items() if MARKER.encode() not in text]:
+    if inactive := [str(hook) for hook, text in found.items() if not _can_run(text)]:
         message = _(
             "Hooks are missing or cannot run, so a push is not checked or not published: {files}"
         ).format(files=_(", ").join(inactive))
@@ -117,6 +117,11 @@ def _check_hooks(state: ServerState, publish: Path) -> HealthReading:
         )
         return HealthReading("hooks", Health.DOUBTFUL, message, advice)
     return HealthReading("hooks", Health.GOOD, _("All hooks can run"))
+
+
+def _can_run(hook: bytes) -> bool:
+    """Return whether a hook is ours, and runs only the command line: any other module may have moved."""
+    return MARKER.encode() in hook and hook.count(b" -m generator.") == hook.count(b" -m generator.cli")
 
 
 def _check_signing_key(state: ServerState) -> HealthReading:

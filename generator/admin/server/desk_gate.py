@@ -4,11 +4,11 @@ It may fetch and push as the pusher "desk", store the copy of its accounts that 
 flags that the server has made, and keep a standby running for the hooks of its pushes. A desk with a user of
 its own hands its request and its standard streams over a Unix socket, which ``serve`` answers.
 
-    desk_gate.py serve REPOSITORY LISTS ACCOUNTS SOCKET
-    desk_gate.py ask SOCKET REQUEST...
-    desk_gate.py run REPOSITORY LISTS ACCOUNTS REQUEST...
+    python -m generator.cli --gate serve REPOSITORY LISTS ACCOUNTS SOCKET
+    python -m generator.cli --gate ask SOCKET REQUEST...
+    python -m generator.cli --gate run REPOSITORY LISTS ACCOUNTS REQUEST...
 
-Git starts this file for every fetch, so it is run by its path and imports only the standard library.
+Git starts the gate for every fetch, so this module imports only the standard library.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from collections.abc import Sequence
 from contextlib import closing, suppress
 from pathlib import Path
 
-COMMAND = (sys.executable, "-I", "-S", __file__)
+COMMAND = (sys.executable, "-P", "-m", "generator.cli", "--gate")
 FLAGS = "flags"
 IS_READY = "is-ready"
 LOAD = "load"
@@ -160,14 +160,11 @@ def _ask(path: Path, request: Sequence[str]) -> int:
         return _UNREACHABLE
 
 
-def _main(mode: str, *words: str) -> int:
+def run_gate(mode: str, *words: str) -> int:
+    """Run one of the three command lines above, and return its exit code."""
     if mode == "ask":
         return _ask(Path(words[0]), words[1:])
     if mode == "run":
         return _run(words[:3], words[3:], (0, 1, 2))
     _serve(words[:3], Path(words[3]))
     return 0
-
-
-if __name__ == "__main__":
-    sys.exit(_main(*sys.argv[1:]))

@@ -75,6 +75,11 @@ class DeskService:
         """Return what the desk's service is called on this machine."""
         return f"{job_name(self.paths.repository)}-desk"
 
+    @property
+    def gate_unit(self) -> str:
+        """Return the name of the file by which systemd runs the gate."""
+        return f"{job_name(self.paths.repository)}-gate.service"
+
     def settings(self) -> dict[str, str]:
         """Return what the repository stores about its desk, as cunwu.*."""
         return {"desk": "true", "deskaddress": self.address, "deskport": str(self.port)}
@@ -90,7 +95,7 @@ class DeskService:
 
     def units(self, server_user: str, desk_user: str) -> dict[str, str]:
         """Return the files by which systemd runs the gate and the desk, by their names."""
-        gate = f"{job_name(self.paths.repository)}-gate.service"
+        gate = self.gate_unit
         return {
             gate: render_template(
                 _TEMPLATES / "gate.service.j2",

@@ -29,7 +29,8 @@ from generator.privacy.purge.erased_history import (
     stored_remains,
     unseen_refs,
 )
-from generator.privacy.purge.purge_record import record_digests
+from generator.privacy.purge.purge_record import PurgeRecord, record_digests
+from generator.privacy.purge.replaced_commits import readable_records
 from generator.privacy.purge.replacements import Replacements
 from generator.publish.builder.build_lock import build_lock
 from generator.publish.builder.build_paths import BuildPaths
@@ -72,6 +73,7 @@ def sweep_county(root: Path, target: Path, console: Console) -> bool:
     lists = purged_lists(root, lists_folder(root))
     if lists is not None and find_top(lists) == lists:
         problems += _sweep_repository(lists, list(record_digests(lists)), console, is_server=False)
+        problems += _sweep_private_store(root, lists, console)
     for problem in problems:
         console.warn(_("Not fully purged: {problem}").format(problem=problem) + f" {LEFT_OVER}")
     return not problems
@@ -169,26 +171,48 @@ def _bare_repository(root: Path) -> Path | None:
     return root / origin if work and Path(work).resolve() == root.resolve() else None
 
 
+def _sweep_private_store(root: Path, lists: Path, console: Console) -> Iterator[str]:
+    """Sweep a server's bare private repository, whose clone is ``lists``; yield what is left.
+
+    Its hook does this when a purge arrives, but git accepts the push even if that hook fails.
+    """
+    store = _bare_repository(root)
+    private_store = git_output(store, "config", "--get", "cunwu.lists") if store else None
+    if not private_store or not Path(private_store).is_dir():
+        return
+    # The private repository lists no signers, so its hooks accept unsigned records too.
+    records = list(readable_records(lists).values())
+    purges = list(record_digests(lists))
+    yield from _sweep_repository(Path(private_store), purges, console, is_server=False, trusted=records)
+
+
 def _sweep_repository(
-    top_folder: Path, purges: Sequence[str], console: Console, *, is_server: bool
+    top_folder: Path,
+    purges: Sequence[str],
+    console: Console,
+    *,
+    is_server: bool,
+    trusted: Sequence[PurgeRecord] = (),
 ) -> Iterator[str]:
     """Delete the erased objects of one repository, once for each state of ``purges``; yield what is left.
 
-    A server also deletes the branches and tags that lead to them. Elsewhere they are somebody's work.
+    On a server, the branches and tags that lead to them are deleted too. Elsewhere they are somebody's work.
+    The purge records are ``trusted``, or else those in the repository that have a valid signature.
     """
     folder = git_folder(top_folder)
     state = "\n".join(purges)
     marker = folder / _MARKER_FILE
     if marker.is_file() and marker.read_text("utf-8") == state:
         return
-    records = proved_records(top_folder, "HEAD", "HEAD")
+    records = trusted or proved_records(top_folder, "HEAD", "HEAD")
     main = git_output(top_folder, "symbolic-ref", "--quiet", "HEAD")
     # A submission that arrived while the purge ran may hold the value.
     unseen = unseen_refs(top_folder, records, WAITING_FOLDER) if is_server and records else []
+    is_bare = folder == top_folder
     for ref in dict.fromkeys([*stale_refs(top_folder, stored_remains(top_folder, records)), *unseen]):
-        if ref != main and (is_server or ref.startswith("refs/remotes/")):
+        if ref != main and (is_server or is_bare or ref.startswith("refs/remotes/")):
             run_git(top_folder, "update-ref", "--no-deref", "-d", ref)
-            if folder == top_folder:
+            if is_bare:
                 console.say(
                     _("Deleted {ref}: it still pointed to the history from before the purge").format(ref=ref)
                 )

@@ -1,7 +1,8 @@
 """The hooks that earlier releases installed still pass clean work, and still refuse personal data.
 
 ``tests/whole/released/hooks/`` holds what each release's ``privacy install-hook`` wrote, with and without
-``--server``. Only the path of Python is replaced, by @python@. 29364e62a wrote the same hooks as 359aa3a77.
+``--server``. Only the path of Python is replaced, by @python@. 29364e62a wrote the same hooks as 359aa3a77;
+its folder holds what ``install-server`` wrote, for ``tests/admin/server/test_stored_commands.py``.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ CLEAN = "事项,金额\n修路,100\n"
 
 pytestmark = [
     pytest.mark.slow,
-    pytest.mark.parametrize("release", sorted(folder.name for folder in HOOKS.iterdir())),
+    pytest.mark.parametrize("release", sorted(hook.parent.name for hook in HOOKS.glob("*/pre-commit"))),
 ]
 
 
