@@ -49,6 +49,7 @@ from generator.read.registers.link_file import link_findings
 from generator.read.registers.marks_file import mark_findings
 from generator.read.registers.publications_file import PERIOD_FORMS, read_register
 from generator.read.stored.exact_keys import needs_exact_keys, with_exact_keys
+from generator.read.stored.reading_options import reading_options
 from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
 from generator.read.tables.table_reader import TableReader
 from generator.read.tables.tied_files import without_new_tie
@@ -247,7 +248,8 @@ class PackageReader:
         A question that the reader did not ask at the time must not take a published table offline.
         """
         for index, one in enumerate(resources):
-            if not one.is_held_back or not (one.commitment or one in self._shown):
+            has_earlier_units = one.table.has_scale_word and self._may_have_earlier_units(one)
+            if not (one.is_held_back or has_earlier_units) or not (one.commitment or one in self._shown):
                 continue
             file = next(file for file in files if file.display_path == one.path)
             content = _content(file)
@@ -262,12 +264,23 @@ class PackageReader:
             reader = self._table_reader(one.item, file)
             if was_published_without_titles(one, self._shown):
                 reader = _without_titled_books(reader)
+            if has_earlier_units:
+                reader = reader.with_earlier_units()
             found = read_as_shown(content, one.path, reader, one.village)
+            if found is None and has_earlier_units:
+                found = read_csv(content, one.path, reader, one.village)
             # The publication log identifies a list of persons by its commitment (salted hash). Accept the
             # lenient reading only if it matches that hash, and so is what was published.
             if found and (one.commitment is None or (one.salt and one.commitment.binds(found[0], one.salt))):
                 resources[index] = replace(one, table=found[0], findings=tuple(found[1]))
         return resources
+
+    def _may_have_earlier_units(self, resource: Resource) -> bool:
+        """Return whether a table may have been published by a version that understood fewer units."""
+        if resource.commitment is not None:
+            return not (resource.salt and resource.commitment.binds(resource.table, resource.salt))
+        edition = self._shown.first_reader(resource.unique_path, resource.sha256)
+        return reading_options(edition).has_earlier_units
 
     def _without_new_ties(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:
         """Return ``resources``, with an error for each new file whose encoding is ambiguous."""

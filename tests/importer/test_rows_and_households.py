@@ -130,7 +130,12 @@ def test_an_english_heading_keeps_its_unit_when_the_clerk_maps_it(answered: str)
 
 @pytest.mark.parametrize(
     "heading",
-    ["Grant (fen)", "Grant (¥10000)", "Grant (1000 yuan)", "Grant (last year)", "Grant USD", "补贴（美元）"],
+    ["Grant (fen)", "Grant (¥10000)", "Grant (1000 yuan)", "Grant (last year)"],
 )
 def test_no_amount_is_guessed_from_a_heading_whose_note_is_not_understood(heading: str):
     assert stops(imported(LAND, f"Name,{heading};Li Mou,285")) == ["B2:sheet-heading-unknown"]
+
+
+@pytest.mark.parametrize("heading", ["Grant USD", "补贴（美元）"])
+def test_an_unknown_heading_s_currency_is_reported_before_the_heading_is_mapped(heading: str):
+    assert "B2:currency-other" in stops(imported(LAND, f"Name,{heading};Li Mou,285"))

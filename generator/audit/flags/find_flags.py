@@ -40,7 +40,7 @@ from generator.core.config.county_config import CountyConfig, mask_digits
 from generator.core.language import _, translate_term
 from generator.core.values.flag import Flag, NotCompared, id_of_subject
 from generator.core.values.per_village import forget_village
-from generator.read.formats.cells.currencies import is_foreign_currency
+from generator.read.formats.money.currencies import is_foreign_currency
 from generator.subjects.finance.balances import unit_of
 
 _Found = TypeVar("_Found")

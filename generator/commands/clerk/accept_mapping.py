@@ -18,7 +18,7 @@ from generator.importer.import_options import ImportOptions
 from generator.importer.recognise.answers.saved_mappings import SavedMappings
 from generator.read.folders.find_files import County
 from generator.read.folders.shown_files import ShownFiles
-from generator.read.formats.cells.currencies import currency_code
+from generator.read.formats.money.currencies import currency_code
 from generator.read.grids.columns.mapped_direction import contradicts, direction_of
 from generator.read.grids.columns.mapped_headings import matching
 from generator.read.grids.proposals.propose_mappings import Proposal, numbered

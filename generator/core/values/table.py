@@ -100,6 +100,10 @@ class Table:
     states_closing: bool | None = field(default=None, compare=False)
     # The file's unit of money, such as 万元, if it is not yuan and no written closing balance confirms it.
     unconfirmed_unit: str = field(default="", compare=False)
+    # Whether a title, note or heading has a word such as "thousands", which earlier versions may have missed.
+    has_scale_word: bool = field(default=False, compare=False, repr=False)
+    # The currency that the file states for its amounts, in its own words, if the fields have another.
+    other_currency: str = field(default="", compare=False, repr=False)
     # The number of opening rows at the top whose date the file leaves empty, and the reader has filled in.
     undated_openings: int = field(default=0, compare=False)
     # The rows that differ from an earlier one only in a column of the file that is not shown.

@@ -14,7 +14,6 @@ from itertools import product
 
 from generator.check.bank_marks.lines import BankError, ColumnsError
 from generator.core.language import _
-from generator.core.system.lazy_regex import lazy_regex
 from generator.importer.bank.export import Export
 from generator.importer.bank.export_notes import (
     FIGURE,
@@ -29,12 +28,9 @@ from generator.read.formats.cells.date_parser import day_of_serial, read_day
 from generator.read.formats.cells.grid import BLANK, Cell, Grid
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.normalise_label import without_brackets
+from generator.read.formats.money.stated_money import stated_money
 from generator.read.grids.heading.header_rows import HeadingLabel, heading_at
 
-_FOREIGN = lazy_regex(
-    r"(?:(?<!\w)|币种)(?:(?:[美欧日港澳加韩外]|澳门|澳大利亚|加拿大|新加坡|新西兰|新?台)[元币]|美金|英镑|(?:瑞士)?法郎|卢布|泰铢"
-    r"|USD|EUR|JPY|HKD|MOP|TWD|GBP|AUD|CAD|SGD|NZD|CHF|KRW|RUB|THB)(?:现?[汇钞]|(?![\u4e00-\u9fff]))"
-)
 _OF_MONEY = ("income", "expense", "amount", "side", "balance")
 _SEARCHED = 60
 _TITLE_ROWS = 4
@@ -72,7 +68,7 @@ def read_export(grids: Sequence[Grid], vocabulary: Vocabulary) -> Export:
             elif any(not cell.is_blank for cell in cells):
                 take_row(export, ExportRow(cells, number, day, columns))
             said = cells if day is None else [cells[at] for at in columns.get("currency", ())]
-            if any(_FOREIGN.search(cell.text) for cell in said):
+            if any(stated_money(cell.text, is_title=True).currency for cell in said):
                 raise BankError(
                     _("This statement is not in renminbi, and cannot be compared with the ledger")
                 )

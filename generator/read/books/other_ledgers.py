@@ -15,6 +15,9 @@ def without_other_ledger(ledger: Resource, shown: ShownFiles) -> Resource:
 
     A file that is already published keeps its page, and is only left out of the village's figures.
     """
+    if ledger.table.other_currency and not ledger.errors and not ledger.item.is_private:
+        # Only a published file has no error for its currency.
+        return replace(ledger, is_uncounted=True)
     titles = ledger.table.titles
     name = ledger.path.rpartition("/")[2].rpartition(".")[0]
     has_words = titles.texts or titles.signers or not name.isascii()

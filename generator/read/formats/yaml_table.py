@@ -22,7 +22,9 @@ from generator.read.formats.csv_text import format_csv
 
 # Any blank lines, comments and markers of a document, then perhaps one key, then the beginning of a list.
 _PREAMBLE = r"(?:\s++|[#%][^\r\n]*+|---(?=\s))*+"
-_LIST_START = lazy_regex(rf"\ufeff?{_PREAMBLE}(?:[^\r\n:]++:{_PREAMBLE})?(?:-\s|\[)")
+# A key in quotation marks may contain a colon, as "Unit: 10,000 yuan" does.
+_KEY = r"""(?:"[^\r\n"]*+" *|'[^\r\n']*+' *|[^\r\n:]++):"""
+_LIST_START = lazy_regex(rf"\ufeff?{_PREAMBLE}(?:{_KEY}{_PREAMBLE})?(?:-\s|\[)")
 _FIRST_LINE = 1_000
 _SIZE_CODES = ("rows-too-many", "columns-too-many")
 

@@ -60,6 +60,7 @@ class Answers:
       were mapped in this import.
     - ``openings`` returns the balances that the table may start from.
     - ``paid_totals`` are sums that the clerk took from outside the sheet, such as a payment order.
+    - ``has_earlier_units`` is set for a published file that keeps the unit in which it was first read.
     """
 
     is_record: bool = True
@@ -79,6 +80,7 @@ class Answers:
     openings: Callable[[], Collection[Decimal]] = tuple
     closings: LastClosings = lambda _records: {}
     paid_totals: Collection[Decimal] = ()
+    has_earlier_units: bool = False
 
     @cached_property
     def answered(self) -> Collection[int]:

@@ -21,7 +21,9 @@ from generator.read.grids.cell_findings import FindingFactory
 from generator.read.grids.columns.added_columns import widened
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
 from generator.read.grids.columns.map_columns import Adviser, plan_columns
+from generator.read.grids.columns.money_texts import money_texts, name_texts
 from generator.read.grids.columns.section_labels import with_label_values
+from generator.read.grids.columns.sheet_currency import OtherCurrency, other_currency
 from generator.read.grids.columns.sheet_units import settle_unit
 from generator.read.grids.group_blocks import mark_groups
 from generator.read.grids.heading.split_tables import SheetTable, is_export
@@ -86,7 +88,9 @@ def read_table(
     if answers.is_record and book.likely_owner and is_ledger(schema):
         constants[schema.name_of("entity") or ""] = book.likely_owner
     table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
-    unit = settle_unit(grid, neighbours, table, plan, reporter, answers.names)
+    texts = [*money_texts(grid, table), *name_texts(answers.names)]
+    unit = settle_unit(grid, neighbours, table, plan, reporter, texts, as_earlier=answers.has_earlier_units)
+    foreign = other_currency(original, table, plan, texts, answers.confirmed.currency, reporter)
     options = ParseOptions(
         factor=unit.factor,
         year=time.year,
@@ -107,6 +111,7 @@ def read_table(
     if is_statement:
         read_statement(reading, vocabulary, constants)
         reading.rows.findings += split_amounts(reading)
+        _report_currency(reading, foreign)
         read_account_titles(reading)
         return reading
     for cell_step in CELL_STEPS:
@@ -117,12 +122,24 @@ def read_table(
     )
     clear_days(reading, months)
     reading.rows.findings += split_amounts(reading)
+    _report_currency(reading, foreign)
     reading.rows.findings += notation_findings(reading, original)
     restore_own_words(reading, written, labels)
     read_account_titles(reading)
     note_lookalikes(reading)
     read_row_balances(reading)
     return reading
+
+
+def _report_currency(reading: TableReading, foreign: OtherCurrency | None) -> None:
+    """Report another currency once. An import does not also report each amount that has its sign."""
+    if foreign is None:
+        return
+    reading.other_currency = foreign.of_table
+    findings = reading.rows.findings
+    if not reading.answers.is_record:
+        findings = [finding for finding in findings if finding.finding.code != "sheet-amount"]
+    reading.rows.findings = [*findings, foreign.finding]
 
 
 def _replacements(answers: Answers, schema: TableSchema) -> dict[tuple[str, str], str]:

@@ -44,6 +44,8 @@ class TableReading:
     unit: SheetUnit
     book: SheetBook
     rows: TableRows = field(default_factory=TableRows)
+    # The currency that the sheet states for all its amounts, if the fields have another.
+    other_currency: str = ""
 
     @property
     def records(self) -> list[Record]:

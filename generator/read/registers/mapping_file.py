@@ -27,7 +27,6 @@ from generator.core.values.finding import Finding, Place, SetupError
 from generator.core.values.item import DisclosureItem
 from generator.read.folders.find_files import LEDGER
 from generator.read.formats.bank.statement_names import COLUMN_NAMES, STATEMENT
-from generator.read.formats.cells.currencies import currency_code
 from generator.read.formats.cells.header_names import (
     DAY_FIRST,
     DEBIT,
@@ -36,6 +35,7 @@ from generator.read.formats.cells.header_names import (
     Vocabulary,
     heading_set,
 )
+from generator.read.formats.money.currencies import currency_code
 from generator.read.registers.party_file import HEADER
 from generator.read.tables.csv_file import decode_csv
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,14 +19,15 @@ class ReadingOptions:
     shortens_groups: bool = False
     # The log has the aspect ``NAMED``, which records what a file's name says about its book.
     logs_file_names: bool = True
+    # Only a few English phrases for a unit were understood; see ``earlier_units.py``.
+    has_earlier_units: bool = False
 
 
-_UP_TO_0_5 = ReadingOptions(
-    has_exact_keys=True, has_standard_books=True, reads_books_in_titles=False, logs_file_names=False
-)
-_OF_0_6 = ReadingOptions(reads_books_in_titles=False, shortens_groups=True, logs_file_names=False)
+_OF_0_7 = ReadingOptions(has_earlier_units=True)
+_OF_0_6 = replace(_OF_0_7, reads_books_in_titles=False, shortens_groups=True, logs_file_names=False)
+_UP_TO_0_5 = replace(_OF_0_6, has_exact_keys=True, has_standard_books=True, shortens_groups=False)
 # By the value of ``READER_EDITION``. The first releases logged no edition.
-_EARLIER = {"": _UP_TO_0_5, "1": _UP_TO_0_5, "2": _UP_TO_0_5, "3": _OF_0_6}
+_EARLIER = {"": _UP_TO_0_5, "1": _UP_TO_0_5, "2": _UP_TO_0_5, "3": _OF_0_6, "4": _OF_0_7}
 _CURRENT = ReadingOptions()
 
 

@@ -43,7 +43,10 @@ def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
         missing = dict.fromkeys(f.name for f in reading.plan.added.values() if is_needed(f, schema))
         if reading.plan.numbered and is_needed(reading.plan.numbered, schema):
             missing = {reading.plan.numbered.name: None, **missing}
-        if any(finding.code in _HEADING_CODES for finding in own):
+        if reading.other_currency and missing and not is_ledger(schema):
+            # Another heading would not help. A ledger may still be given the currency by a mapping.
+            found += (one.finding for one in reading.rows.findings if one.finding.code == "currency-other")
+        elif any(finding.code in _HEADING_CODES for finding in own):
             found += own
         elif lacking := [finding for finding in own if finding.code == "header-missing"]:
             found.append(lacking[0])

@@ -176,6 +176,7 @@ def _validated(
     table = replace(table, written_accounts=saved.written_accounts, signed_amount=saved.signed_amount)
     table = replace(table, lookalikes=saved.lookalikes, inferred=saved.inferred, titles=saved.titles)
     table = replace(table, unconfirmed_unit=saved.unconfirmed_unit, undated_openings=saved.undated_openings)
+    table = replace(table, has_scale_word=saved.has_scale_word, other_currency=saved.other_currency)
     written = (saved.written or {}) if reader.hides_values else {}
     table = replace(
         table, written=written, states_opening=saved.states_opening, states_closing=saved.states_closing

@@ -17,9 +17,9 @@ BESIDE_THE_ROWS = ("total-wrong", "header-personal")
 # The codes of errors about commas and quotation marks that change the cells of a valid CSV file.
 PUNCTUATION = ("row-swallowed", "amount-split")
 # The codes of errors about what kind of table a file is. Any other finding may only follow from them.
-_OF_THE_LAYOUT = ("sheet-vouchers", "trial-balance-unused")
+_OF_THE_LAYOUT = ("sheet-vouchers", "trial-balance-unused", "currency-other")
 # The codes of errors with which a table can still be read. On a published table, they become notes.
-MISTAKES = (*PUNCTUATION, *_OF_THE_LAYOUT, "currency-other", "months-missing", "sheet-opening-late")
+MISTAKES = (*PUNCTUATION, *_OF_THE_LAYOUT, "months-missing", "sheet-opening-late")
 NOTE = "shown-error"
 _DOUBTFUL_TOTALS = ("total-suspected", "total-unlabelled")
 # The codes of the warnings about the rows of a list of persons that put its public totals in doubt.

@@ -47,6 +47,8 @@ class SavedTable:
     mistakes: Sequence[Finding] = ()
     # These are passed on to the ``Table``, which describes them.
     unconfirmed_unit: str = ""
+    has_scale_word: bool = False
+    other_currency: str = ""
     lookalikes: frozenset[int] = frozenset()
     inferred: frozenset[str] = frozenset()
     undated_openings: int = 0

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from copy import copy
 from decimal import Decimal
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -58,6 +59,7 @@ class TableReader:
         mappings: Sequence[ColumnMapping] = (),
         reads_titled_books: bool = True,
         allows_partial_matches: bool = False,
+        has_earlier_units: bool = False,
     ) -> None:
         if mappings:
             schema = mapped_schema(schema, mappings)
@@ -68,6 +70,8 @@ class TableReader:
         self.reads_titled_books = reads_titled_books
         # True only for a published table. Earlier versions accepted a cell that matched a pattern in part.
         self.allows_partial_matches = allows_partial_matches
+        # True only for a table that an earlier version published; see ``earlier_units.py``.
+        self.has_earlier_units = has_earlier_units
         self.right_headers: set[tuple[str, ...]] = set()
         self.spellings: dict[str, dict[str, str]] = {}
         self._post = schema.name_of("post") or ""
@@ -94,7 +98,14 @@ class TableReader:
             mappings=self.mappings,
             reads_titled_books=self.reads_titled_books,
             allows_partial_matches=True,
+            has_earlier_units=self.has_earlier_units,
         )
+
+    def with_earlier_units(self) -> TableReader:
+        """Return a reader like this one, which applies only the units that earlier versions understood."""
+        reader = copy(self)
+        reader.has_earlier_units = True
+        return reader
 
     def read_plain(
         self, texts: Mapping[str, Sequence[str]], lines: Sequence[int], file: str

@@ -42,6 +42,7 @@ from generator.core.values.spoken_references import is_sayable
 from generator.core.values.table import Table
 from generator.core.values.village import NO_SUPERIORS, Superiors, Village
 from generator.privacy.detectors.masking import masked_text, without_any_name
+from generator.read.tables.stated_currency import in_stated_currency
 from generator.render.data.ledger_summary import LedgerSummary, covered_until, summarise_all
 from generator.render.data.lookups.guides_in_force import GuideInForce, guides_in_force
 from generator.render.data.lookups.question_replies import Reply, replies_in
@@ -137,7 +138,7 @@ class VillageData:
     def page_table(self, resource: Resource) -> Table | None:
         """Return the table on a record's own page. Unlike ``tables``, this includes an uncounted ledger."""
         if resource.is_uncounted and not resource.is_withheld:
-            return resource.table
+            return in_stated_currency(resource.table)
         return self.tables.get(resource.path)
 
     def sums_of(self, resources: Iterable[Resource], beside: Iterable[Resource] = ()) -> MoneySums:

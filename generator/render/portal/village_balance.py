@@ -5,7 +5,7 @@ from __future__ import annotations
 from generator.core.language import use_language
 from generator.core.language.languages import SOURCE
 from generator.core.values.resource import publishable
-from generator.read.formats.cells.currencies import is_foreign_currency
+from generator.read.formats.money.currencies import is_foreign_currency
 from generator.render.answers.answer import Answer
 from generator.render.answers.remarks.caveats import is_complete
 from generator.render.answers.remarks.later_records import overdue_remarks

@@ -236,8 +236,10 @@ def test_a_repayment_in_a_remark_puts_the_amount_in_doubt(remark: str, asked: li
     assert lines(sheet("石桥村村集体2023年第三季度债权债务明细表", *rows), "sheet-amount-meaning") == asked
 
 
-def test_figures_that_a_note_counts_in_ten_thousands_stop_the_import():
-    assert errors(sheet(*BOOK, "|上月结转|20|", "10月9日|付修路款||8", "（以上数字均以万计）")) != []
+def test_figures_that_a_note_counts_in_ten_thousands_are_converted():
+    report = sheet(*BOOK, "|上月结转|20|", "10月9日|付修路款||8", "（以上数字均以万计）")
+
+    assert column(report, "支出")[-1] == "80000.00"
 
 
 def test_two_dotted_months_are_a_span():

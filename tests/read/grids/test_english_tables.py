@@ -81,7 +81,11 @@ def test_a_scale_holds_in_a_heading_and_is_never_passed_over_in_a_title(unit: st
     stated = committed(f"Unit: {unit.strip(' _()')}\n{HEAD}{ENTRIES}")
 
     assert flows_of(headed) == flows_of(stated) == [800 * worth, -300 * worth]
-    assert errors_of(committed(f"Village accounts{unit}\n{HEAD}{ENTRIES}")) == [(1, "sheet-units-differ")]
+    titled = committed(f"Village accounts{unit}\n{HEAD}{ENTRIES}")
+    if unit.startswith(" in "):
+        assert flows_of(titled) == flows_of(stated)
+    else:
+        assert errors_of(titled) == [(1, "sheet-units-differ")]
 
 
 @pytest.mark.parametrize(

@@ -140,6 +140,14 @@ def test_an_accepted_currency_serves_the_other_headings_too(yuan: CountyConfig):
     assert [(unit_of(one), errors(one)) for one in months] == [("DKK", []), ("DKK", [])]
 
 
+def test_the_currency_in_a_first_ledger_s_title_is_proposed(yuan: CountyConfig):
+    text = "All amounts in US dollars\n" + NOVEMBER.replace("-11-", "-10-")
+
+    (ledger,) = ledgers(yuan, text, saved=first_proposal(yuan, text))
+
+    assert (unit_of(ledger), errors(ledger)) == ("USD", [])
+
+
 def test_a_given_currency_is_saved_only_with_an_accepted_proposal(yuan: CountyConfig, tmp_path: Path):
     options = ("--item", "finance", "--currency", "cad")
 

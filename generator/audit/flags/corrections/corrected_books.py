@@ -16,7 +16,7 @@ from generator.compare.row_history.committed_changes import committed_changes
 from generator.compare.versions.timeline import NO_TIMELINE, Timeline
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.resource import Resource
-from generator.read.formats.cells.currencies import is_foreign_currency
+from generator.read.formats.money.currencies import is_foreign_currency
 from generator.read.record_path import parse_record_path
 from generator.subjects.finance.balances import unit_of
 

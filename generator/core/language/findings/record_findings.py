@@ -306,11 +306,11 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026-01.csv 第 1 行 | heading=金额",
     ),
     "currency-other": Wording(
-        N_("These amounts are in {currency}, but the village's ledger is in {unit}"),
+        N_("These amounts are in {currency}, but would be published in {unit}"),
         N_(
-            "Convert the amounts to {unit}. A village has one currency. To correct it for all months, set “currency” in the village's mappings.yaml"
+            "Convert the amounts to {unit}, and remove “{currency}” here. If all of the village's ledgers are in that currency, set “currency” in its mappings.yaml instead"
         ),
-        at_desk=N_("Convert the amounts to {unit}, because a village has one currency"),
+        at_desk=N_("Convert the amounts to {unit}, and remove “{currency}” here"),
         example="finance/2026-02.csv 第 2 行 | currency=$ | unit=CNY",
     ),
     "notation-unconfirmed": Wording(

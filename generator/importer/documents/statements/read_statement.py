@@ -36,7 +36,8 @@ from generator.importer.documents.statements.statement_rows import (
 from generator.read.documents.prose.days import is_signers
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.title_dates import find_dates
-from generator.read.formats.cells.units import money_factor
+from generator.read.formats.cells.units import unit_called
+from generator.read.formats.money.stated_money import stated_money
 from generator.read.formats.office.text_blocks import DocumentTable
 from generator.read.tables.misnamed_files import INCOME_STATEMENT
 
@@ -45,7 +46,6 @@ INCOME = "distribution"
 # The item of each statement for a part of the year.
 INTERIM = {BALANCE: "interim_balance", INCOME: "interim_income"}
 _TITLES = {BALANCE: re.compile("资产负债表"), INCOME: INCOME_STATEMENT}
-_UNIT = lazy_regex(r"(?:单位:?|\()(?:人民币)?([十百千万亿]{0,2}元)")
 _OWNER_LABEL = lazy_regex(r"(?:编制|填报|编报)单位[^:：]{0,5}[:：]")
 _OTHER_DAY = lazy_regex("。|通过|公布|发放")
 # What the head of a form may have in digits: its number and its date.
@@ -100,8 +100,13 @@ def take_statement(
         return False, None
     above = {index: texts for index, texts in cells.items() if index < heading_rows[0]}
     _use_exact_numbers(cells, tables)
-    units = _stated_units(cells)
-    factor = money_factor(min(units)) if len(units) == 1 else None
+    stated = [
+        stated_money(" ".join(texts), is_title=index <= heading_rows[-1]) for index, texts in cells.items()
+    ]
+    factors = {factor for text in stated for factor in text.factors}
+    factor = min(factors) if len(factors) == 1 else None
+    possible = (factors or {Decimal(1)}).union(*(text.doubtful for text in stated))
+    units = set(map(unit_called, possible))
     trial = replace(reading, dispositions=dict(reading.dispositions))
     below = {index: texts for index, texts in cells.items() if index > heading_rows[-1]}
     rows = statement_rows(trial, below, sides, factor or Decimal(1))
@@ -112,7 +117,10 @@ def take_statement(
     above = {index: texts for index, texts in above.items() if index not in reading.consumed_by}
     period = _take_titles(reading, above)
     columns = {column for side in sides for column in side.kinds.values()}
-    if len(units) > 1 and not all(side.has_units for side in sides):
+    if currency := next((text.currency for text in stated if text.currency), ""):
+        problem = _("These amounts are in {currency}, but would be published in {unit}")
+        doubt(reading, heading_rows[0], problem.format(currency=currency, unit="CNY"))
+    elif len(units) > 1 and not all(side.has_units for side in sides):
         doubt(
             reading,
             heading_rows[0],
@@ -156,11 +164,6 @@ def _use_exact_numbers(cells: Mapping[int, list[str]], tables: Mapping[int, Docu
     for first, table in tables.items():
         for (row, column), text in table.exact.items():
             cells[first + row][column] = text
-
-
-def _stated_units(cells: Mapping[int, Sequence[str]]) -> set[str]:
-    """Return the units of money that the text states, such as 万元 (10,000 yuan)."""
-    return {unit for texts in cells.values() for unit in _UNIT.findall(normalise_label("".join(texts)))}
 
 
 def _take_balance_sheet(

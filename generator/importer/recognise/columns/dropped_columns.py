@@ -33,7 +33,8 @@ from generator.read.formats.cells.header_names import Vocabulary, is_serial
 from generator.read.formats.cells.normalise_label import folded, normalise_label
 from generator.read.formats.cells.quoting import is_long_number
 from generator.read.formats.cells.title_dates import find_dates
-from generator.read.formats.cells.units import FOREIGN_MONEY, MEASURES, measure_in, money_factor
+from generator.read.formats.cells.units import MEASURES, measure_in, money_factor
+from generator.read.formats.money.currencies import is_foreign_currency
 from generator.read.grids.columns.bank_exports import is_bank_export
 from generator.read.grids.columns.column_contents import Figures, is_product
 from generator.read.grids.columns.column_plan import BlockDraft
@@ -391,7 +392,7 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
     money = [column for column in numeric if column.field.unit == "元"]
     is_of_money = label.text.endswith("单位") and any(map(money_factor, units))
     others = (
-        unit for unit in sorted(units) if FOREIGN_MONEY.fullmatch(unit) or (is_of_money and "元" not in unit)
+        unit for unit in sorted(units) if is_foreign_currency(unit) or (is_of_money and "元" not in unit)
     )
     if money and (foreign := next(others, "")):
         draft.ask("sheet-unit", label, unit=foreign, column=money[0].field.name, expected="元")

@@ -17,7 +17,8 @@ from generator.importer.recognise.columns.column_sums import (
 )
 from generator.privacy.detectors.person_names import is_person
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
-from generator.read.formats.cells.units import FOREIGN_MONEY, split_scale
+from generator.read.formats.cells.units import split_scale
+from generator.read.formats.money.currencies import split_at_currencies
 from generator.read.grids.columns.column_contents import is_product
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.heading_hints import (
@@ -238,7 +239,8 @@ def _is_unambiguous(draft: BlockDraft, label: HeadingLabel, column: Field) -> bo
     # The glossary has translated the English units that it knows.
     has_unread_note = any(note.lower() != note.upper() for note in without_brackets(label.text)[1])
     has_unread_scale = split_scale(label.lower, or_sum=True) != split_scale(label.lower)
-    if column.unit == "元" and (has_unread_note or has_unread_scale or FOREIGN_MONEY.search(label.text)):
+    is_foreign = any(split_at_currencies(label.written))
+    if column.unit == "元" and (has_unread_note or has_unread_scale or is_foreign):
         return False
     if _FILLER_WORDS.fullmatch(_extra_words(label, column)) or column.role == "standard":
         return True

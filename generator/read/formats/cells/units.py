@@ -17,6 +17,8 @@ _FACTORS = {
     "百万元": 1_000_000,
     "亿元": 10**8,
 }
+# Units that only a sheet has. A field's 分 counts points, and not money.
+_RARE_UNITS = {"分": Decimal("0.01"), "角": Decimal("0.1"), "十万元": 10**5, "千万元": 10**7, "十亿元": 10**9}
 # Units that clerks write beside a number: none of them changes what the number is.
 MEASURES = (
     *("亩", "公顷", "平方米", "平方公里", "人", "户", "小时", "分", "吨", "公斤", "株", "头", "工日"),
@@ -25,7 +27,6 @@ MEASURES = (
 # Other ways to write a unit.
 _UNIT_ALIASES = {"m2": "平方米", "平米": "平方米", "平方": "平方米", "hm2": "公顷", "km2": "平方公里"}
 _MONEY = lazy_regex(r"(?:人民币)?([十百千万亿]{0,2}元)")
-FOREIGN_MONEY = lazy_regex("美元|港[币元]|欧元|日元|英镑|[$€£]|(?i:USD|HKD|EUR|JPY|GBP)")
 _UNIT = (
     "(?<![0-9零一二两三四五六七八九十百千万亿几数余多])"
     "([十百千万亿]{0,2}元|万(?![\u4e00-\u9fff]))(?![/每]|以[上下内])"
@@ -36,17 +37,14 @@ _UNIT_STATEMENT = lazy_regex(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:�
 _CURRENCY = "(?:yuan|cny|rmb|¥)"
 _NO_NAME = rf"(?=[ _]?{_CURRENCY}|[)\]]|$)"  # Wan'an is a village
 # The name of each group is the unit that its words stand for.
-_SCALE = (
+SCALE = (
     f"(?:{_CURRENCY}[ _]?)?(?:(?P<亿元>(?:100|hundred)[ _]?million)|(?P<百万元>million)"
     f"|(?P<万元>10[, ]?000|10[ _]?k|(?:ten|10)[ _-]?thousand|wan{_NO_NAME})"
     f"|(?P<千元>thousand|1[, ]?000|['’]?000|k{_NO_NAME}))s?(?:[ _]?(?:of[ _]?)?{_CURRENCY})?"
 )
-_SCALE_STATEMENT = lazy_regex(
-    f"(?i)(?:units? ?: ?(?:in )?|(?:^|[(]|amounts |figures )in ){_SCALE}(?![a-z0-9]|,[0-9])"
-)
 # After a plain space a scale needs its currency, and digits are a sum: Opening balance 10,000 yuan.
 _AFTER_SPACE = f"(?<![0-9])[ /](?=.{{0,24}}{_CURRENCY})(?!.{{0,8}}000)"
-_ENDS_IN_SCALE = lazy_regex(rf"(?i)(?:(?P<in>[ _(\[]in[ _])|[_(\[]|{_AFTER_SPACE}){_SCALE}[)\]]?$")
+_ENDS_IN_SCALE = lazy_regex(rf"(?i)(?:(?P<in>[ _(\[]in[ _])|[_(\[]|{_AFTER_SPACE}){SCALE}[)\]]?$")
 # 10,000 yuan is the usual English for 万元; ¥10,000 is not.
 _MAY_BE_SUM = lazy_regex(r"1[, ]?000(?!0)|10[, ]?000[)\]]")
 _ENDS_IN_UNIT = lazy_regex("(?<![0-9])([十百千万亿]{1,2}元)$")
@@ -99,7 +97,8 @@ def amounts_in_words(text: str) -> list[str]:
 
 def unit_called(factor: Decimal) -> str:
     """Return the money unit that is so many 元."""
-    return next((unit for unit, worth in _FACTORS.items() if worth == factor), "")
+    units = (*_FACTORS.items(), *_RARE_UNITS.items())
+    return next((unit for unit, worth in units if worth == factor), "")
 
 
 def _spaced(text: str) -> str:
@@ -117,17 +116,12 @@ def split_scale(text: str, *, or_sum: bool = False) -> tuple[str, str]:
     return found.string[: found.start()].rstrip(" ,"), str(found.lastgroup)
 
 
-def stated_factors(text: str) -> list[Decimal]:
-    """Return the factor of each unit of money that a text states: 单位：亩、万元."""
-    words = normalise_label(_SCALE_STATEMENT.sub(lambda scale: f"({scale.lastgroup})", _spaced(text)))
+def chinese_factors(text: str) -> list[Decimal]:
+    """Return the factor of each unit of money that a text states in the usual Chinese way: 单位：亩、万元."""
+    words = normalise_label(text)
     plain = {unit for match in _UNIT_STATEMENT.finditer(words) for unit in _UNITS.findall(match[0])}
     units = (unit for unit in _UNITS.findall(words) if len(unit) > 1 or unit in plain)
     return list(dict.fromkeys(filter(None, map(money_factor, units))))
-
-
-def stated_factor(text: str) -> Decimal | None:
-    """Return the factor of the first unit of money that a text states, or None."""
-    return next(iter(stated_factors(text)), None)
 
 
 def unit_of_heading(heading: str) -> str:

@@ -11,7 +11,7 @@ from typing import cast
 
 from generator.core.config.strict_yaml.yaml_reader import read_any
 from generator.read.formats.cells.damaged_text import without_unseen
-from generator.read.formats.cells.normalise_label import readable_label
+from generator.read.formats.cells.normalise_label import folded, readable_label
 from generator.read.formats.cells.simplified import simplified
 
 FOLDER = Path(__file__).parent
@@ -89,6 +89,24 @@ class MeaningWords:
     def removed_from(self, text: str) -> str:
         """Return ``text`` with a space in place of the words with this meaning."""
         return self._words.sub(lambda match: match["exception"] or " ", _comparable(text))
+
+    def split(self, text: str) -> Iterator[tuple[str, str, str]]:
+        """Yield each occurrence of the words, between the text before it and the text after it."""
+        for match in self._matches(_comparable(text)):
+            yield match.string[: match.start()], match[0], match.string[match.end() :]
+
+    def has_only_fillers(self, text: str) -> bool:
+        """Return whether ``text`` has no other words than fillers."""
+        return not self._has_other_words(_comparable(text))
+
+    def value_of(self, words: str) -> str | None:
+        """Return the value of ``words`` in a file that gives each phrase one; None if they are not listed."""
+        return self._values.get(folded(_comparable(words)).replace("-", ""))
+
+    @cached_property
+    def _values(self) -> dict[str, str]:
+        lists = (cast("Mapping[str, str]", section["words"]) for section in self.sections.values())
+        return {folded(phrase): value for words in lists for phrase, value in words.items()}
 
     @cached_property
     def sections(self) -> Mapping[str, Mapping[str, Sequence[str]]]:

@@ -28,7 +28,8 @@ from generator.read.formats.cells.party_headings import (
     names_private_party,
     party_headed,
 )
-from generator.read.formats.cells.units import FOREIGN_MONEY, measure_in, money_factor
+from generator.read.formats.cells.units import measure_in, money_factor
+from generator.read.formats.money.currencies import is_foreign_currency
 from generator.read.grids.account_words import spelt_category
 from generator.read.grids.columns.column_contents import figure_in
 from generator.read.grids.columns.heading_hints import COUNTER_ACCOUNT, holds_money
@@ -165,6 +166,6 @@ def _bearing(name: str, texts: Sequence[str], schema: TableSchema) -> str:
     counted = {field.unit for field in schema.fields if field.is_numeric and field.unit != "元"}
     for word in words:
         is_other_measure = counted and word not in counted and measure_in(f"1{word}")
-        if is_other_measure or money_factor(word) not in (None, 1) or FOREIGN_MONEY.fullmatch(word):
+        if is_other_measure or money_factor(word) not in (None, 1) or is_foreign_currency(word):
             return pgettext("what a column holds", "Units")
     return ""

@@ -27,11 +27,11 @@ from generator.read.grids.columns.column_contents import (
     is_foot_row,
 )
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
-from generator.read.grids.columns.currency_column import take_currencies
 from generator.read.grids.columns.own_references import take_references
 from generator.read.grids.columns.payment_rates import separate_counts, settle_rate
 from generator.read.grids.columns.payment_units import state_unit
 from generator.read.grids.columns.section_labels import join_sides, read_sections
+from generator.read.grids.columns.sheet_currency import take_currencies
 from generator.read.grids.columns.side_by_side import blocks_of
 from generator.read.grids.columns.single_amount import place_amount
 from generator.read.grids.columns.unpaid_rows import ask_about_unpaid

@@ -13,7 +13,7 @@ from generator.core.values.table import ZERO
 from generator.read.formats.cells.date_parser import read_day
 from generator.read.formats.cells.header_names import side_in
 from generator.read.formats.cells.row_words import Role, proposed_role
-from generator.read.formats.cells.units import FOREIGN_MONEY
+from generator.read.formats.money.currencies import split_at_currencies
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.extra_columns import is_about_persons
 from generator.read.grids.heading.header_rows import HeadingLabel
@@ -84,7 +84,7 @@ def _opening_row(draft: BlockDraft, label: HeadingLabel) -> int | None:
 
 
 def _may_hold_yuan(draft: BlockDraft, label: HeadingLabel) -> bool:
-    is_other = _OTHER_FIGURES.search(label.text) or FOREIGN_MONEY.search(label.text)
+    is_other = _OTHER_FIGURES.search(label.text) or any(split_at_currencies(label.written))
     return bool(draft.cells.figures(label)) and not is_other
 
 

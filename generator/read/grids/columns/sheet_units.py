@@ -8,16 +8,18 @@ from decimal import Decimal
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.amounts import read_amount
-from generator.read.formats.cells.grid import Grid, Kind
+from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
-from generator.read.formats.cells.units import money_factor, split_scale, stated_factors, unit_called
+from generator.read.formats.cells.units import unit_called
+from generator.read.formats.money.stated_money import StatedMoney, has_scale_word, stated_money
 from generator.read.grids.cell_findings import CellFinding, FindingFactory
+from generator.read.grids.columns.column_contents import figure_in
 from generator.read.grids.columns.column_plan import ColumnPlan
+from generator.read.grids.columns.money_texts import MoneyText, money_texts
+from generator.read.grids.columns.stored.earlier_units import as_understood_earlier
 from generator.read.grids.heading.header_rows import MappedColumn
 from generator.read.grids.heading.split_tables import SheetTable
 
-# A row with more filled cells than this is a data row, and a unit in it applies to that row only.
-_NOTE_CELLS = 2
 # A column without a unit is assumed to be in yuan if its numbers are at least this many times those of a
 # column headed 万元 (10,000 yuan).
 _SMALL = 100
@@ -29,12 +31,13 @@ class SheetUnit:
     """The unit of a table's money.
 
     ``factor`` converts amounts to yuan. ``rows`` are the titles and notes that state a unit. ``name`` is
-    empty for plain yuan.
+    empty for plain yuan. Earlier versions may have read a table that ``has_scale_word`` in another unit.
     """
 
     factor: Decimal = Decimal(1)
     rows: frozenset[int] = frozenset()
     name: str = ""
+    has_scale_word: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +46,7 @@ class _Mention:
     column: int | None
     text: str
     factor: Decimal
+    is_in_entry: bool = False
 
 
 def settle_unit(
@@ -51,28 +55,48 @@ def settle_unit(
     table: SheetTable,
     plan: ColumnPlan,
     reporter: FindingFactory,
-    names: Sequence[str] = (),
+    texts: Sequence[MoneyText],
+    *,
+    as_earlier: bool = False,
 ) -> SheetUnit:
     """Return the unit of the money in ``table``, and report units that contradict each other.
 
     A note that names a column sets the unit of that column only. A table that states no unit takes one from
-    its ``neighbours`` on the sheet. A unit in the sheet, file or folder ``names`` must agree.
+    its ``neighbours`` on the sheet. A unit in the name of the sheet, file or folder must agree. With
+    ``as_earlier``, a unit that earlier versions did not understand is asked about instead of applied.
     """
+    headings = _heading_texts(grid, table, plan)
+    others = [text for other in neighbours for text in money_texts(grid, other) if not text.is_in_entry]
+    has_scale = any(
+        has_scale_word(text.text) for text in (*headings, *texts, *others) if not text.is_in_entry
+    )
+    if as_earlier:
+        texts = list(map(_as_earlier, texts))
+        others = list(map(_as_earlier, others))
+    else:
+        _apply_to_own_columns(headings, plan)
     money = _money_columns(plan)
-    mentions = list(_mentions(grid, [*table.title_rows, *table.rows]))
-    in_entries = [
-        mention for mention in mentions if mention.row in table.rows and _is_entry(grid, mention.row)
-    ]
-    stated = [mention for mention in mentions if mention not in in_entries]
+    mentions = _mentions(texts)
+    in_entries = [mention for mention in mentions if mention.is_in_entry]
+    stated = [mention for mention in mentions if mention.row is not None and not mention.is_in_entry]
     general = [mention for mention in stated if not _apply_to_named_columns(mention, money, plan)]
     if not general:
-        general = _mentions_of_neighbours(grid, neighbours)[:1]
-    general += [_Mention(None, None, text, found) for text in names for found in stated_factors(text)]
+        general = _mentions(others)[:1]
+    general += [mention for mention in mentions if mention.row is None]
     factor = general[0].factor if general else Decimal(1)
-    unbound = [c for block in plan.blocks for c in block.columns if c in money and c.factor is None]
+    unbound = [column for column in _money_columns(plan) if column.factor is None]
     factors = {column.factor or factor for column in money}
-    hinted = () if general else _scales_in_titles(grid, table.title_rows)
+    hinted = [mention for mention in _doubtful(texts) if not mention.is_in_entry]
+    if general:
+        # A title's figure is a sum if another text states the unit.
+        hinted = [mention for mention in hinted if mention.row not in table.title_rows]
     clashing = [mention for mention in (*general, *hinted) if mention.factor != factor and unbound]
+    unread = [text for text in headings if any(column.index == text.column for column in unbound)]
+    clashing += (mention for mention in (*_mentions(unread), *_doubtful(unread)) if mention.factor != factor)
+    if any(column.field.is_foreign_money for block in plan.blocks for column in block.columns):
+        # Only amounts in yuan are converted.
+        scaled = (*stated, *hinted, *_mentions(headings), *_doubtful(headings))
+        clashing += (mention for mention in scaled if mention.factor != 1)
     if factors == {1}:
         clashing += _named_in_entries(grid, table.rows, money)
     clashing += (mention for mention in in_entries if money and mention.factor not in factors)
@@ -84,7 +108,7 @@ def settle_unit(
     if not general:
         plan.findings += _beside_ten_thousands(grid, table, plan, reporter)
     rows = frozenset(mention.row for mention in stated if mention.row is not None)
-    return SheetUnit(factor, rows, unit_called(factor) if factor != 1 and unbound else "")
+    return SheetUnit(factor, rows, unit_called(factor) if factor != 1 and unbound else "", has_scale)
 
 
 def unit_in_headings(plan: ColumnPlan) -> str:
@@ -98,10 +122,50 @@ def _money_columns(plan: ColumnPlan) -> list[MappedColumn]:
     return [column for column in columns if column.field.unit == "元" and column.index not in plan.added]
 
 
-def _mentions_of_neighbours(grid: Grid, neighbours: Sequence[SheetTable]) -> list[_Mention]:
-    """Return the units stated in the titles and notes of the other tables on the sheet."""
-    rows = [row for other in neighbours for row in (*other.title_rows, *other.rows)]
-    return [mention for mention in _mentions(grid, rows) if not _is_entry(grid, mention.row)]
+def _as_earlier(text: MoneyText) -> MoneyText:
+    """Return a text as earlier versions read it. A unit in an entry was never applied."""
+    return text if text.is_in_entry else replace(text, stated=as_understood_earlier(text.text, text.stated))
+
+
+def _heading_texts(grid: Grid, table: SheetTable, plan: ColumnPlan) -> list[MoneyText]:
+    """Return the headings of the money columns whose unit the column mapping has not found."""
+    columns = (column for block in plan.blocks for column in block.columns if column.factor is None)
+    indexes = {
+        column.index for column in columns if column.field.unit == "元" or column.field.is_foreign_money
+    }
+    texts = []
+    for label in table.heading.labels:
+        if label.column not in indexes:
+            continue
+        stated = stated_money(label.written, is_title=True)
+        factors = [factor for factor in stated.factors if factor != 1]
+        doubtful = stated.doubtful
+        if not any(map(str.isdigit, label.written)):
+            factors += doubtful
+            doubtful = ()
+        elif doubtful:
+            # "Allowance (1,000 yuan)" names a sum if the column has that figure.
+            figures = {figure_in(grid.rows[row][label.column]) for row in table.rows}
+            doubtful = tuple(factor for factor in doubtful if factor not in figures)
+        scales = StatedMoney(tuple(factors), doubtful)
+        texts.append(MoneyText(label.written, scales, table.heading.row + label.down, label.column))
+    return texts
+
+
+def _apply_to_own_columns(headings: Sequence[MoneyText], plan: ColumnPlan) -> None:
+    for heading in headings:
+        if len(heading.stated.factors) == 1:
+            columns = [column for column in _money_columns(plan) if column.index == heading.column]
+            _give_factor(columns, heading.stated.factors[0], plan)
+
+
+def _give_factor(columns: Sequence[MappedColumn], factor: Decimal, plan: ColumnPlan) -> None:
+    """Give ``factor`` to those of ``columns`` that have none."""
+    for number, block in enumerate(plan.blocks):
+        changed = (
+            replace(c, factor=factor) if c in columns and c.factor is None else c for c in block.columns
+        )
+        plan.blocks[number] = replace(block, columns=tuple(changed))
 
 
 def _beside_ten_thousands(
@@ -136,28 +200,17 @@ def _beside_ten_thousands(
             yield reporter.finding("sheet-unit-open", row, column.index, **message_args)
 
 
-def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
-    for row in rows:
-        whole = "".join([cell.text for cell in grid.rows[row]])
-        # An English unit has several words.
-        if not ("元" in whole or "万" in whole or " " in whole):
-            continue
-        label = ""
-        for column, cell in enumerate(grid.rows[row]):
-            if cell.kind is Kind.TEXT:
-                # The label 单位 (unit) and the unit itself may be in separate cells.
-                text = label + cell.text
-                if "元" in text or "万" in text or (text[:1].isascii() and " " in text):
-                    yield from (_Mention(row, column, text, factor) for factor in stated_factors(text))
-                label = cell.text if cell.text.rstrip(":： ").endswith("单位") else ""
+def _mentions(texts: Sequence[MoneyText]) -> list[_Mention]:
+    return [_mention(text, factor) for text in texts for factor in text.stated.factors]
 
 
-def _scales_in_titles(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
-    """Yield each English title whose number may be a unit or an amount: "Road grant (10,000 yuan)"."""
-    for row in rows:
-        for column, cell in enumerate(grid.rows[row]):
-            if factor := money_factor(split_scale(cell.text, or_sum=True)[1]):
-                yield _Mention(row, column, cell.text, factor)
+def _doubtful(texts: Sequence[MoneyText]) -> list[_Mention]:
+    """Return the figures that may be units or sums, as in "Road grant (10,000 yuan)"."""
+    return [_mention(text, factor) for text in texts for factor in text.stated.doubtful]
+
+
+def _mention(text: MoneyText, factor: Decimal) -> _Mention:
+    return _Mention(text.row, text.column, text.text, factor, text.is_in_entry)
 
 
 def _named_in_entries(grid: Grid, rows: Sequence[int], money: Sequence[MappedColumn]) -> Iterator[_Mention]:
@@ -173,13 +226,6 @@ def _named_in_entries(grid: Grid, rows: Sequence[int], money: Sequence[MappedCol
                 yield _Mention(row, column, cell.text, Decimal(10_000))
 
 
-def _is_entry(grid: Grid, row: int | None) -> bool:
-    if row is None:
-        return False
-    filled = [cell for cell in grid.rows[row] if not cell.is_blank]
-    return len(filled) > _NOTE_CELLS and any(cell.text[:1].isdigit() for cell in filled)
-
-
 def _apply_to_named_columns(mention: _Mention, money: Sequence[MappedColumn], plan: ColumnPlan) -> bool:
     """Apply a note's unit to the columns that it names. Return False if the note is for the whole table.
 
@@ -187,11 +233,7 @@ def _apply_to_named_columns(mention: _Mention, money: Sequence[MappedColumn], pl
     """
     words = normalise_label(mention.text).replace("金额单位", "")
     named = [column for column in money if without_brackets(column.heading)[0] in words]
-    if not named or len(named) == len(money) or len(stated_factors(mention.text)) > 1:
+    if not named or len(named) == len(money) or len(stated_money(mention.text).factors) > 1:
         return False
-    for number, block in enumerate(plan.blocks):
-        columns = (
-            replace(c, factor=mention.factor) if c in named and c.factor is None else c for c in block.columns
-        )
-        plan.blocks[number] = replace(block, columns=tuple(columns))
+    _give_factor(named, mention.factor, plan)
     return True

@@ -11,7 +11,7 @@ from generator.read.formats.cells.grid import Cell, Grid, Kind
 from generator.read.formats.cells.header_names import PARTY_COLUMNS, side_in
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.title_dates import DateMentions, find_dates
-from generator.read.formats.cells.units import stated_factor
+from generator.read.formats.money.stated_money import stated_factor
 from generator.read.grids.heading.footers import is_footer
 from generator.read.grids.heading.header_rows import Heading
 from generator.read.grids.heading.row_kinds import total_word

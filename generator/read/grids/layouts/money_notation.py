@@ -1,4 +1,4 @@
-"""Reads a ledger's amounts in the notation that its mapping states, and checks their currency."""
+"""Reads a ledger's amounts in the notation that its mapping states."""
 
 from __future__ import annotations
 
@@ -6,24 +6,24 @@ from collections.abc import Iterator
 
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import TableSchema
-from generator.read.formats.cells.currencies import currencies_in, means_unit, split_currency
 from generator.read.formats.cells.grid import Cell, Grid
 from generator.read.formats.cells.header_names import Vocabulary
-from generator.read.formats.cells.notation import count_decimal_commas, standard_amount, without_emphasis
+from generator.read.formats.money.currencies import means_unit, split_currency
+from generator.read.formats.money.notation import count_decimal_commas, standard_amount, without_emphasis
 from generator.read.grids.cell_findings import CellFinding
+from generator.read.grids.columns.sheet_currency import PLAIN_CHARACTERS
 from generator.read.grids.heading.header_rows import HeadingLabel
 from generator.read.grids.heading.split_tables import SheetTable
 from generator.read.grids.schema_roles import ledger_sides
 from generator.read.grids.table_reading import TableReading
 
 _MONEY_ROLES = ("income", "expense", "balance")
-_PLAIN_CHARACTERS = "0123456789.-"
 
 
 def in_standard_notation(
     grid: Grid, table: SheetTable, vocabulary: Vocabulary, mapping: ColumnMapping
 ) -> Grid:
-    """Return a ledger's grid with plain amounts. ``notation_findings`` checks the currencies removed here."""
+    """Return a ledger's grid with plain amounts. ``other_currency`` checks the currencies removed here."""
     if not vocabulary.sides or not vocabulary.sides["income"].unit:
         return grid
     unit = vocabulary.sides["income"].unit
@@ -35,7 +35,7 @@ def in_standard_notation(
         for row in table.rows:
             written = grid.rows[row][label.column]
             cell = without_emphasis(written) if mapping.headings else written
-            may_differ = is_money and cell.text and (mapping.decimals or cell.text.strip(_PLAIN_CHARACTERS))
+            may_differ = is_money and cell.text and (mapping.decimals or cell.text.strip(PLAIN_CHARACTERS))
             # The cell parser reports a number format with a wrong currency, which is usually an accident.
             if may_differ and (cell.stored is None or means_unit(split_currency(cell.text)[1], unit)):
                 cell = standard_amount(cell, has_decimal_comma=bool(mapping.decimals))
@@ -56,7 +56,7 @@ def currency_of(schema: TableSchema) -> str:
 
 
 def notation_findings(reading: TableReading, written: Grid) -> Iterator[CellFinding]:
-    """Yield one error if a ledger is not in its schema's currency, or has unconfirmed decimal commas."""
+    """Yield an error if a ledger has unconfirmed decimal commas."""
     if not ledger_sides(reading.schema):
         return
     heading = reading.table.heading
@@ -66,22 +66,7 @@ def notation_findings(reading: TableReading, written: Grid) -> Iterator[CellFind
         field = fields.get(label.column)
         if field is None or field.role not in _MONEY_ROLES:
             continue
-        cells = {row: cell for row in reading.table.rows if (cell := written.rows[row][label.column]).text}
-        amounts += cells.values()
-        stated = (reading.answers.confirmed.currency, *currencies_in(label.written))
-        signs = [(heading.row, sign) for sign in stated]
-        signs += reading.plan.currencies
-        if field.is_foreign_money:
-            # These titles and notes state a unit of yuan.
-            signs += ((row, "CNY") for row in sorted(reading.unit.rows))
-        for row, cell in cells.items():
-            if cell.stored is None and cell.text.strip(_PLAIN_CHARACTERS):
-                signs.append((row, split_currency(without_emphasis(cell).text)[1]))
-        for row, sign in signs:
-            if sign and field.unit and not means_unit(sign, field.unit):
-                unit = currency_of(reading.schema)
-                yield reading.reporter.finding("currency-other", row, label.column, currency=sign, unit=unit)
-                return
+        amounts += (cell for row in reading.table.rows if (cell := written.rows[row][label.column]).text)
     is_settled = reading.answers.confirmed.decimals or reading.options.has_semicolons
     # A single decimal comma is more likely a typo than a notation.
     if not is_settled and [one for one in amounts if "," in one.text] and count_decimal_commas(amounts) > 1:

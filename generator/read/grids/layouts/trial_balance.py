@@ -15,7 +15,8 @@ from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.grid import Cell, Grid
 from generator.read.formats.cells.header_names import DEBIT
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.cells.units import money_factor, stated_factor, unit_of_heading
+from generator.read.formats.cells.units import money_factor, unit_of_heading
+from generator.read.formats.money.stated_money import stated_factor
 from generator.read.grids.columns.column_contents import figure_in
 from generator.read.grids.columns.single_amount import CREDIT
 from generator.read.grids.columns.vouchers.money_accounts import CHART_NAMES, money_account

@@ -9,9 +9,9 @@ from generator.core.values.column_mapping import DECIMAL_COMMA, NEGATIVE_PAYMENT
 from generator.core.values.finding import Place
 from generator.core.values.item import TableSchema
 from generator.core.values.period import Period
-from generator.read.formats.cells.currencies import currency_code, means_unit
 from generator.read.formats.cells.entry_texts import is_bare_label
 from generator.read.formats.cells.header_names import PARTY_COLUMNS, SINGLE_AMOUNT, Vocabulary
+from generator.read.formats.money.currencies import currency_code, means_unit
 from generator.read.grids.columns.extra_columns import Extra, extra_findings
 from generator.read.grids.columns.mapped_headings import heads_people
 from generator.read.grids.layouts.short_days import possible_orders

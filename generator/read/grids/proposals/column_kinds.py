@@ -10,11 +10,11 @@ from enum import Enum, auto
 from generator.core.values.item import Field, TableSchema
 from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.cell_parser import ParseOptions, read_cell
-from generator.read.formats.cells.currencies import are_currencies, currencies_in, split_currency
 from generator.read.formats.cells.date_parser import UNORDERED_DAY
 from generator.read.formats.cells.grid import Cell, Grid, text_cell
 from generator.read.formats.cells.header_names import Vocabulary, heading_set
-from generator.read.formats.cells.notation import count_decimal_commas, standard_amount, without_emphasis
+from generator.read.formats.money.currencies import are_currencies, currencies_in, split_currency
+from generator.read.formats.money.notation import count_decimal_commas, standard_amount, without_emphasis
 from generator.read.grids.columns.column_contents import ColumnCells, figure_in
 from generator.read.grids.columns.mapped_headings import top_rows
 from generator.read.grids.layouts.month_dates import month_in

@@ -18,11 +18,13 @@ from generator.core.values.table import ZERO
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.header_names import DAY_FIRST, DEBIT, SINGLE_AMOUNT, Vocabulary
 from generator.read.formats.cells.quoting import is_long_number, quoted_heading
+from generator.read.formats.money.currencies import currency_code
+from generator.read.formats.money.stated_money import stated_money
 from generator.read.grids.answers import Answers, TableTime
 from generator.read.grids.cell_findings import FindingFactory
 from generator.read.grids.columns.named_columns import NamedColumns
 from generator.read.grids.heading.header_rows import find_headings
-from generator.read.grids.heading.split_tables import cut_tables, names_other_side
+from generator.read.grids.heading.split_tables import cut_tables, names_other_side, row_texts
 from generator.read.grids.layouts.money_notation import currency_of
 from generator.read.grids.proposals.candidate_mappings import (
     PROPOSED_ROLES,
@@ -172,6 +174,8 @@ def propose_mappings(
     columns = ledger_columns(grid, schema)
     if any(is_long_number(column.heading) for column in columns):
         return []
+    if may_set_currency and not given.currency:
+        given = replace(given, currency=_titled_currency(grid))
     proposals: list[Proposal] = []
     # The single amounts whose direction the sheet shows, so that the clerk need not choose one.
     directed: set[str] = set()
@@ -192,6 +196,13 @@ def propose_mappings(
         if len(proposals) >= _MOST_PROPOSED:
             break
     return sorted(proposals, key=lambda one: one.rank)
+
+
+def _titled_currency(grid: Grid) -> str:
+    """Return the code of the currency that a title or a note states, or ""."""
+    rows = (row_texts(grid, row) for row in range(len(grid.rows)))
+    stated = (stated_money(texts[0]).currency for texts in rows if len(texts) == 1)
+    return next(map(currency_code, filter(None, stated)), "")
 
 
 def _working(

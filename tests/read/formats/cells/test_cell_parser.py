@@ -15,7 +15,8 @@ from generator.read.formats.cells.cell_parser import CellProblem, ParseOptions, 
 from generator.read.formats.cells.date_parser import day_of_serial, read_day, read_month
 from generator.read.formats.cells.grid import day_cell, formatted_cell, number_cell, text_cell
 from generator.read.formats.cells.title_dates import find_dates, times_of
-from generator.read.formats.cells.units import stated_factor, unit_of_heading
+from generator.read.formats.cells.units import unit_of_heading
+from generator.read.formats.money.stated_money import stated_factor
 from generator.read.grids.heading.footers import Footer, read_footer
 
 

@@ -7,8 +7,8 @@ from dataclasses import replace
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.amounts import read_amount
-from generator.read.formats.cells.currencies import YUAN_SIGNS, split_currency
 from generator.read.formats.cells.grid import Cell, Kind
+from generator.read.formats.money.currencies import YUAN_SIGNS, split_currency
 
 _SWAPPED_MARKS = str.maketrans(".,", ",.")
 _EMPHASIS = lazy_regex(r"(\*\*|__)([^*_]+)\1")

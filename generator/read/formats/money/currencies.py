@@ -1,17 +1,22 @@
-"""Recognises the currency that an amount or a heading states, by its sign or its ISO 4217 code."""
+"""Recognises the currency that an amount or a heading states, by its sign, ISO 4217 code or name."""
 
 from __future__ import annotations
 
 import unicodedata
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from functools import lru_cache
 
 from generator.core.system.lazy_regex import lazy_regex
-from generator.read.formats.cells.units import FOREIGN_MONEY, money_factor
+from generator.read.formats.cells.units import money_factor
+from generator.read.formats.meanings.matcher import MeaningWords
 
+CURRENCY = MeaningWords("currency")
+YUAN = MeaningWords("yuan")
 YUAN_SIGNS = frozenset(("¥", "￥", "CNY", "RMB"))
 _CODE = lazy_regex(r"(?<![A-Za-z])[A-Z]{3}(?![A-Za-z])")
-_SIGNED_FIGURE = lazy_regex(r"([-−+( ]*)([^-−+() 0-9]{0,3})([-−+() 0-9.,]{1,40})([^-−+() 0-9]{0,3})(\)?)")
+_SIGNED_FIGURE = lazy_regex(
+    r"([-−+( ]*)([^-−+() 0-9]{0,3})([-−+() 0-9.,]{1,40})((?:[^-−+() 0-9][^-−+()0-9]{0,24})?)(\)?)"
+)
 
 
 def split_currency(text: str) -> tuple[str, str]:
@@ -31,18 +36,36 @@ def currencies_in(heading: str) -> list[str]:
     if heading.isupper():
         # Some words are also codes, as in ALL INCOME. A unit comes last.
         codes = [code for code in codes if heading.rstrip(")]） ").endswith(code)]
-    words = "".join(one if one.isalpha() else " " for one in heading).split()
-    names = [word.upper() for word in words if FOREIGN_MONEY.fullmatch(word)]
-    return [sign for sign in (*codes, *names, *heading) if _is_currency(sign)]
+    names = [words for _before, words, _after in CURRENCY.split(heading)]
+    signs = filter(_is_sign, CURRENCY.removed_from(heading))
+    return [*filter(_is_currency, codes), *names, *signs]
+
+
+def split_at_currencies(text: str, *, any_code: bool = False) -> Iterator[tuple[str, str, str]]:
+    """Yield each name or sign of a currency other than yuan, between the texts before and after it.
+
+    With ``any_code``, also yield each ISO 4217 code that the vocabulary lacks.
+    """
+    names = list(CURRENCY.split(text))
+    yield from names
+    if names:
+        return
+    codes = _CODE.findall(text) if any_code else []
+    for sign in (*codes, *filter(_is_sign, dict.fromkeys(text))):
+        if is_foreign_currency(sign):
+            yield text.partition(sign)
 
 
 @lru_cache(maxsize=256)
 def means_unit(sign: str, unit: str) -> bool:
     """Return whether a currency's sign, code or name can mean a field's ``unit``, such as 元 or USD."""
     if money_factor(unit):
-        return sign in YUAN_SIGNS
+        return _is_yuan(sign)
     from babel.numbers import get_currency_name, get_currency_symbol
 
+    meaning = CURRENCY.value_of(sign)
+    if meaning is not None:
+        return meaning == unit or meaning in get_currency_name(unit, locale="en").lower()
     symbol = get_currency_symbol(unit, "en")
     # Canadians write CA$ as $.
     return sign in (unit, symbol, symbol[-1:], get_currency_name(unit, locale="zh"))
@@ -50,9 +73,11 @@ def means_unit(sign: str, unit: str) -> bool:
 
 @lru_cache(maxsize=256)
 def currency_code(sign: str) -> str:
-    """Return the ISO 4217 code that a sign, code or Chinese name usually means; "" if there is none."""
-    if sign in YUAN_SIGNS:
+    """Return the ISO 4217 code that a sign, code or name usually means; "" if there is none."""
+    if _is_yuan(sign):
         return "CNY"
+    if (meaning := CURRENCY.value_of(sign) or "").isupper():
+        return meaning
     from babel import Locale
     from babel.numbers import is_currency
 
@@ -68,16 +93,24 @@ def are_currencies(texts: Collection[str]) -> bool:
 
 
 def is_foreign_currency(unit: str) -> bool:
-    """Return whether a field's unit is a currency other than yuan."""
-    return bool(unit) and unit not in YUAN_SIGNS and _is_currency(unit)
+    """Return whether a field's unit or a cell is a currency other than yuan."""
+    return bool(unit) and money_factor(unit) is None and not _is_yuan(unit) and _is_currency(unit)
+
+
+def _is_yuan(sign: str) -> bool:
+    return sign in YUAN_SIGNS or (YUAN.find(sign) == sign and money_factor(sign) is None)
+
+
+def _is_sign(character: str) -> bool:
+    return unicodedata.category(character) == "Sc"
 
 
 @lru_cache(maxsize=1024)
 def _is_currency(sign: str) -> bool:
-    if sign in YUAN_SIGNS or FOREIGN_MONEY.fullmatch(sign):
+    if _is_yuan(sign) or CURRENCY.value_of(sign) is not None:
         return True
     if not _CODE.fullmatch(sign):
-        return unicodedata.category(sign[-1]) == "Sc" and (len(sign) == 1 or sign[:-1].isupper())
+        return _is_sign(sign[-1]) and (len(sign) == 1 or sign[:-1].isupper())
     # Imported late, because Babel's data is slow to load and few sheets have such a word.
     from babel.numbers import is_currency
 

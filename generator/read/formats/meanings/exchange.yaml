@@ -1,0 +1,7 @@
+# Words by which a text that names another currency says that the money was changed.
+en:
+  words: [exchange of, exchanged, exchanging, exchange rate, exchange gain, exchange loss, exchange fee,
+    converted from, converted at, conversion, changed from, equivalent of, originally, sale of, sold, bought,
+    purchase of]
+zh:
+  words: [兑换, 结汇, 购汇, 换汇, 汇兑, 汇率, 已折算, 已换算, 原币]

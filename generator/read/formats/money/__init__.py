@@ -1,0 +1,1 @@
+"""The currencies, scales and notations in which a table states its amounts."""

@@ -1,0 +1,1 @@
+"""Code that exists only for tables that earlier versions published."""
