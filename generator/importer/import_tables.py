@@ -14,6 +14,9 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
 from generator.core.values.finding import Finding, Place
 from generator.importer.account.cell_dispositions import Disposition
+from generator.importer.account.hidden_cells import ask_about_hidden_rows
+from generator.importer.account.row_questions import RowQuestions
+from generator.importer.account.unpaid_entries import ask_about_unpaid
 from generator.importer.check_batches import hold_wrong_batches
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportReport
@@ -27,7 +30,7 @@ from generator.importer.prove.trial_balances import (
     with_opening_advice,
     with_trial_openings,
 )
-from generator.importer.read.read_sources import read_sources
+from generator.importer.read.read_sources import ParsedSources, read_sources
 from generator.importer.recognise.bank_statements import without_statements
 from generator.importer.recognise.group_files import with_group_slugs
 from generator.importer.recognise.join_tables import joined_tables
@@ -88,6 +91,7 @@ def import_tables(
     _hold_unfinished(report)
     hold_wrong_batches(run)
     compare_given(report.placed, options.figures)
+    _ask_about_rows(report, parsed)
     _complete_workbooks(report)
     check_tables(report, county, config, as_of, run.context.hides, run.stored_package)
     edit_files(report, are_own_files=options.has_own_files)
@@ -132,6 +136,16 @@ def _hold_unfinished(report: ImportReport) -> None:
     broken = {(file, finding.sheet) for file, finding in report.findings if finding.finding.is_error}
     for table in report.placed:
         if any((file, name) in broken for file, sheet in table.sheets for name in (sheet, "")):
+            table.hold()
+
+
+def _ask_about_rows(report: ImportReport, parsed: ParsedSources) -> None:
+    """Hold back the tables with void, unpaid, hidden or struck-out rows, now that their proofs are known."""
+    for table in report.placed:
+        questions = RowQuestions(table, parsed.grids, parsed.answers)
+        findings = [*ask_about_unpaid(questions), *ask_about_hidden_rows(questions)]
+        table.findings += findings
+        if any(finding.finding.is_error for finding in findings):
             table.hold()
 
 

@@ -53,6 +53,7 @@ from generator.read.stored.reading_options import reading_options
 from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
 from generator.read.tables.table_reader import TableReader
 from generator.read.tables.tied_files import without_new_tie
+from generator.read.tables.unpaid_rows import with_unpaid_questions
 
 
 class PackageReader:
@@ -239,7 +240,8 @@ class PackageReader:
         return self._with_meaning(self._as_shown([version], [file])[0])
 
     def _with_meaning(self, resource: Resource) -> Resource:
-        """Return a ledger with the names of its books, or with the finding that it is not the village's."""
+        """Return a record with the names of its books, and the findings about what its words mean."""
+        resource = with_unpaid_questions(resource, self._shown)
         return without_other_ledger(with_stated_books(resource, self._shown), self._shown)
 
     def _as_shown(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:

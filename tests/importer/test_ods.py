@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.importer.making import ENTRIES, HEADING, LEDGER, TITLE, changed, zipped
 from tests.support.importer.making_ods import MIME, ods, ods_cell, ods_document
+from tests.support.importer.outcomes import put, told
 from tests.support.importer.reading import read
 
 TABLE = [TITLE, HEADING, *ENTRIES]
@@ -79,7 +80,7 @@ def test_a_number_in_a_column_of_text_is_read_as_it_is_shown():
     ],
 )
 def test_rows_that_are_struck_out_unseen_or_hidden_are_reported(mark: str, code: str):
-    assert f":{code}" in read(ods(TABLE, marks={4: mark})).findings
+    assert code in told(put(("表.ods", ods(TABLE, marks={4: mark}))))
 
 
 @pytest.mark.parametrize(

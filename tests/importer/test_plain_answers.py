@@ -6,12 +6,11 @@ import pytest
 
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import Field, TableSchema
-from generator.importer.account.hidden_cells import hidden_parts
 from generator.importer.recognise.value_aliases import spellings_for
 from generator.importer.staging.table_csv import csv_content
 from generator.importer.workbooks.open_file import kind_of_text, kind_of_zip
 from generator.read.formats.cells.amounts import read_amount
-from generator.read.formats.cells.grid import BLANK, Grid, formatted_cell, text_cell
+from generator.read.formats.cells.grid import formatted_cell, text_cell
 from generator.read.formats.cells.text_file import TextProblem, new_text
 from generator.read.grids.cell_findings import HIDDEN, FindingFactory
 
@@ -49,24 +48,6 @@ def test_a_file_that_is_no_table_is_called_what_it_is(content: bytes, kind: str)
 def test_a_zip_is_known_by_its_parts():
     assert kind_of_zip(["a.txt", "word/document.xml"]) == "Word 文档"
     assert kind_of_zip(["a.txt"]) == "压缩包"
-
-
-@pytest.mark.parametrize(
-    ("rows", "columns", "codes"),
-    [
-        ({0}, set(), ["sheet-hidden-rows"]),
-        ({1}, set(), []),  # nothing stands there
-        ({2, 9}, {2, 9}, []),  # nor beyond the end
-        (set(), {1}, ["sheet-hidden-columns"]),
-    ],
-)
-def test_only_what_is_hidden_and_holds_something_is_reported(
-    rows: set[int], columns: set[int], codes: list[str]
-):
-    cells = [[text_cell("甲"), text_cell("乙")], [BLANK, BLANK]]
-    grid = Grid("Sheet1", cells, hidden_rows=frozenset(rows), hidden_columns=frozenset(columns))
-
-    assert [finding.finding.code for finding in hidden_parts(grid, speaker())] == codes
 
 
 def test_above_a_list_of_persons_only_the_words_of_its_form_are_repeated():

@@ -1,88 +1,192 @@
-"""What is struck out or written in white is read all the same, and that is told."""
+"""What the clerk struck out, hid or wrote in white is not published without her answer or a proof."""
 
 from __future__ import annotations
 
-from typing import Any
+from datetime import date
+from decimal import Decimal
 
+import pytest
 import xlwt
 from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.formatting.rule import FormulaRule
 from openpyxl.styles import Font, PatternFill
 
-from tests.support.importer.making import ENTRIES, HEADING, TITLE, changed, xls, xlsx
-from tests.support.importer.reading import read
+from generator.core.config.county_config import load_config
+from generator.core.values.column_mapping import ColumnMapping
+from generator.importer.import_options import ImportOptions
+from generator.importer.import_tables import import_tables
+from generator.importer.staging.verdict import GivenFigure
+from generator.read.formats.cells.row_words import Role
+from tests.support.importer.making import repacked, xls, xlsx
+from tests.support.importer.outcomes import errors, put, told
+from tests.support.importer.sheets import LEDGER, LIST, cell, column
+from tests.support.sample import sample_with, since_august
 
-TABLE = [TITLE, HEADING, *ENTRIES]
-
-
-def date_mentions_in(content: bytes) -> list[tuple[str, str]]:
-    """Return code and message of what is told of struck and unseen cells."""
-    found = read(content).understanding.findings
-    codes = ("sheet-struck", "sheet-unseen")
-    return [(r.finding.code, r.finding.message) for r in found if r.finding.code.startswith(codes)]
-
-
-def with_fonts(places: str, **font: Any) -> bytes:
-    def after(book: Any) -> None:
-        for row in book.active[places]:
-            for cell in row:
-                cell.font = Font(**font)
-
-    return xlsx(TABLE, after=after)
-
-
-def test_a_row_that_is_struck_out_is_named():
-    assert date_mentions_in(with_fonts("A5:K5", strike=True)) == [
-        ("sheet-struck-rows", "第 5 行是划掉的，也读了"),
-    ]
+BOOK = (
+    LEDGER,
+    "日期|摘要|收入|支出|备注",
+    "10-01|上月结转|130396.47||",
+    "10-09|收堰塘承包费|6000||",
+    "10-12|付水泥款||1500|补签",
+    "10-20|付保洁工资||1600|",
+)
+CLOSING = "|本月结余|133296.47||"
+HOUSEHOLDS = (LIST, "序号|姓名|金额", "1|甲某一|300", "2|甲某二|450", "3|甲某三|520", "|合计|1270")
 
 
-def test_a_single_cell_that_is_struck_out_is_named():
-    assert date_mentions_in(with_fonts("D5:D5", strike=True)) == [
-        ("sheet-struck-cells", "D5 里有划掉的字，也读了")
-    ]
+def cells(rows):
+    return [[cell(text) for text in row.split("|")] for row in rows]
 
 
-def test_a_word_that_is_struck_out_within_a_cell_is_reported():
-    struck = TextBlock(InlineFont(strike=True), "修路")
-
-    def after(book: Any) -> None:
-        book.active["D5"] = CellRichText("修水渠", struck)
-
-    assert date_mentions_in(xlsx(TABLE, after=after)) == [("sheet-struck-cells", "D5 里有划掉的字，也读了")]
+def imported(change, lines=BOOK, **wishes):
+    return put(("表.xlsx", xlsx(cells(lines), after=lambda book: change(book.active))), **wishes)
 
 
-def test_a_row_of_an_old_workbook_that_is_struck_out_is_named():
+def with_font(places, **font):
+    def change(page):
+        for row in page[places]:
+            for styled in row:
+                styled.font = Font(**font)
+
+    return change
+
+
+def hide_rows(page):
+    page.row_dimensions[4].hidden = True
+    page.row_dimensions[5].hidden = True
+
+
+def filter_rows(page):
+    page.auto_filter.ref = "A2:E6"
+    page.auto_filter.add_filter_column(1, ["付保洁工资"])
+    hide_rows(page)
+
+
+def hide_remarks(page):
+    page.column_dimensions["E"].hidden = True
+
+
+def strike_word(page):
+    page["B5"] = CellRichText("付水泥款", TextBlock(InlineFont(strike=True), "修路"))
+
+
+strike_row = with_font("A5:E5", strike=True)
+CHANGES = [
+    (strike_row, "A5:sheet-struck-rows"),
+    (with_font("D5:D5", strike=True), "D5:sheet-struck-cells"),
+    (with_font("D5:D5", color="FFFFFFFF"), "D5:sheet-unseen-cells"),
+    (hide_rows, "A4:sheet-hidden-rows"),
+    (filter_rows, "A4:sheet-filtered"),
+]
+
+
+@pytest.mark.parametrize(("change", "question"), CHANGES)
+def test_one_question_stops_the_import_until_its_cell_is_answered(change, question):
+    answer = {("表.xlsx", "", question.partition(":")[0]): Role.ENTRY}
+
+    assert errors(imported(change)) == [question]
+    assert column(imported(change, rows=answer), "支出")[-2] == "1500.00"
+
+
+def test_a_struck_out_row_can_be_left_out():
+    report = imported(strike_row, rows={("表.xlsx", "", "A5"): Role.OTHER})
+
+    assert "1500.00" not in column(report, "支出")
+
+
+@pytest.mark.parametrize("change", [strike_row, hide_rows])
+def test_a_typed_closing_balance_or_a_figure_from_outside_proves_the_row(change):
+    assert errors(imported(change, (*BOOK, CLOSING))) == []
+    assert errors(imported(change, figures=(GivenFigure(Decimal("133296.47")),))) == []
+
+
+def test_a_proof_does_not_cover_struck_out_words():
+    assert errors(imported(strike_word, (*BOOK, CLOSING))) == ["B5:sheet-struck-cells"]
+
+
+def test_a_closing_balance_that_is_a_formula_proves_nothing():
+    content = xlsx(cells((*BOOK, CLOSING)), after=lambda book: strike_row(book.active))
+    formula = b"<f>C3+C4-D5-D6</f><v>133296.47</v>"
+    content = repacked(content, lambda _name, part: part.replace(b"<v>133296.47</v>", formula))
+
+    assert errors(put(("表.xlsx", content))) == ["A5:sheet-struck-rows"]
+
+
+def test_only_a_figure_from_outside_proves_a_hidden_household():
+    assert errors(imported(hide_rows, HOUSEHOLDS)) == ["A4:sheet-hidden-rows"]
+    assert errors(imported(hide_rows, HOUSEHOLDS, figures=(GivenFigure(Decimal(1270)),))) == []
+
+
+def test_a_hidden_column_is_asked_about_even_in_a_proved_ledger():
+    assert errors(imported(hide_remarks, (*BOOK, CLOSING))) == ["E2:sheet-hidden-columns"]
+
+
+@pytest.mark.parametrize(("name", "remark"), [("", ""), ("备注", "补签")])
+def test_a_hidden_column_is_left_out_or_published_as_the_clerk_answers(name, remark):
+    report = imported(hide_remarks, confirmed=ColumnMapping(columns={"备注": name}))
+
+    assert column(report, "备注")[-2] == remark
+
+
+def test_a_hidden_column_that_is_empty_or_not_stored_needs_no_answer():
+    def hide(page):
+        page["F2"], page["F4"] = "经手人", "甲某一"
+        page.column_dimensions["F"].hidden = True
+        page.column_dimensions["G"].hidden = True
+        page.row_dimensions[9].hidden = True
+
+    assert errors(imported(hide)) == []
+
+
+def test_answers_are_not_asked_for_again(tmp_path):
+    def change(book):
+        hide_rows(book.active)
+        hide_remarks(book.active)
+
+    config = load_config(since_august(sample_with(tmp_path, "finance")))
+    files = [("表.xlsx", xlsx(cells((*BOOK, "10-25|付电费（未付）||80|")), after=change))]
+    rows = {("表.xlsx", "", "A4"): Role.ENTRY, ("表.xlsx", "", "B7"): Role.ENTRY}
+    answers = ImportOptions(rows=rows, confirmed=ColumnMapping(columns={"备注": "备注"}))
+    assert errors(import_tables(files, config, answers, date(2026, 12, 18))) == []
+
+    assert errors(import_tables(files, config, ImportOptions(), date(2026, 12, 18))) == []
+
+
+def test_a_row_of_an_old_workbook_that_is_struck_out_is_asked_about():
     style = xlwt.easyxf("font: struck_out on")
 
-    def after(book: Any) -> None:
-        for column, value in enumerate(TABLE[4]):
+    def after(book):
+        for index, value in enumerate(cells(BOOK)[4]):
             if value is not None:
-                book.get_sheet(0).write(4, column, value, style)
+                book.get_sheet(0).write(4, index, value, style)
 
-    content = xls([*TABLE[:4], []], after=after)
+    content = xls([*cells(BOOK)[:4], []], after=after)
 
-    assert date_mentions_in(content) == [("sheet-struck-rows", "第 5 行是划掉的，也读了")]
-
-
-def test_a_conditional_format_that_strikes_out_is_reported_with_its_range():
-    def after(book: Any) -> None:
-        rule = FormulaRule(formula=['$K3="作废"'], font=Font(strike=True))
-        book.active.conditional_formatting.add("A3:K5", rule)
-
-    assert [code for code, _message in date_mentions_in(xlsx(TABLE, after=after))] == ["sheet-struck-by-rule"]
+    assert errors(put(("表.xls", content))) == ["A5:sheet-struck-rows"]
 
 
-def test_white_letters_are_reported_where_nothing_dark_is_behind_them():
-    assert date_mentions_in(with_fonts("D5:D5", color="FFFFFFFF")) == [
-        ("sheet-unseen-cells", "D5 的字是白色的，看不见，也读了")
-    ]
+def test_hidden_rows_and_columns_of_an_old_workbook_are_asked_about():
+    def hide(book):
+        book.get_sheet(0).row(3).hidden = True
+        book.get_sheet(0).col(4).hidden = True
+
+    report = put(("表.xls", xls(cells(BOOK), after=hide)))
+
+    assert errors(report) == ["E2:sheet-hidden-columns", "A4:sheet-hidden-rows"]
 
 
-def test_white_letters_of_a_dark_heading_are_seen():
-    def after(book: Any) -> None:
-        for cell in book.active[2]:
-            cell.font, cell.fill = Font(color="FFFFFFFF"), PatternFill("solid", fgColor="FF003366")
+def test_a_conditional_format_that_strikes_out_is_reported():
+    def add_rule(page):
+        page.conditional_formatting.add("A3:E6", FormulaRule(formula=['$E3="作废"'], font=Font(strike=True)))
 
-    assert date_mentions_in(xlsx(changed(TABLE, 0, 0, TITLE[0]), after=after)) == []
+    assert "sheet-struck-by-rule" in told(imported(add_rule))
+
+
+def test_white_letters_on_a_dark_ground_are_seen():
+    def darken(page):
+        for styled in page[5]:
+            styled.font = Font(color="FFFFFFFF")
+            styled.fill = PatternFill("solid", fgColor="FF003366")
+
+    assert errors(imported(darken)) == []

@@ -108,6 +108,8 @@ class Table:
     undated_openings: int = field(default=0, compare=False)
     # The rows that differ from an earlier one only in a column of the file that is not shown.
     lookalikes: frozenset[int] = field(default=frozenset(), compare=False, repr=False)
+    # The rows that a total in the file includes.
+    summed_rows: frozenset[int] = field(default=frozenset(), compare=False, repr=False)
     # The columns that no heading of the file names, and that its captions or its arithmetic have filled.
     inferred: frozenset[str] = field(default=frozenset(), compare=False, repr=False)
     # The statutory post for each post that the file names in English. The cells keep the file's words.

@@ -51,6 +51,7 @@ _CELLS_OF_ANY = 1_000
 HEADING_QUESTIONS = (
     *("sheet-heading-unknown", "sheet-heading-twice", "sheet-column-matters"),
     *("sheet-side-unknown", "sheet-debit-unknown", "sheet-amount-meaning", "amount-direction"),
+    "sheet-hidden-columns",
 )
 # Findings that are answered by saying what a row is.
 ROW_QUESTIONS = (
@@ -70,6 +71,11 @@ ROW_QUESTIONS = (
     "sheet-remark-meaning",
     "sheet-party-is-village",
     "sheet-opening-earlier",
+    "sheet-hidden-rows",
+    "sheet-filtered",
+    "sheet-struck-rows",
+    "sheet-struck-cells",
+    "sheet-unseen-cells",
 )
 SIDES_QUESTION = "sheet-sides-open"
 FIGURE_DIFFERS = "sheet-given-differs"

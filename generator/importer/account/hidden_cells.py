@@ -1,61 +1,126 @@
-"""Warns about hidden or struck-out cells, which are still imported."""
+"""Asks before publishing rows and cells that the clerk has hidden or struck out."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
 from generator.core.language import _
-from generator.read.formats.cells.grid import Grid, cell_name, column_name
+from generator.importer.account.row_questions import RowQuestions
+from generator.importer.staging.preview_checks import unchanged_rows
+from generator.importer.staging.verdict import Witness
+from generator.read.formats.cells.grid import Grid, cell_name
+from generator.read.formats.cells.row_words import Role, answer_word
 from generator.read.grids.cell_findings import CellFinding, FindingFactory
-from generator.read.grids.heading.split_tables import row_texts
+from generator.read.grids.row_data.row_records import Record
 
 _MAX_LISTED = 6
 
 
-def hidden_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
-    """Yield findings for hidden rows and columns, and for cells that are struck out or invisible."""
-    rows = [row for row in sorted(grid.hidden_rows) if row < len(grid.rows)]
-    rows = [row for row in rows if row_texts(grid, row)]
-    if rows:
-        listed = _abbreviated_list([str(row + 1) for row in rows])
-        yield reporter.finding("sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", rows=listed)
-    columns = [column for column in sorted(grid.hidden_columns) if column < grid.width]
-    columns = [column for column in columns if any(not row[column].is_blank for row in grid.rows)]
-    if columns:
-        yield reporter.finding(
-            "sheet-hidden-columns", columns=_abbreviated_list(list(map(column_name, columns)))
-        )
-    yield from _strikeout_findings(grid, reporter)
+def ask_about_hidden_rows(questions: RowQuestions) -> Iterator[CellFinding]:
+    """Yield a question for each struck-out or invisible row, and one for each sheet's hidden rows.
+
+    A row that the stored file already has is not asked about, so an answer lasts as long as the row does.
+    """
+    for sheet in questions.table.sheets:
+        grid = questions.grids.get(sheet)
+        if grid is None:
+            continue
+        if grid.struck_by_rule:
+            # The formula of a conditional format is not evaluated, so no cell is known to be struck out.
+            cells = _abbreviated_list(grid.struck_by_rule)
+            yield FindingFactory(*sheet, bool).finding("sheet-struck-by-rule", cells=cells)
+        if not (grid.hidden_rows or grid.struck or grid.unseen):
+            continue
+        records = [record for record in _new_records(questions) if (record.file, record.sheet) == sheet]
+        proved = _proved_books(questions)
+        yield from _about_hidden(questions, [record for record in records if record.book not in proved], grid)
+        for record in records:
+            if not questions.is_answered(record):
+                yield from _about_struck(questions, record, grid, is_proved=record.book in proved)
 
 
-def _strikeout_findings(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
-    """Yield findings for struck-out rows, struck-out single cells and invisible cells."""
-    struck = _filled_cells(grid, grid.struck)
-    rows = {row for row, _column in struck}
-    struck_rows = {row for row in rows if _is_struck(grid, row)}
-    if struck_rows:
-        yield reporter.finding(
-            "sheet-struck-rows", rows=_abbreviated_list([str(row + 1) for row in sorted(struck_rows)])
-        )
-    cells = [cell_name(*position) for position in struck if position[0] not in struck_rows]
-    if cells:
-        yield reporter.finding("sheet-struck-cells", cells=_abbreviated_list(cells))
-    if grid.struck_by_rule:
-        yield reporter.finding("sheet-struck-by-rule", cells=_abbreviated_list(grid.struck_by_rule))
-    unseen = [cell_name(*position) for position in _filled_cells(grid, grid.unseen)]
-    if unseen:
-        yield reporter.finding("sheet-unseen-cells", cells=_abbreviated_list(unseen))
+def _new_records(questions: RowQuestions) -> list[Record]:
+    """Return the records that the stored file lacks, or has with other cells."""
+    draft = questions.table.draft
+    stored = unchanged_rows(draft, questions.table.target)
+    return [record for record, row in zip(draft.records, draft.rows, strict=True) if row not in stored]
 
 
-def _filled_cells(grid: Grid, positions: Collection[tuple[int, int]]) -> list[tuple[int, int]]:
-    """Return those of ``positions`` that hold anything, in reading order."""
-    return [(row, column) for row, column in sorted(positions) if not grid.rows[row][column].is_blank]
+def _about_hidden(questions: RowQuestions, records: Sequence[Record], grid: Grid) -> Iterator[CellFinding]:
+    """Ask at the first of the hidden ``records`` about all of them, because a filter may hide hundreds."""
+    hidden = [record for record in records if record.row in grid.hidden_rows]
+    if not hidden:
+        return
+    first = min(hidden, key=lambda record: (record.is_opening, record.row))
+    if questions.is_answered(first):
+        return
+    rows = _abbreviated_list([str(row + 1) for row in sorted({record.row for record in hidden})])
+    code = "sheet-filtered" if grid.is_filtered else "sheet-hidden-rows"
+    yield questions.ask(code, first, "", rows=rows, **_how_to_confirm(first))
 
 
-def _is_struck(grid: Grid, row: int) -> bool:
-    """Return whether more than half of a row's filled cells are struck out."""
-    filled = [column for column, cell in enumerate(grid.rows[row]) if not cell.is_blank]
-    return 2 * sum((row, column) in grid.struck for column in filled) > len(filled)
+def _about_struck(
+    questions: RowQuestions, record: Record, grid: Grid, *, is_proved: bool
+) -> Iterator[CellFinding]:
+    """Ask about a row with struck-out or invisible cells. A proof covers its amount, but not its words."""
+    draft = questions.table.draft
+    columns = {
+        name: column
+        for name, column in draft.columns[record.block].items()
+        if column < grid.width and not grid.rows[record.row][column].is_blank
+    }
+    numeric = {field.name for field in draft.item.schema.fields if field.is_numeric}
+    for code, positions in (("sheet-struck-cells", grid.struck), ("sheet-unseen-cells", grid.unseen)):
+        affected = positions - grid.typed
+        names = [name for name, column in columns.items() if (record.row, column) in affected]
+        if not names or (is_proved and numeric.intersection(names)):
+            continue
+        is_struck_row = positions is grid.struck and 2 * len(names) > len(columns)
+        cells = _abbreviated_list([cell_name(record.row, columns[name]) for name in names])
+        facts = {"rows": record.row + 1, "cells": cells, **_how_to_confirm(record)}
+        yield questions.ask("sheet-struck-rows" if is_struck_row else code, record, names[0], **facts)
+        return
+
+
+def _proved_books(questions: RowQuestions) -> Collection[tuple[str, ...]]:
+    """Return the books, or the one list, that a figure from outside or a typed closing balance proves.
+
+    A total or a formula proves nothing here, because spreadsheets add up hidden and struck-out cells too.
+    """
+    draft = questions.table.draft
+    last_records = {record.book: record for record in draft.records}
+    proved = set()
+    for book, last in last_records.items():
+        witnesses = questions.witnesses(last)
+        is_closed = Witness.BALANCE in witnesses and _has_typed_closing(questions, last)
+        if is_closed or Witness.GIVEN in witnesses:
+            proved.add(book)
+    return proved
+
+
+def _has_typed_closing(questions: RowQuestions, last: Record) -> bool:
+    """Return whether the balance after a book's ``last`` row is in a cell without a formula."""
+    draft = questions.table.draft
+    cells = [
+        (claim.file, claim.sheet, claim.row, claim.column)
+        for claim in draft.claims
+        if claim.role in (Role.CLOSING, Role.BALANCE) and claim.amount == last.balance
+    ]
+    column = draft.columns[last.block].get(last.ledger_columns.balance)
+    if last.has_balance and column is not None:
+        cells.append((last.file, last.sheet, last.row, column))
+    grids = questions.grids
+    return any(
+        (file, sheet) in grids and (row, column) not in grids[file, sheet].formulas
+        for file, sheet, row, column in cells
+    )
+
+
+def _how_to_confirm(record: Record) -> dict[str, str]:
+    """Return the ``role`` for --row that publishes a row as it was read, and the desk's likely ``answer``."""
+    if record.is_opening:
+        return {"role": "opening", "answer": answer_word(Role.OPENING)}
+    return {"role": "entry", "answer": answer_word(Role.OTHER)}
 
 
 def _abbreviated_list(words: Sequence[str]) -> str:

@@ -23,6 +23,7 @@ from generator.importer.recognise.table_identity import GivenIdentity
 from generator.importer.recognise.trial_sheets import TrialSheet
 from generator.importer.workbooks.open_file import holds_anything, open_workbook
 from generator.read.formats.cells.grid import Grid, Workbook
+from generator.read.formats.cells.row_words import Role
 from generator.read.formats.decode_text import decode_or_none, encoded_like
 from generator.read.grids.cell_findings import CellFinding
 
@@ -37,6 +38,9 @@ class ParsedSources:
 
     drafts: list[tuple[str, ParsedTable]] = field(default_factory=list)
     pictures: dict[tuple[str, str], Grid] = field(default_factory=dict)
+    # The sheets with the clerk's edits, and her answers about their rows, by file and sheet.
+    grids: dict[tuple[str, str], Grid] = field(default_factory=dict)
+    answers: dict[tuple[str, str], dict[str, Role]] = field(default_factory=dict)
     trial_sheets: list[TrialSheet] = field(default_factory=list)
 
 
@@ -76,10 +80,14 @@ def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: I
     report = run.report
     rows, unplaced = answers_for(workbook, options.rows)
     report.findings += [(file, finding) for finding in unplaced]
+    parsed.answers |= rows
     context = replace(run.context, rows=rows)
     if not options.asked.sheet and sum(map(holds_anything, workbook.grids)) > 1:
         context = replace(context, has_several_sheets=True)
     for edited, identity in _edited_workbooks(workbook, options):
+        parsed.grids |= {
+            (file, grid.name): grid for grid in edited.grids if identity.sheet in ("", grid.name)
+        }
         if not options.has_compared:
             parsed.pictures |= {(file, grid.name): grid for grid in edited.grids if grid.seen}
         closings = run.context.closings

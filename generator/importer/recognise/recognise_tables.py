@@ -15,7 +15,6 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import Village
 from generator.importer.account.cell_dispositions import Disposition, classify_cells, whole_sheet
-from generator.importer.account.hidden_cells import hidden_parts
 from generator.importer.recognise.draft_accounts import draft_accounts
 from generator.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
 from generator.importer.recognise.identity.english_titles import english_item
@@ -87,7 +86,6 @@ def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportCo
             if grid.is_hidden and not given.sheet and holds_anything(grid):
                 result.findings.append(reporter.finding("sheet-hidden"))
             continue
-        result.findings.extend(hidden_parts(grid, reporter))
         disposition_count = len(result.dispositions)
         _recognise_sheet(
             with_joined_digits(grid), SheetContext(workbook.file, given, context, reporter), result

@@ -20,6 +20,7 @@ from generator.read.formats.csv_text import format_csv
 from generator.read.grids.schema_roles import ledger_sides
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
+from generator.read.tables.unpaid_rows import unanswered_rows
 
 Cells = frozenset[tuple[str, int]]
 FIRST_LINE = 2
@@ -60,6 +61,9 @@ def final_content(
         if can_be_marked(draft):
             entries = set(table.lines) - {one.place.line for one in errors if one.code == "row-doubt"}
             misread = {row for row in range(len(draft.records)) if row + FIRST_LINE not in entries}
+        if REMARKS in table.texts and not errors:
+            # The import has asked about these rows, or proved them by a total that the file lacks.
+            misread |= {unpaid.row for unpaid in unanswered_rows(table)}
         if (errors or misread) and emptied > changes.computed:
             emptied = changes.computed
         elif misread - marked:
@@ -75,7 +79,7 @@ def _edited(content: bytes, draft: ParsedTable, emptied: Cells, marked: Collecti
     for name, row in emptied:
         if name in header:
             rows[row][header.index(name)] = ""
-    lead = draft.item.schema.name_of("lead") or ""
+    lead = draft.item.schema.name_of("lead") or draft.item.schema.name_of("person") or ""
     for row in marked:
         cells = draft.records[row].cells
         rows[row][header.index(REMARKS)] = with_mark(cells[REMARKS], cells.get(lead, ""))

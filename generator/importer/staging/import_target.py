@@ -22,7 +22,6 @@ from generator.importer.staging.table_csv import (
     parse_table_rows,
 )
 from generator.read.folders.find_files import stored_table
-from generator.read.grids.schema_roles import ledger_sides
 from generator.read.registers.village_mappings import item_mappings
 from generator.read.tables.csv_file import canonical_csv
 
@@ -95,9 +94,9 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
 
 
 def _unmarked(rows: list[Row], draft: ParsedTable) -> list[Row]:
-    """Return a ledger's rows without the marks that an import adds, and that its sheet therefore lacks."""
+    """Return a table's rows without the marks that an import adds, and that its sheet therefore lacks."""
     names = [field.name for field in draft.item.schema.fields]
-    if REMARKS not in names or ledger_sides(draft.item.schema) is None:
+    if REMARKS not in names:
         return rows
     at = names.index(REMARKS)
     # A sheet that has marks of its own may have been edited to add one.

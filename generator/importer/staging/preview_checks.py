@@ -82,7 +82,7 @@ def privacy_findings(
     """Yield each leak in the cells of a draft: the finding, the record's index and the column."""
     names = [column.name for column in draft.item.schema.fields]
     is_new = new_against_file(target.path)
-    stored_rows = _stored_rows(draft, target)
+    stored_rows = unchanged_rows(draft, target)
     for index, (record, row) in enumerate(zip(draft.records, draft.rows, strict=True)):
         cells = list(zip(names, row, strict=True))
         titles = title_cells(record, target.display_path)
@@ -101,7 +101,7 @@ def privacy_findings(
             yield _cell_finding(finding, draft, index, names[position]), index, names[position]
 
 
-def _stored_rows(draft: ParsedTable, target: TargetFile) -> set[tuple[str, ...]]:
+def unchanged_rows(draft: ParsedTable, target: TargetFile) -> set[tuple[str, ...]]:
     """Return the rows of a draft that its file already has, apart from recalculated balances."""
     if target.state == ImportState.NEW:
         return set()

@@ -136,6 +136,7 @@ def read_committed(
         signed_amount=readings[0].signed_amount,
         titles=titles,
         lookalikes=frozenset(row for row, record in enumerate(records) if record.is_lookalike),
+        summed_rows=frozenset(row for row, record in enumerate(records) if record.is_summed),
         inferred=frozenset(readings[0].plan.inferred),
         undated_openings=_undated_openings(readings[0], records),
         written_accounts={row: record.account for row, record in enumerate(records) if record.account},

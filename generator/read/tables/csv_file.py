@@ -123,7 +123,8 @@ def _read_leniently(
         if not _has_error(findings):
             return table, findings + notes
     errors = [finding for finding in asked.findings if finding.is_error]
-    if not errors or not all(finding.code in _QUESTIONS or finding.code in SHEETS for finding in errors):
+    excused = (*_QUESTIONS, *SHEETS, "header-unknown")
+    if not errors or not all(finding.code in excused for finding in errors):
         return None
     reminders = [as_reminder(finding) if finding.is_error else finding for finding in asked.findings]
     lines = [finding.place.line or 0 for finding in errors if finding.code in _QUESTIONS]
@@ -177,6 +178,7 @@ def _validated(
     table = replace(table, lookalikes=saved.lookalikes, inferred=saved.inferred, titles=saved.titles)
     table = replace(table, unconfirmed_unit=saved.unconfirmed_unit, undated_openings=saved.undated_openings)
     table = replace(table, has_scale_word=saved.has_scale_word, other_currency=saved.other_currency)
+    table = replace(table, summed_rows=saved.summed_rows)
     written = (saved.written or {}) if reader.hides_values else {}
     table = replace(
         table, written=written, states_opening=saved.states_opening, states_closing=saved.states_closing

@@ -50,6 +50,7 @@ class SavedTable:
     has_scale_word: bool = False
     other_currency: str = ""
     lookalikes: frozenset[int] = frozenset()
+    summed_rows: frozenset[int] = frozenset()
     inferred: frozenset[str] = frozenset()
     undated_openings: int = 0
     signed_amount: SignedAmount | None = None

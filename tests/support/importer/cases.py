@@ -76,20 +76,6 @@ def _each(after: Callable[[Any], None]) -> Callable[[Any], None]:
     return lambda book: after(book.active)
 
 
-def _hide_row(page: Any) -> None:
-    page.row_dimensions[4].hidden = True
-
-
-def _hide_column(page: Any) -> None:
-    page.column_dimensions["K"].hidden = True
-
-
-def _filter(page: Any) -> None:
-    page.auto_filter.ref = "A2:K5"
-    page.auto_filter.add_filter_column(4, ["村委会"])
-    page.row_dimensions[4].hidden = True
-
-
 def _renamed(**names: str) -> list[Any]:
     return [names.get(heading, heading) for heading in HEADING]
 
@@ -357,9 +343,6 @@ GOOD_LAYOUTS = (
         lambda: xlsx([row if row is TITLE else [*row[:5], *row[6:]] for row in PLAIN]),
         confirmed=ColumnMapping(constants={"账户": "银行存款"}),
     ),
-    good("a hidden row", lambda: xlsx(PLAIN, after=_each(_hide_row)), ":sheet-hidden-rows"),
-    good("a hidden column", lambda: xlsx(PLAIN, after=_each(_hide_column)), ":sheet-hidden-columns"),
-    good("a filter", lambda: xlsx(PLAIN, after=_each(_filter)), ":sheet-filtered"),
     good(
         "an empty sheet beside",
         lambda: xlsx(PLAIN, more={"Sheet2": [], "Sheet3": []}),
@@ -379,13 +362,6 @@ GOOD_FILES = (
         "a picture of the seal",
         lambda: repacked(xlsx(PLAIN), lambda _name, part: part, {"xl/media/image1.png": b"\x89PNG"}),
         ":sheet-pictures",
-    ),
-    good(
-        "an old workbook with hidden rows and columns",
-        lambda: xls(PLAIN, after=_hide_in_old),
-        ":sheet-hidden-rows",
-        ":sheet-hidden-columns",
-        file="表.xls",
     ),
     good(
         "an old workbook counted from 1904",
@@ -422,12 +398,6 @@ def _explain(page: Any) -> None:
 
 def _note(page: Any) -> None:
     page["D4"].comment = Comment("问过会计", "文书")
-
-
-def _hide_in_old(book: Any) -> None:
-    page = book.get_sheet(0)
-    page.row(3).hidden = True
-    page.col(10).hidden = True
 
 
 def _old_from_1904(book: Any) -> None:

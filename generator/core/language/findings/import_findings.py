@@ -886,22 +886,29 @@ SHEETS: dict[str, Wording] = {
         example="表.xlsx",
     ),
     "sheet-hidden-rows": Wording(
-        N_("Hidden rows ({rows}) were read anyway"),
-        N_("Check the table and delete anything that should not be published"),
-        "warning",
-        example="表.xlsx | rows=4",
+        N_("Hidden rows ({rows}) would be published"),
+        N_("Delete the rows that should not be published. To publish all of them, add --row {cell}={role}"),
+        at_desk=N_(
+            "Delete the rows that should not be published, and upload the file again. To publish all of them, mark this row as a record"
+        ),
+        in_sheet=N_("Show all rows, and delete those that should not be published"),
+        example="表.xlsx Sheet1 A4 | rows=4 | cell=Sheet1:A4 | role=entry",
     ),
     "sheet-filtered": Wording(
-        N_("The table has a filter applied; the filtered-out rows ({rows}) were read anyway"),
-        N_("Turn off the filter, and delete anything that should not be published"),
-        "warning",
-        example="表.xlsx | rows=4",
+        N_("Rows that a filter hides ({rows}) would be published"),
+        N_("Delete the rows that should not be published. To publish all of them, add --row {cell}={role}"),
+        at_desk=N_(
+            "Delete the rows that should not be published, and upload the file again. To publish all of them, mark this row as a record"
+        ),
+        in_sheet=N_("Show all rows, and delete those that should not be published"),
+        example="表.xlsx Sheet1 A4 | rows=4 | cell=Sheet1:A4 | role=entry",
     ),
     "sheet-hidden-columns": Wording(
-        N_("Hidden columns ({columns}) were read anyway"),
-        N_("Unhide the cells, and delete anything that should not be published"),
-        "warning",
-        example="表.xlsx | columns=K",
+        N_("The column “{heading}” is hidden, but would be published as “{column}”"),
+        N_("To leave it out, add --map {typed}=; to publish it, add --map {typed}={column}"),
+        at_desk=N_("Under “Match columns”, leave this column out, or select “{column}” to publish it"),
+        in_sheet=N_("Delete the column, or unhide it if it should be published"),
+        example="表.xlsx Sheet1 K2 | heading=备注 | typed=备注 | column=备注",
     ),
     "sheet-others": Wording(
         N_(
@@ -1242,22 +1249,37 @@ SHEETS: dict[str, Wording] = {
         example="账.xlsx I4「支出」 | column=支出 | count=12",
     ),
     "sheet-struck-rows": Wording(
-        N_("Struck-out rows ({rows}) were read anyway"),
-        N_("Delete anything that no longer applies, and remove the strikethrough from the rest"),
-        "warning",
-        example="账.xlsx | rows=6",
+        N_("Row {rows} is struck out, but would be published"),
+        N_(
+            "Delete what no longer applies, and update the total. To publish the row as it is, add --row {cell}={role}"
+        ),
+        at_desk=N_(
+            "If the row no longer applies, leave it out; otherwise, correct the cell or mark the row as a record"
+        ),
+        in_sheet=N_("Delete anything that no longer applies, and remove the strikethrough from the rest"),
+        example="账.xlsx Sheet1 D6 | rows=6 | cell=Sheet1:D6 | role=entry",
     ),
     "sheet-struck-cells": Wording(
-        N_("There is struck-out text in {cells}; it was read anyway"),
-        N_("Delete any text that no longer applies"),
-        "warning",
-        example="账.xlsx | cells=D6",
+        N_("There is struck-out text in {cells}, which would be published"),
+        N_(
+            "Delete what no longer applies, and update the total. To publish the row as it is, add --row {cell}={role}"
+        ),
+        at_desk=N_(
+            "If the row no longer applies, leave it out; otherwise, correct the cell or mark the row as a record"
+        ),
+        in_sheet=N_("Delete anything that no longer applies, and remove the strikethrough from the rest"),
+        example="账.xlsx Sheet1 D6 | cells=D6 | cell=Sheet1:D6 | role=entry",
     ),
     "sheet-unseen-cells": Wording(
-        N_("The text in {cells} is white and cannot be seen; it was read anyway"),
-        N_("Change the text colour to black, and delete anything that should not be published"),
-        "warning",
-        example="账.xlsx | cells=D6",
+        N_("The text in {cells} is white and cannot be seen, but would be published"),
+        N_(
+            "Delete what no longer applies, and update the total. To publish the row as it is, add --row {cell}={role}"
+        ),
+        at_desk=N_(
+            "If the row no longer applies, leave it out; otherwise, correct the cell or mark the row as a record"
+        ),
+        in_sheet=N_("Change the text colour to black, and delete anything that should not be published"),
+        example="账.xlsx Sheet1 D6 | cells=D6 | cell=Sheet1:D6 | role=entry",
     ),
     "sheet-struck-by-rule": Wording(
         N_("Conditional formatting may strike through text in {cells}; any such text was read anyway"),

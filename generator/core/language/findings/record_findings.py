@@ -457,6 +457,13 @@ RECORDS: dict[str, Wording] = {
         N_("If it is something else ({what}), {remedy}. If it is an entry, {answer}"),
         example="finance/2026-02.csv 第 5 行 | what=结余 | remedy=请把它的名称写成「本月结余」 | answer=可以在备注里写 [单独一笔]；或者请写上它的「类别」或「余额」，没有这一列的加一列",
     ),
+    "row-unpaid": Wording(
+        N_("A row is marked as void or not paid, but its amount is counted"),
+        N_(
+            "If no money was received or paid, delete the row and update any total. Otherwise, write [separate entry] in its remarks"
+        ),
+        example="finance/2026-02.csv 第 4 行「摘要」",
+    ),
     "total-wrong": Wording(
         N_("This figure differs by {gap} from the value calculated from the rows"),
         N_(

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 
 from generator.core.language import _
+from generator.importer.account.hidden_columns import ask_about_hidden_columns
 from generator.importer.recognise.columns.area_units import read_areas
 from generator.importer.recognise.columns.dropped_columns import check_dropped_columns
 from generator.importer.recognise.columns.guessed_columns import (
@@ -80,6 +81,7 @@ class ColumnAdviser:
             if vocabulary.is_left_out(label.upper, label.lower):
                 report_states(draft, label, "sheet-state-passed")
         compare_sums_in_words(draft)
+        ask_about_hidden_columns(draft)
         return villages
 
     def constants(self, plan: ColumnPlan) -> Mapping[str, str]:

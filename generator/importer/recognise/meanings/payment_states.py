@@ -17,22 +17,19 @@ from generator.importer.recognise.batch_words import RECOVERY, batch_words
 from generator.importer.recognise.item_reading import ItemReading
 from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.quoting import quoted_heading, typed
+from generator.read.formats.meanings.payment_marks import STATUS_REMARKS
 from generator.read.grids.cell_findings import CellFinding, answer_address
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.state_words import (
     DONE,
-    FAILED,
     FAILURE_HEADING,
     NO,
     PERSONAL_STATUS_HEADING,
     PROPOSED,
-    REFUSED,
     SETTLED,
     STATUS_HEADING,
-    UNPAID,
     WHETHER_SETTLED,
 )
-from generator.read.grids.columns.unpaid_rows import CALLED_VOID, OF_OTHER_MONEY, UNBOOKED
 from generator.read.grids.heading.header_rows import HeadingLabel
 
 _FIGURE = r"([0-9]+(?:\.[0-9]+)?)"
@@ -51,7 +48,8 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     if not draft.is_of_payments and not draft.vocabulary.sides:
         return False
     texts = draft.cells.texts(label)
-    found = _unpaid_states(draft, label, texts)
+    worded = _unpaid_wording(draft, label, texts)
+    found = _unpaid_states(draft, label, texts, worded)
     differing = {row: stated for row, stated in _other_amounts(draft, texts).items() if row not in found}
     found = dict(sorted((found | differing).items())) if differing else found
     if draft.in_role("balance") is not None:
@@ -71,6 +69,8 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         message_args = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
         message_args["cell"] = answer_address(draft.reporter.sheet, row, label.column)
         row_code = "sheet-paid-differs" if row in differing else code
+        if texts.get(row) in worded and not draft.is_just_mapped(label):
+            row_code = "sheet-state"  # leaving the column out of an earlier sheet did not pay this row
         draft.report(row_code, row, label.column, **message_args)
     return bool(rows)
 
@@ -113,9 +113,11 @@ def ask_about_recoveries(reading: ItemReading) -> Iterator[CellFinding]:
             yield reading.ask("sheet-recovery-unclear", record, amount)
 
 
-def _unpaid_states(draft: BlockDraft, label: HeadingLabel, texts: Mapping[int, str]) -> dict[int, str]:
+def _unpaid_states(
+    draft: BlockDraft, label: HeadingLabel, texts: Mapping[int, str], worded: Mapping[str, str]
+) -> dict[int, str]:
     """Return the state of each row that may not have been paid; "" where the state is suspiciously blank."""
-    states = _unpaid_wording(draft, label, texts)
+    states = dict(worded)
     blank: list[int] = []
     if FAILURE_HEADING.search(label.text):
         states = {text: text for text in texts.values() if text not in (*NO, "0", "正常")} | states
@@ -126,19 +128,18 @@ def _unpaid_states(draft: BlockDraft, label: HeadingLabel, texts: Mapping[int, s
 
 
 def _unpaid_wording(draft: BlockDraft, label: HeadingLabel, texts: Mapping[int, str]) -> dict[str, str]:
-    """Map each text that says a payment failed, was refused or is still due to the words that say so."""
-    states = {text: match[0] for text in set(texts.values()) if (match := FAILED.search(text))}
-    if draft.vocabulary.sides and any(column.index == label.column for column in draft.columns):
-        states = {}  # in a ledger's remark, 退回 (returned) describes the purpose of the entry
-    unpaid_pattern = UNBOOKED if draft.vocabulary.sides else UNPAID
-    for text in set(texts.values()) - set(states):
-        if (
-            (draft.is_of_payments and (match := REFUSED.search(text)))
-            or ((match := unpaid_pattern.search(text)) and not OF_OTHER_MONEY.search(text))
-            or (draft.vocabulary.sides and (match := CALLED_VOID.search(text)))
-        ):
-            states[text] = match[0]
-    return states
+    """Map each text that says a payment is void, failed or is still due to the words that say so.
+
+    A column that is stored is judged later, together with the totals, by ``account/unpaid_entries.py``.
+    """
+    if any(column.index == label.column for column in draft.columns):
+        return {}
+    # English words are found only in the cell itself, which has its spaces. A merged cell is empty.
+    written = {draft.grid.rows[row][label.column].text or text: text for row, text in texts.items()}
+    states = {
+        written[cell]: STATUS_REMARKS.explicit_words(cell) for cell in STATUS_REMARKS.candidates(written)
+    }
+    return {text: words for text, words in states.items() if words}
 
 
 def _holds_states(draft: BlockDraft, label: HeadingLabel) -> bool:
@@ -222,7 +223,6 @@ def _quoted(draft: BlockDraft, state: str) -> str:
     """Return a state as a finding may quote it: a longer text may say who fetched the money, or why not."""
     if not state:
         return _("(empty)")
-    is_plain = len(state) <= _LONGEST_STATE and (
-        FAILED.match(state) or UNPAID.match(state) or "代" not in state
-    )
+    is_short = len(state) <= _LONGEST_STATE and "代" not in state
+    is_plain = is_short or STATUS_REMARKS.explicit_words(state) == state
     return state if is_plain and not draft.reporter.hides(state) else draft.reporter.shown(state)

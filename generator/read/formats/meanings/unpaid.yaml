@@ -15,7 +15,7 @@ en:
     rejected by bank, rejected by the bank, bounced, dishonoured, dishonored, never cashed,
   ]
   alone: [
-    pending, outstanding, owed, owing, overdue, due, payable, receivable, accrued, on credit, on hold, withheld,
+    pending, outstanding, owed, owing, payable, receivable, accrued, on credit, on hold, withheld,
     deferred, postponed, to pay, not sent, not issued, not made, not settled, unsettled, no payment, nothing paid,
     failed, unsuccessful, declined, rejected, refused, returned, sent back, insufficient funds,
     planned, proposed, promised, pledged, expected, scheduled, awaiting approval, awaiting funds, not approved,

@@ -24,7 +24,7 @@ en:
   ]
   fillers: [
     this, the, a, it, entry, row, line, item, record, payment, transaction, transfer, cheque, check, chq,
-    receipt, invoice, voucher, order, "no", is, was, has been, now, later, since, marked, as, please,
+    receipt, invoice, voucher, "no", is, was, has been, now, later, since, marked, as, please,
     "on", by, bank, clerk, treasurer, and, reissued,
     january, february, march, april, may, june, july, august, september, october, november, december,
     jan, feb, mar, apr, jun, jul, aug, sep, sept, oct, nov, dec,
@@ -39,4 +39,4 @@ zh:
     票作废, 据作废, 证作废, 明作废, 作废发票, 作废票据, 作废章, 作废声明, 作废公告, 作废证,
     演出已取消, 活动已取消, 会议已取消, 已取消的, 已撤销的, 作废的,
   ]
-  fillers: [此, 本, 该, 这, 一, 笔, 行, 条, 项, 单, 张, 已, 经, 款, 了, 请, 于, 年, 月, 日, 号, 记录, 凭证, 支票, 订单, 交易, 重开]
+  fillers: [此, 本, 该, 这, 一, 笔, 行, 条, 项, 单, 张, 已, 经, 款, 了, 请, 于, 年, 月, 日, 号, 记录, 凭证, 支票, 交易, 重开]

@@ -67,7 +67,8 @@ def extra_findings(
     for extra in extras:
         name = normalise_label(extra.name)
         word = folded(without_brackets(extra.name)[0])
-        texts = [normalise_label(text) for text in extra.texts if text.strip() and not is_nothing(text)]
+        written = [text for text in extra.texts if text.strip() and not is_nothing(text)]
+        texts = list(map(normalise_label, written))
         if not texts:
             continue
         if personal_heading(name, of_persons=of_persons):
@@ -81,7 +82,7 @@ def extra_findings(
             yield Finding.of("key-unknown", extra.place, key=extra.shown, known=meant.name)
         elif COUNTER_ACCOUNT.fullmatch(name) and any(field.role == "category" for field in absent):
             yield Finding.of("counter-account-unused", extra.place, column=extra.shown)
-        elif holds := _bearing(name, texts, schema):
+        elif holds := _bearing(name, written, schema):
             columns = _(", ").join(field.name for field in schema.columns_of(present))
             yield Finding.of("header-unknown", extra.place, column=extra.shown, holds=holds, columns=columns)
         elif not is_for_filing(name):
@@ -146,18 +147,19 @@ def is_one_off(word: str, name: str) -> bool:
     return other in (rest[1:], rest[1::-1] + rest[2:]) or other[1:] in (rest, rest[1:])
 
 
-def _bearing(name: str, texts: Sequence[str], schema: TableSchema) -> str:
+def _bearing(name: str, written: Sequence[str], schema: TableSchema) -> str:
     """Return why an extra column may affect the table's amounts, or "" if it cannot.
 
     The result is the word for what the column holds: amounts, a status, income or expense, or units.
     """
     if not schema.currency and not any(money_factor(field.unit) for field in schema.fields):
         return ""
+    texts = list(map(normalise_label, written))
     words = set(texts)
     figures = {row: found for row, text in enumerate(texts) if (found := figure_in(text_cell(text)))}
     if holds_money(HeadingLabel(0, "", name), figures, {}):
         return _("Amount")
-    if questions_payment(name, words):
+    if questions_payment(name, set(written)):
         return _("Status")
     if schema.name_of("income") and 2 * sum(bool(mark_of(text)) for text in texts) > len(texts):
         return _("Income or expense")

@@ -34,7 +34,6 @@ from generator.read.grids.columns.section_labels import join_sides, read_section
 from generator.read.grids.columns.sheet_currency import take_currencies
 from generator.read.grids.columns.side_by_side import blocks_of
 from generator.read.grids.columns.single_amount import place_amount
-from generator.read.grids.columns.unpaid_rows import ask_about_unpaid
 from generator.read.grids.columns.vouchers.reduce_register import reduce_register
 from generator.read.grids.heading.header_rows import (
     HeadingLabel,
@@ -127,7 +126,6 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
     _take_scheme_from_title(draft)
     captions = read_sections(draft)
     villages = adviser.finish(draft, villages)
-    ask_about_unpaid(draft)
     _read_units(draft, converted)
     report_unheaded(draft)
     fields = {column.index: column.field.name for column in draft.columns}

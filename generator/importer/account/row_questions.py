@@ -1,0 +1,51 @@
+"""What is known of an imported table's rows once its figures are proved, for the questions that remain."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from generator.importer.import_results import ImportedTable
+from generator.importer.staging.verdict import TableSums, Witness
+from generator.read.formats.cells.grid import Grid
+from generator.read.formats.cells.row_words import Role
+from generator.read.grids.cell_findings import CellFinding, FindingFactory, answer_address
+from generator.read.grids.row_data.row_answers import RowAnswers
+from generator.read.grids.row_data.row_records import Record
+
+
+@dataclass(frozen=True, slots=True)
+class RowQuestions:
+    """A ``table``, with the import's ``grids`` and the clerk's ``answers`` by file and sheet."""
+
+    table: ImportedTable
+    grids: Mapping[tuple[str, str], Grid]
+    answers: Mapping[tuple[str, str], Mapping[str, Role]]
+
+    def is_answered(self, record: Record) -> bool:
+        """Return whether the clerk said in this import what a row is."""
+        return record.row in RowAnswers(self.answers.get((record.file, record.sheet), {})).rows
+
+    def sums_of(self, record: Record) -> TableSums | None:
+        """Return the sums of the account or the list that a row belongs to."""
+        tallies = self.table.verdict.tallies
+        if len(tallies) == 1 and tallies[0].opening is None:
+            return tallies[0]
+        return next((sums for sums in tallies if sums.names == record.book), None)
+
+    def witnesses(self, record: Record) -> tuple[Witness, ...]:
+        """Return the kinds of figure that confirm a row's amount."""
+        sums = self.sums_of(record)
+        return sums.witnesses if sums else ()
+
+    def ask(self, code: str, record: Record, name: str, **facts: object) -> CellFinding:
+        """Return a question at a row's cell in the column ``name``, or else at its first cell."""
+        columns = self.table.draft.columns[record.block]
+        grid = self.grids.get((record.file, record.sheet))
+        column = columns.get(name)
+        if column is None or (grid is not None and column >= grid.width):
+            column = min(columns.values(), default=0)
+        reporter = FindingFactory(record.file, record.sheet, bool)
+        cell = answer_address(record.sheet, record.row, column)
+        question = reporter.finding(code, record.row, column, cell=cell, **facts)
+        return replace(question, file=record.file)

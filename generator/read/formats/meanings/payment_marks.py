@@ -1,0 +1,109 @@
+"""Decides whether a cell's text says that its row is void or was not paid."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from generator.read.formats.meanings.matcher import MeaningWords, clauses_of
+
+VOID = MeaningWords("void")
+UNPAID = MeaningWords("unpaid")
+NOT_GRANTED = MeaningWords("not_granted")
+_ACCRUED = MeaningWords("accrued")
+_MONEY_BACK = MeaningWords("money_back")
+_OTHER_MONEY = MeaningWords("other_money")
+_PAID_SINCE = MeaningWords("paid_since")
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentMark:
+    """The words by which a cell doubts its row's amount.
+
+    A mark that ``is_explicit`` contradicts even a total that includes the row. Any other only suggests that
+    no money moved, so a total or a balance outweighs it.
+    """
+
+    words: str
+    is_explicit: bool
+
+
+@dataclass(frozen=True, slots=True)
+class MarkReader:
+    """Finds the marks in one kind of column.
+
+    - ``meanings`` are those that such a column can have.
+    - In a ``is_description`` column, most words name the purpose of the money.
+    - In a ``is_label`` column, such as names or categories, only a clause of its own is a mark.
+    """
+
+    meanings: tuple[MeaningWords, ...]
+    is_description: bool = False
+    is_label: bool = False
+
+    def candidates(self, texts: Collection[str]) -> set[str]:
+        """Return those of a column's ``texts`` that may have a mark."""
+        meanings = (*self.meanings, _ACCRUED) if self.is_description else self.meanings
+        return {text for meaning in meanings for text in meaning.candidates(texts)}
+
+    def mark_in(self, text: str, description: str = "") -> PaymentMark | None:
+        """Return the mark in ``text``, if it has one. ``description`` is that of the same ledger row."""
+        gives_back = bool(_MONEY_BACK.find(text) or _MONEY_BACK.find(description))
+        for meaning in self.meanings:
+            words = _own_clause(text, meaning)
+            if words and not (gives_back and _MONEY_BACK.is_all_of(words)):
+                return PaymentMark(words, is_explicit=True)
+        if self.is_label or _OTHER_MONEY.find(text):
+            return None
+        if not gives_back and (mark := self._among_other_words(text)):
+            return mark
+        if self.is_description and (words := _ACCRUED.find_at_start(text)):
+            return PaymentMark(words, is_explicit=False)
+        return None
+
+    def explicit_words(self, text: str) -> str:
+        """Return the words of an explicit mark in ``text``, or ""."""
+        mark = self.mark_in(text)
+        return mark.words if mark is not None and mark.is_explicit else ""
+
+    def _among_other_words(self, text: str) -> PaymentMark | None:
+        for meaning in self.meanings:
+            clauses = [clause for clause in clauses_of(text) if not _is_of_part(clause, meaning)]
+            words = next(filter(None, map(meaning.find_at_edge, clauses)), "")
+            is_explicit = bool(words) and (meaning is VOID or not self.is_description)
+            if not words and not self.is_description:
+                words = next(filter(None, map(meaning.find, clauses)), "")
+            if words and not _is_paid_since(text, words, meaning):
+                return PaymentMark(words, is_explicit)
+        return None
+
+
+DESCRIPTIONS = MarkReader((VOID, UNPAID), is_description=True)
+LEDGER_REMARKS = MarkReader((VOID, UNPAID))
+LEDGER_LABELS = MarkReader((VOID,), is_label=True)
+# Households' remarks, and any column that is not published and so may hold statuses.
+STATUS_REMARKS = MarkReader((VOID, UNPAID, NOT_GRANTED))
+HOUSEHOLD_NAMES = MarkReader((VOID, UNPAID, NOT_GRANTED), is_label=True)
+
+
+def _own_clause(text: str, meaning: MeaningWords) -> str:
+    """Return the words of a clause that says only this, about the row's whole amount."""
+    for clause in clauses_of(text):
+        words = meaning.find_clause(clause)
+        if words and not _is_of_part(clause, meaning) and not _is_paid_since(text, words, meaning):
+            return words
+    return ""
+
+
+def _is_of_part(clause: str, meaning: MeaningWords) -> bool:
+    """Return whether a clause states how much is unpaid, as in "2000 outstanding" or "unpaid 2000"."""
+    if meaning is not UNPAID:
+        return False
+    rest = clause.replace(UNPAID.find_clause(clause), "", 1).strip()
+    return clause.strip()[:1].isdigit() or rest.removesuffix("元").isdigit()
+
+
+def _is_paid_since(text: str, words: str, meaning: MeaningWords) -> bool:
+    """Return whether the text goes on to say that the money was paid. A void entry stays void."""
+    after = ",".join(clauses_of(text)).partition(words)[2]
+    return meaning is not VOID and bool(_PAID_SINCE.find(after))
