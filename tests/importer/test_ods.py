@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from generator.importer.workbooks.open_file import open_workbook
 from tests.support.importer.making import ENTRIES, HEADING, LEDGER, TITLE, changed, zipped
 from tests.support.importer.making_ods import MIME, ods, ods_cell, ods_document
-from tests.support.importer.outcomes import put, told
 from tests.support.importer.reading import read
 
 TABLE = [TITLE, HEADING, *ENTRIES]
@@ -71,16 +71,13 @@ def test_a_number_in_a_column_of_text_is_read_as_it_is_shown():
     assert read(ods(changed(TABLE, 3, 2, (3, "第3号")))).tables[PLACE][1].split(",")[2] == "第3号"
 
 
-@pytest.mark.parametrize(
-    ("mark", "code"),
-    [
-        ("struck", "sheet-struck-rows"),
-        ("white", "sheet-unseen-cells"),
-        ('table:visibility="collapse"', "sheet-hidden-rows"),
-    ],
-)
-def test_rows_that_are_struck_out_unseen_or_hidden_are_reported(mark: str, code: str):
-    assert code in told(put(("表.ods", ods(TABLE, marks={4: mark}))))
+def test_rows_that_are_struck_out_unseen_or_hidden_are_noticed():
+    marks = {2: "struck", 3: "white", 4: 'table:visibility="collapse"'}
+
+    [grid] = open_workbook(ods(TABLE, marks=marks), "账.ods")[0].grids
+
+    assert ({row for row, _column in grid.struck}, {row for row, _column in grid.unseen}) == ({2}, {3})
+    assert grid.hidden_rows == {4}
 
 
 @pytest.mark.parametrize(
@@ -108,16 +105,16 @@ def test_formulas_without_a_result_are_reported_at_their_cell(cell: str, code: s
     assert f"I6:{code}" in read(ods(TABLE, more=more)).findings
 
 
-def test_a_conditional_format_that_strikes_out_is_reported_with_its_range():
+def test_a_conditional_format_that_strikes_out_is_noticed_with_its_range():
     space = 'xmlns:calcext="urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0"'
     more = (
         f'<calcext:conditional-format {space} calcext:target-range-address="Sheet1.A3:Sheet1.K5">'
         '<calcext:condition calcext:apply-style-name="struck"/></calcext:conditional-format>'
     )
 
-    [finding] = read(ods(TABLE, more=more), "账.ods").understanding.findings
+    [grid] = open_workbook(ods(TABLE, more=more), "账.ods")[0].grids
 
-    assert finding.finding.message == "A3:K5 有会把字划掉的条件格式，划掉的也读了"
+    assert grid.struck_by_rule == ("A3:K5",)
 
 
 def test_a_note_is_no_part_of_a_cell():

@@ -21,7 +21,8 @@ def ask_about_hidden_rows(questions: RowQuestions) -> Iterator[CellFinding]:
 
     A row that the stored file already has is not asked about, so an answer lasts as long as the row does.
     """
-    for sheet in questions.table.sheets:
+    sheets = dict.fromkeys((record.file, record.sheet) for record in questions.table.draft.records)
+    for sheet in sheets:
         grid = questions.grids.get(sheet)
         if grid is None:
             continue

@@ -7,11 +7,12 @@ from collections.abc import Iterator
 from generator.core.values.entry_mark import REMARKS, has_mark, without_mark
 from generator.importer.account.row_questions import RowQuestions
 from generator.importer.import_results import ImportedTable
+from generator.read.formats.cells.quoting import quoted_heading, typed
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.row_data.row_records import Record
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
-from generator.read.tables.unpaid_rows import unpaid_rows
+from generator.read.tables.unpaid_rows import UnpaidRow, unpaid_rows
 
 _IDENTIFYING_ROLES = ("date", "lead", "person", "income", "expense", "amount")
 
@@ -28,7 +29,18 @@ def ask_about_unpaid(questions: RowQuestions) -> Iterator[CellFinding]:
         if questions.is_answered(record) or (is_proved and not unpaid.mark.is_explicit):
             continue
         if not _was_confirmed(record, table):
-            yield questions.ask("sheet-summary-state", record, unpaid.column, state=unpaid.mark.words)
+            yield _question(questions, record, unpaid)
+
+
+def _question(questions: RowQuestions, record: Record, unpaid: UnpaidRow) -> CellFinding:
+    """Return the question about a marked row. Only a column of remarks can be left out as an answer."""
+    draft = questions.table.draft
+    name = unpaid.column
+    state = unpaid.mark.words
+    if draft.item.schema.field_named(name).role:
+        return questions.ask("sheet-summary-state", record, name, state=state)
+    heading = quoted_heading(next((text for text, field in draft.headings.items() if field == name), name))
+    return questions.ask("sheet-state", record, name, state=state, heading=heading, typed=typed(heading))
 
 
 def _was_confirmed(record: Record, table: ImportedTable) -> bool:

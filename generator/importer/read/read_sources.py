@@ -85,9 +85,7 @@ def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: I
     if not options.asked.sheet and sum(map(holds_anything, workbook.grids)) > 1:
         context = replace(context, has_several_sheets=True)
     for edited, identity in _edited_workbooks(workbook, options):
-        parsed.grids |= {
-            (file, grid.name): grid for grid in edited.grids if identity.sheet in ("", grid.name)
-        }
+        parsed.grids |= {(file, grid.name): grid for grid in edited.grids}
         if not options.has_compared:
             parsed.pictures |= {(file, grid.name): grid for grid in edited.grids if grid.seen}
         closings = run.context.closings
