@@ -14,7 +14,7 @@ from generator.core.values.village import Village
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.staging.import_target import ImportState
 from generator.importer.staging.preview_checks import with_staged
-from generator.importer.staging.verdict import Witness
+from generator.importer.staging.verdict import TableVerdict, Witness
 from generator.read.package_reader import PackageReader
 from generator.render.readings.record_readings import Readings
 
@@ -48,8 +48,20 @@ def _with_encodings(package: Package, encodings: Mapping[str, str]) -> Package:
 
 def _for_report(reading: Reading, table: ImportedTable) -> Reading:
     """Return ``reading`` without what the import's report already says about the clerk's sheet."""
-    witnesses = {witness for sums in table.verdict.tallies for witness in sums.witnesses}
-    # The sheet or the passbook may confirm a balance that the stored file leaves out.
-    if not reading.is_closing_written and witnesses & {Witness.BALANCE, Witness.GIVEN}:
+    if not _may_describe_closing(reading, table.verdict):
         reading = replace(reading, is_closing_written=None)
     return replace(reading, warnings=())
+
+
+def _may_describe_closing(reading: Reading, verdict: TableVerdict) -> bool:
+    """Return whether the reading's words on the closing balance agree with the verdict, which decides.
+
+    The reading knows only the stored file. There, a balance also matches an opening that was derived from it.
+    """
+    if not verdict.tallies:
+        return True
+    if reading.is_closing_written:
+        return verdict.is_proved
+    # The sheet or the passbook may confirm a balance that the stored file leaves out.
+    witnesses = {witness for sums in verdict.tallies for witness in sums.witnesses}
+    return witnesses.isdisjoint({Witness.BALANCE, Witness.GIVEN})
