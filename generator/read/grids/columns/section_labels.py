@@ -19,6 +19,7 @@ from generator.read.formats.cells.normalise_label import listed_word, normalise_
 from generator.read.grids.answers import Answers
 from generator.read.grids.columns.column_contents import figure_in, take_turns
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
+from generator.read.grids.columns.vouchers.money_accounts import MONEY_ACCOUNT
 from generator.read.grids.heading.row_kinds import total_word
 
 _OUTLINE = lazy_regex(r"[一二三四五六七八九十]{1,2}(?:[、.,]|$)|\([一二三四五六七八九十]{1,2}\)、?")
@@ -166,6 +167,11 @@ def _label_in(draft: BlockDraft, row: int) -> _SectionLabel | None:
     name, value = named_by(
         words, draft.vocabulary.schema, draft.answers, is_ledger=bool(draft.vocabulary.sides)
     )
+    if name is None and draft.vocabulary.sides and not figures:
+        caption = cells[filled[-1]].text.strip()
+        if not outline and MONEY_ACCOUNT.is_all_of(caption):
+            name = draft.vocabulary.schema.name_of("account")
+            value = caption
     if name == VILLAGE and figures and not draft.is_of_payments:
         # Outside lists of payments, a village's name beside an amount may be the counterparty of a data row.
         return None

@@ -17,12 +17,23 @@ from generator.read.formats.cells.header_names import DEBIT
 from generator.read.grids.columns.column_contents import Figures, figure_in
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.single_amount import CREDIT, amount_column
+from generator.read.grids.columns.vouchers.both_postings import (
+    account_column,
+    has_several_accounts,
+    keep_money_postings,
+    transactions_in,
+)
 from generator.read.grids.columns.vouchers.money_accounts import account_named
 from generator.read.grids.columns.vouchers.register_lines import RegisterLines, has_both_sides
 from generator.read.grids.columns.vouchers.voucher_entries import VoucherLine, balanced_runs, imbalance
-from generator.read.grids.columns.vouchers.write_entries import SIDE_WORDS, skip_row, write_entries
+from generator.read.grids.columns.vouchers.write_entries import (
+    SIDE_WORDS,
+    skip_row,
+    skip_totals,
+    total_rows,
+    write_entries,
+)
 from generator.read.grids.heading.header_rows import BY_SIGN, HeadingLabel
-from generator.read.grids.heading.row_kinds import shown_total, total_word
 
 _ZERO = Decimal(0)
 
@@ -32,23 +43,35 @@ def reduce_register(draft: BlockDraft) -> int | None:
 
     Return the value for ``TableBlock.sides`` if the register needs one.
     """
-    debit = _account_column(draft, DEBIT)
-    credit = _account_column(draft, CREDIT)
+    debit = _side_accounts(draft, DEBIT)
+    credit = _side_accounts(draft, CREDIT)
     if debit and credit and debit != credit and (amount := amount_column(draft)):
         return _reduce_single_lines(draft, debit, credit, amount)
     register = RegisterLines(draft)
-    is_register = _is_register(draft, register)
-    doubled_row = None if is_register else _doubled_row(draft, register)
-    if not is_register and doubled_row is None:
-        return None
-    if doubled_row is not None:
-        return _refuse(draft, doubled_row)
+    if not _is_register(draft, register):
+        return _reduce_postings(draft, register)
     if _has_running_balance(draft, register):
         return _refuse(draft, register.vouchers[0][0].row)
     if not _report_unbalanced(draft, register):
         _check_totals(draft, register)
-    _skip_totals(draft)
+    skip_totals(draft)
     return write_entries(draft, register)
+
+
+def _reduce_postings(draft: BlockDraft, register: RegisterLines) -> int | None:
+    """Reduce or refuse a table that has each amount twice, but no accounts of the statutory chart."""
+    transactions = transactions_in(draft, register)
+    accounts = account_column(draft, transactions) if transactions else None
+    categories = draft.in_role("category")
+    # If the rows have categories, two of one amount are a transfer.
+    if categories and categories != accounts and draft.cells.texts(categories):
+        transactions = []
+    if transactions and accounts and draft.in_role("balance") is None:
+        return keep_money_postings(draft, register, transactions, accounts)
+    if transactions and (accounts or has_several_accounts(draft, transactions)):
+        return _refuse(draft, transactions[0][0].row)
+    doubled_row = _doubled_row(draft, register)
+    return None if doubled_row is None else _refuse(draft, doubled_row)
 
 
 def _is_register(draft: BlockDraft, register: RegisterLines) -> bool:
@@ -153,7 +176,7 @@ def _refuse(draft: BlockDraft, row: int) -> int | None:
     return BY_SIGN
 
 
-def _account_column(draft: BlockDraft, side: str) -> HeadingLabel | None:
+def _side_accounts(draft: BlockDraft, side: str) -> HeadingLabel | None:
     return next((label for label in draft.unplaced if side in label.text and "科目" in label.text), None)
 
 
@@ -183,17 +206,11 @@ def _reduce_single_lines(
     return debit.column
 
 
-def _total_rows(draft: BlockDraft) -> dict[int, str]:
-    """Return the label of each row of totals."""
-    words = {row: shown_total(total_word(draft.grid.rows[row])) for row in draft.table.rows}
-    return {row: word for row, word in words.items() if word}
-
-
 def _check_totals(draft: BlockDraft, register: RegisterLines) -> None:
     """Compare the totals, which count the lines of all accounts, with the lines since some earlier total."""
     debits = {line.row: line.debit for voucher in register.vouchers for line in voucher}
     starts = [0]
-    for row, word in _total_rows(draft).items():
+    for row, word in total_rows(draft).items():
         sums = [_sum(debits, start, row) for start in starts]
         # A total may include the opening balances.
         allowed = {*sums, _sum(register.debits, 0, row), _sum(register.credits, 0, row)}
@@ -211,9 +228,3 @@ def _check_totals(draft: BlockDraft, register: RegisterLines) -> None:
 
 def _sum(figures: Figures, start: int, end: int) -> Decimal:
     return sum((figure for row, figure in figures.items() if start <= row < end), _ZERO)
-
-
-def _skip_totals(draft: BlockDraft) -> None:
-    why = _("{word}: the total of debits and credits, not of income and expense")
-    for row, word in _total_rows(draft).items():
-        skip_row(draft, row, why.format(word=word))

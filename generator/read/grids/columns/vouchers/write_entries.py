@@ -20,6 +20,7 @@ from generator.read.grids.columns.vouchers.voucher_entries import (
     entries_of,
     imbalance,
 )
+from generator.read.grids.heading.row_kinds import shown_total, total_word
 
 SIDE_WORDS = {"income": "收入", "expense": "支出"}
 
@@ -32,9 +33,9 @@ def write_entries(draft: BlockDraft, register: RegisterLines) -> int | None:
             books[row] = register.books[row]
         elif register.accounts[row]:
             skip_row(draft, row, _("the balance of an account that is neither cash nor bank"))
-    sides = _map_debit_to_income(draft, register)
+    sides = map_debit_to_income(draft, register)
     for voucher in register.vouchers:
-        _copy_down(draft, voucher)
+        copy_down(draft, voucher)
         entries = {entry.row: entry for entry in entries_of(voucher)}
         for row, entry in entries.items():
             books[row] = entry.money.book
@@ -52,6 +53,19 @@ def skip_row(draft: BlockDraft, row: int, why: str) -> None:
     """Leave a row out of the ledger. The row was understood, so a committed file gets no warning."""
     draft.plan.passed.add(row)
     draft.plan.skipped.append(SkippedCells(draft.reporter.sheet, row + 1, None, why, is_understood=True))
+
+
+def total_rows(draft: BlockDraft) -> dict[int, str]:
+    """Return the label of each row of totals."""
+    words = {row: shown_total(total_word(draft.grid.rows[row])) for row in draft.table.rows}
+    return {row: word for row, word in words.items() if word}
+
+
+def skip_totals(draft: BlockDraft) -> None:
+    """Leave out the rows of totals, which count every amount on both sides."""
+    why = _("{word}: the total of debits and credits, not of income and expense")
+    for row, word in total_rows(draft).items():
+        skip_row(draft, row, why.format(word=word))
 
 
 def _reason_to_skip(line: VoucherLine, *, has_money: bool) -> str:
@@ -73,7 +87,8 @@ def _shared_columns(draft: BlockDraft) -> list[int]:
     return [label.column for label in labels if label]
 
 
-def _copy_down(draft: BlockDraft, voucher: Sequence[VoucherLine]) -> None:
+def copy_down(draft: BlockDraft, voucher: Sequence[VoucherLine]) -> None:
+    """Give each line of a voucher the date, number and description that only its first line states."""
     for column in _shared_columns(draft):
         above = BLANK
         for line in voucher:
@@ -121,7 +136,7 @@ def _write_books(draft: BlockDraft, register: RegisterLines, books: dict[int, st
             draft.leave(label, _("an account, used only to choose the category"))
 
 
-def _map_debit_to_income(draft: BlockDraft, register: RegisterLines) -> int | None:
+def map_debit_to_income(draft: BlockDraft, register: RegisterLines) -> int | None:
     """Map debits to income and credits to expense, as a cash or bank account has them."""
     sides = draft.vocabulary.sides
     if register.marks is None:
