@@ -16,7 +16,7 @@ from generator.importer.recognise.table_identity import GivenIdentity
 from generator.importer.staging.preview_checks import StagedTable
 from generator.importer.staging.verdict import GivenFigure
 from generator.read.formats.cells.row_words import Role
-from generator.read.grids.proposals.propose_mappings import Proposal
+from generator.read.grids.proposals.proposal import Proposal
 
 
 @dataclass(frozen=True, slots=True)

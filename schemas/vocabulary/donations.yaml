@@ -3,7 +3,7 @@ fields:
   收到日:  # Date received
     aliases: [日期, 捐赠日期, 接收日期, 收到日期]
   捐赠方:  # Donor
-    aliases: [捐赠人, 捐赠单位, 捐赠单位(个人), 捐款人]
+    aliases: [捐赠人, 捐赠者, 捐赠单位, 捐赠单位(个人), 捐款人, 捐款者, 捐款单位]
   款物:  # Money or goods
     aliases: [品名, 捐赠内容, 捐赠物品, 款物名称]
   上期结存:  # Stock from last period

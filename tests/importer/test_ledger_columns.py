@@ -57,7 +57,7 @@ def test_mixed_signs_under_new_headings_are_asked_about_once():
     sheet = f"交易日期,用途,交易金额;{IN},6000.00;{OUT},-1600.00"
     answered = imported(BOOK, sheet, 交易金额="收入")
 
-    assert stops(imported(BOOK, sheet)) == [":mapping-proposed", "C2:amount-direction"]
+    assert stops(imported(BOOK, sheet)) == ["2:mapping-proposed", "C2:amount-direction"]
     assert (stops(answered), sides(answered)) == ([], BOTH)
 
 
@@ -70,7 +70,7 @@ def test_amounts_that_all_have_a_minus_are_expenses():
 def test_amounts_without_any_side_are_asked_about_once():
     sheet = f"日期,摘要,金额;2026-10-08,电费,300;{OUT},1600"
 
-    assert stops(imported(BOOK, sheet)) == [":mapping-proposed", "C2:sheet-side-unknown"]
+    assert stops(imported(BOOK, sheet)) == ["2:mapping-proposed", "C2:sheet-side-unknown"]
     assert sides(imported(BOOK, sheet, 金额="支出")) == [("", "300.00"), ("", "1600.00")]
 
 
@@ -88,7 +88,7 @@ def test_a_first_entry_without_a_balance_before_it_is_asked_about_at_its_cell():
 def test_debit_and_credit_that_nothing_explains_are_asked_about_once():
     sheet = f"日期,摘要,方向,金额;{IN},借,6000;{OUT},贷,1600"
 
-    assert stops(imported(BOOK, sheet)) == [":mapping-proposed", "C2:sheet-debit-unknown"]
+    assert stops(imported(BOOK, sheet)) == ["2:mapping-proposed", "C2:sheet-debit-unknown"]
     assert sides(imported(BOOK, sheet, 借="收入")) == BOTH
 
 

@@ -215,7 +215,8 @@ def test_a_stored_ledger_is_accepted_by_the_number_that_import_listed(config: Co
     listed = CliRunner().invoke(import_sheets, arguments).output
     accepted = CliRunner().invoke(import_sheets, [*arguments, "--accept", str(number)]).output
 
-    line = next(line for line in listed.splitlines() if accepted.splitlines()[0] in line)
+    sums = accepted.splitlines()[0].rpartition("：")[2]
+    line = next(line for line in listed.splitlines() if sums in line)
     assert line.strip()[1] == str(number)
 
 

@@ -21,7 +21,7 @@ from generator.read.folders.shown_files import ShownFiles
 from generator.read.formats.money.currencies import currency_code
 from generator.read.grids.columns.mapped_direction import contradicts, direction_of
 from generator.read.grids.columns.mapped_headings import matching
-from generator.read.grids.proposals.propose_mappings import Proposal, numbered
+from generator.read.grids.proposals.proposal import Proposal, numbered
 from generator.read.package_reader import PackageReader
 from generator.read.registers.village_mappings import (
     item_mappings,

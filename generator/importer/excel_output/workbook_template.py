@@ -167,7 +167,7 @@ def _validation(column: Field) -> DataValidation | None:
         error = _("Choose one from the drop-down list")
     elif column.type == "boolean":
         validation = DataValidation(type="list", formula1='"是,否"', allow_blank=True)
-        error = _("Write “是” (yes) or “否” (no)")
+        error = _("Write “yes” or “no” in this cell")
     elif column.type == "date":
         validation = DataValidation(
             type="date", operator="between", formula1="18264", formula2="73050", allow_blank=True

@@ -243,8 +243,9 @@ class LinkQuestions:
             ):
                 return choice.name
         is_refused = any(
-            offer.key_of(one) in self.answers or (self._column(one.role), _NONE) in given
+            offer.key_of(one) in self.answers or (self._column(one.role), word) in given
             for one in offer.choices
+            for word in (_NONE, "none", "None")
         )
         return _NONE if is_refused else None
 

@@ -23,7 +23,7 @@ from generator.importer.recognise.table_identity import (
 )
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import FindingFactory
-from generator.read.grids.proposals.propose_mappings import Proposal
+from generator.read.grids.proposals.proposal import Proposal
 
 
 @dataclass(frozen=True, slots=True)

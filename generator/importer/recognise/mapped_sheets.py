@@ -21,8 +21,8 @@ from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.mapped_direction import direction_of
 from generator.read.grids.columns.mapped_headings import heads_people, mapping_for, top_rows
 from generator.read.grids.proposals.column_kinds import ColumnKind, ledger_columns
+from generator.read.grids.proposals.proposal import Proposal
 from generator.read.grids.proposals.propose_mappings import (
-    Proposal,
     is_mapping_question,
     is_one_stray_column,
     propose_mappings,
@@ -138,8 +138,10 @@ def _with_imported_totals(proposal: Proposal, found: RecognisedWorkbook) -> Prop
     """Return a proposal with the totals of the import, which also reads file names and saved answers."""
     if proposal.totals is None or not found.drafts:
         return proposal
-    if any(one.finding.place.column == proposal.schema.name_of("lead") for one in _errors(found)):
-        return replace(proposal, totals=None)  # a row whose description is unreadable may pass for a total
+    for place in (error.finding.place for error in _errors(found)):
+        # A row whose description is unreadable may pass for a total.
+        if place.column == proposal.schema.name_of("lead"):
+            return replace(proposal, totals=None, unread_line=place.line)
     records = [record for draft in found.drafts for record in draft.records]
     return replace(proposal, totals=totals_of(records))
 

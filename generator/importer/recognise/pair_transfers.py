@@ -8,6 +8,8 @@ from datetime import date
 
 from generator.check.arithmetic.ledger_transfers import interest_hint, transfer_categories
 from generator.check.arithmetic.transfer_pairs import Half, hints_at_transfer, pair_transfers
+from generator.core.language import translate_term
+from generator.core.language.translate import translated_as
 from generator.core.values.book_kinds import account_kind
 from generator.core.values.finding import Finding, Place
 from generator.importer.recognise.last_balances import series_columns
@@ -120,7 +122,9 @@ class _DraftEntries:
 
     def _ask(self, code: str, half: Half, other: Half, **facts: str) -> None:
         record = self.records[other]
-        where = f"{record.sheet} {cell_name(record.row, None)}".strip()
+        where = cell_name(record.row, None)
+        if record.sheet != self.records[half].sheet:
+            where = f"{record.sheet} {where}".strip()
         self.report(code, half, column=self._category, account=other.account, row=where, **facts)
 
     def is_stated(self, half: Half) -> bool:
@@ -134,6 +138,7 @@ class _DraftEntries:
         """Add a finding at an entry's category."""
         record = self.records[half]
         place = Place(record.file or self._file, record.row + 1, self._category)
-        finding = Finding.of(code, place, value=self._transfers[0], **facts)
+        category = translated_as(self._transfers[0], translate_term(self._transfers[0]))
+        finding = Finding.of(code, place, value=category, **facts)
         cell = cell_name(record.row, self._draft.columns[record.block].get(self._category))
         self.findings.append(CellFinding(finding, record.sheet, cell, file=record.file))

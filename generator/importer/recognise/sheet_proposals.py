@@ -6,13 +6,15 @@ import hashlib
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from generator.core.language import _
 from generator.core.values.column_mapping import ColumnMapping
 from generator.importer.recognise.import_context import SheetContext
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.quoting import typed
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.mapped_direction import direction_of
-from generator.read.grids.proposals.propose_mappings import PROPOSED, Proposal, numbered
+from generator.read.grids.proposals.proposal import Proposal, numbered
+from generator.read.grids.proposals.propose_mappings import PROPOSED
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,9 +41,10 @@ class SheetProposals:
     def question(self, proposals: Sequence[Proposal], *, is_currency_open: bool) -> CellFinding:
         """Return the finding that lists the proposals."""
         first = typed(f"{self._name}:1") if self.sheet.context.has_several_sheets else "1"
-        command = f"cunwu import … --accept {first}"
+        command = _("the same command with --accept {number}").format(number=first)
         listed = numbered(proposals, asks_currency=is_currency_open)
-        finding = self.sheet.reporter.finding(PROPOSED, proposals=listed, command=command)
+        header_row = proposals[0].header_line - 1
+        finding = self.sheet.reporter.finding(PROPOSED, header_row, proposals=listed, command=command)
         return replace(finding, choices=tuple((self._key(one), one.text) for one in proposals))
 
     @property

@@ -53,7 +53,7 @@ def _day(text: str, field: Field) -> Answer:
         return text
     answer = read_cell(text_cell(text), field, ParseOptions())
     if not isinstance(answer, str) and UNORDERED_DAY.fullmatch(text):
-        return CellProblem("date-ambiguous")
+        return CellProblem("date-ambiguous", text)
     return answer
 
 

@@ -18,13 +18,12 @@ from generator.read.formats.cells.quoting import typed
 from generator.read.formats.cells.text_file import TextProblem
 from generator.read.grids.columns.mapped_direction import direction_of
 from generator.read.grids.columns.mapped_headings import top_lines
+from generator.read.grids.proposals.proposal import Proposal, numbered
 from generator.read.grids.proposals.propose_mappings import (
     MAPPING_QUESTIONS,
     PROPOSED,
-    Proposal,
     is_mapping_question,
     is_one_stray_column,
-    numbered,
     propose_mappings,
 )
 from generator.read.tables.committed_grid import grid_by_shape

@@ -859,7 +859,7 @@ BAD_COLUMNS = (
     bad(
         "an amount of another year",
         lambda: xlsx([TITLE, _renamed(收入="收入（上年）"), *ENTRIES]),
-        ":mapping-proposed",
+        "2:mapping-proposed",
         "H2:sheet-heading-unknown",
     ),
     bad(
@@ -873,7 +873,7 @@ BAD_COLUMNS = (
             ],
             merges=["H2:I2", *(f"{c}2:{c}3" for c in "ABCDEFGK")],
         ),
-        ":mapping-proposed",
+        "2:mapping-proposed",
         "H3:sheet-heading-unknown",
         "I3:sheet-heading-unknown",
     ),
@@ -926,14 +926,14 @@ BAD_COLUMNS = (
     bad(
         "a heading that may be that of a column",
         lambda: xlsx(changed(PLAIN, 1, 3, "名堂")),
-        ":mapping-proposed",
+        "2:mapping-proposed",
         "D2:sheet-heading-unknown",
         "L2:sheet-column-missing",
     ),
     bad(
         "two headings of one column",
         lambda: xlsx(with_column(PLAIN, 11, [None, "余额", 1, 2, 3])),
-        ":mapping-proposed",
+        "2:mapping-proposed",
         "L2:sheet-heading-twice",
     ),
     bad(

@@ -90,13 +90,13 @@ COLUMN_CONTENTS: dict[str, Wording] = {
     "sheet-debt-side": Wording(
         N_("“{kind}” is published as {means}, but {source} says the opposite"),
         N_(
-            "Correct the type. Use “应收款” or “其他债权” for money owed to the village, and “借款”, “应付款” or “其他债务” for money that it owes. If the type is correct, add --row {cell}=entry"
+            "Correct the type. Use “Accounts receivable” or “Other claim” for money owed to the village, and “Loan”, “Accounts payable” or “Other debt” for money that it owes. If the type is correct, add --row {cell}=entry"
         ),
         at_desk=N_(
-            "Correct this cell. “应收款” and “其他债权” are for money owed to the village; the other types are for money that it owes. If the cell is correct, mark the row as a record"
+            "Correct this cell. “Accounts receivable” and “Other claim” are for money owed to the village; the other types are for money that it owes. If the cell is correct, mark the row as a record"
         ),
         in_sheet=N_(
-            "Correct the type. “应收款” and “其他债权” are for money owed to the village; the other types are for money that it owes"
+            "Correct the type. “Accounts receivable” and “Other claim” are for money owed to the village; the other types are for money that it owes"
         ),
         example="表.xlsx 第 4 行 | cell=Sheet1:B4 | kind=应收款 | means=别人欠村里的 | source=上面的小标题",
     ),
@@ -113,7 +113,7 @@ COLUMN_CONTENTS: dict[str, Wording] = {
     ),
     "sheet-loan-is-claim": Wording(
         N_(
-            "This “借款” (loan) is listed under receivables, so it was treated as money owed to the village and recorded as “其他债权” (other receivables)"
+            "This “Loan” is listed under receivables, so it was treated as money owed to the village and recorded as “Other claim”"
         ),
         N_("Check this entry; if it is money that the village owes, move it to the debts section"),
         "warning",
@@ -122,7 +122,7 @@ COLUMN_CONTENTS: dict[str, Wording] = {
     "sheet-side-unknown": Wording(
         N_("It is unclear whether the column “{heading}” contains income or expenses"),
         N_(
-            "If the amounts are all income, use --map {typed}=income; if they are all expenses, use --map {typed}=expense. If they are mixed, write the expenses as negative numbers, or add a “收支” (income or expense) column"
+            "If the amounts are all income, use --map {typed}=income; if they are all expenses, use --map {typed}=expense. If they are mixed, write the expenses as negative numbers"
         ),
         at_desk=N_(
             "If the amounts are all income or all expenses, select that under “Match columns”; if they are mixed, write the expenses as negative numbers"
@@ -155,9 +155,7 @@ COLUMN_CONTENTS: dict[str, Wording] = {
     ),
     "sheet-vouchers": Wording(
         N_("The cash and bank entries of this voucher register cannot be determined, because {reason}"),
-        N_(
-            "Correct the register, or export the cash book (“现金日记账”) and the bank book (“银行存款日记账”) from the accounting program and use those"
-        ),
+        N_("Export only the cash and bank accounts from the accounting program, and use that file"),
         example="表.xlsx 第 3 行 | reason=从这一行开始的凭证借贷不平，相差 100.00",
     ),
     "trial-balance-unused": Wording(
@@ -204,10 +202,12 @@ HEADINGS: dict[str, Wording] = {
     ),
     "sheet-heading-twice": Wording(
         N_("Two columns look like “{column}”: {headings}"),
-        N_("Choose which one to use with --map HEADING={column}; it is remembered for next month"),
+        N_(
+            "To use “{heading}”, add --map {typed}={column}; to leave it out, add --map {typed}= (with nothing after the equals sign). The answer is remembered for next month"
+        ),
         at_desk=N_("Under “Match columns”, select the column that each heading corresponds to"),
         in_sheet=N_("Keep only one of the columns, or change each heading to the correct column name"),
-        example="表.xlsx 第 2 行 | column=结余 | headings=J 结余、L 余额",
+        example="表.xlsx 第 2 行 | column=结余 | headings=J 结余、L 余额 | heading=余额 | typed=余额",
     ),
     "sheet-accounts-mixed": Wording(
         N_(
@@ -296,7 +296,7 @@ HEADINGS: dict[str, Wording] = {
     "sheet-category-unsure": Wording(
         N_("The category cannot be determined from the description, so “{value}” is used for now"),
         N_(
-            'Check the category and set it with --map "{column}:DESCRIPTION=CATEGORY"; the mapping is remembered for next month'
+            'To set the category, add --map "{column}:DESCRIPTION=CATEGORY" with the description and the category of this row; the answer is remembered for next month'
         ),
         "warning",
         at_desk=N_(
@@ -308,7 +308,7 @@ HEADINGS: dict[str, Wording] = {
     "sheet-category-guessed": Wording(
         N_("The category “{value}” was guessed from the description"),
         N_(
-            'Check the category and set it with --map "{column}:DESCRIPTION=CATEGORY"; the mapping is remembered for next month'
+            'To set the category, add --map "{column}:DESCRIPTION=CATEGORY" with the description and the category of this row; the answer is remembered for next month'
         ),
         "warning",
         at_desk=N_("Check this cell and change it if it is wrong"),
@@ -326,7 +326,7 @@ HEADINGS: dict[str, Wording] = {
     "sheet-link-likely": Wording(
         N_("This entry's “{column}” may be “{value}”; it was not filled in for you"),
         N_(
-            'If so, confirm it with --map "{column}:DESCRIPTION={value}"; if not, put “无” (none) after the equals sign. The answer is remembered'
+            'If so, add --map "{column}:DESCRIPTION={value}", with the description of this row in place of DESCRIPTION; if not, put “none” after the equals sign. The answer is remembered'
         ),
         "warning",
         at_desk=N_("If so, write it in the column “{column}”"),

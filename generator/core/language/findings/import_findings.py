@@ -364,7 +364,7 @@ BOOKS: dict[str, Wording] = {
             "This sheet runs from {first} to {last}, which is not a whole number of months. The site shows whole months, so the missing days would appear to have no transactions"
         ),
         N_(
-            "Split the ledger into whole months. If there were no transactions on the missing days, give whole months in the title, such as “2026年9—10月”"
+            "Split the ledger into whole months. If there were no transactions on the missing days, give whole months in the title, such as “2026-09-01 to 2026-10-31”"
         ),
         example="账.xlsx Sheet1 | first=2026-09-26 | last=2026-10-25",
     ),
@@ -387,7 +387,7 @@ BOOKS: dict[str, Wording] = {
         N_(
             "“{value}” was read as day {day} of month {month}, based on the order of the rows: spreadsheets drop a trailing 0"
         ),
-        N_("If day {other} is meant, write “{month}月{other}日”"),
+        N_("If day {other} is meant, write “{month}/{other}”"),
         "warning",
         example="账.xlsx 第 6 行「日期」 | value=9.3 | month=9 | day=30 | other=3",
     ),
@@ -416,10 +416,10 @@ BOOKS: dict[str, Wording] = {
             "This entry and one in “{account}” (row {row}) have the same amount in opposite directions, apart from any interest, which looks like a transfer between accounts"
         ),
         N_(
-            'If so, confirm it with --map "{column}:DESCRIPTION={value}"; if not, give its category in the same way. The answer is remembered for next month'
+            'If so, add --map "{column}:DESCRIPTION={value}", with the description of this row in place of DESCRIPTION; if not, give its category in the same way. The answer is remembered for next month'
         ),
-        at_desk=N_("If so, change this cell to “内部转账”; if not, write its category"),
-        in_sheet=N_("If so, change this cell to “内部转账”; if not, write its category"),
+        at_desk=N_("If so, change this cell to “Internal transfer”; if not, write its category"),
+        in_sheet=N_("If so, change this cell to “Internal transfer”; if not, write its category"),
         example="账.xlsx 第 4 行「类别」 | column=类别 | value=内部转账 | account=银行 | row=银行 6",
     ),
     "sheet-transfer-split": Wording(
@@ -427,10 +427,10 @@ BOOKS: dict[str, Wording] = {
             "This entry equals the sum of several opposite entries in “{account}”, starting at row {row}, which looks like a transfer between accounts"
         ),
         N_(
-            'If so, confirm it with --map "{column}:DESCRIPTION={value}"; if not, give its category in the same way. The answer is remembered for next month'
+            'If so, add --map "{column}:DESCRIPTION={value}", with the description of this row in place of DESCRIPTION; if not, give its category in the same way. The answer is remembered for next month'
         ),
-        at_desk=N_("If so, change this cell to “内部转账”; if not, write its category"),
-        in_sheet=N_("If so, change this cell to “内部转账”; if not, write its category"),
+        at_desk=N_("If so, change this cell to “Internal transfer”; if not, write its category"),
+        in_sheet=N_("If so, change this cell to “Internal transfer”; if not, write its category"),
         example="账.xlsx 第 4 行「类别」 | column=类别 | value=内部转账 | account=银行 | row=银行 6",
     ),
     "sheet-transfer-paired": Wording(
@@ -700,7 +700,7 @@ PROOFS: dict[str, Wording] = {
             "For the village's own ledger, add --map {debit}=income --map {credit}=expense; for a bank statement, add --map {debit}=expense --map {credit}=income"
         ),
         at_desk=N_("Choose the type of table; your choice is remembered for next month"),
-        in_sheet=N_("Change the headings to “income” and “expense”"),
+        in_sheet=N_("Change the heading of the money in to “income”, and that of the money out to “expense”"),
         example="表.xlsx Sheet1 C2 | debit=借方 | credit=贷方",
     ),
     "sheet-units-differ": Wording(
@@ -1015,7 +1015,7 @@ SHEETS: dict[str, Wording] = {
         N_("The title says {stated}, but “{item}” is not published for periods of that kind"),
         N_("State the period in the title, or with --period, such as {example}"),
         at_desk=N_("Choose the period of this table"),
-        in_sheet=N_("State the period in the title, such as “2026年第一季度”"),
+        in_sheet=N_("State the period in the title, such as “2026 Q1”"),
         example="表.xlsx | example=2026Q1 | item=补贴发放 | stated=2026年3月",
     ),
     "sheet-period-conflict": Wording(
@@ -1122,7 +1122,7 @@ SHEETS: dict[str, Wording] = {
     ),
     "sheet-date-outside": Wording(
         N_("The date is outside the range in the title, {first} to {last}"),
-        N_("Check the date and the title"),
+        N_("Correct this date, or the title if its range is wrong"),
         example="表.xlsx 第 3 行「日期」 | first=2026-04-01 | last=2026-06-30",
     ),
     **HEADINGS,
@@ -1130,14 +1130,14 @@ SHEETS: dict[str, Wording] = {
     **PROOFS,
     # Rows
     "sheet-cell-outside": Wording(
-        N_("This column has no heading, but there is content in {count} of the rows below"),
+        N_("Column {letter} has no heading, but has content in {count} of the rows, starting with this one"),
         N_("Add a heading, or delete this content"),
-        example="表.csv 第 5 行 | count=1",
+        example="表.csv 第 5 行 | count=1 | letter=F",
     ),
     "sheet-row-unplaced": Wording(
         N_("This row could not be classified, because only one of its cells has content"),
         N_(
-            "If it is the heading of the rows below, move what it says into a column of each of them; if it is a note, begin it with “注：”; if it is an entry, fill in the other cells"
+            "If it is the heading of the rows below, move what it says into a column of each of them; if it is a note, begin it with “Note:”; if it is an entry, fill in the other cells"
         ),
         example="表.xlsx 第 4 行",
     ),
@@ -1169,7 +1169,7 @@ SHEETS: dict[str, Wording] = {
     "sheet-note": Wording(
         N_("There is a note below the table, which will not appear on the site"),
         N_(
-            "If the note changes the meaning of the figures, correct the sheet first. To publish the note, put it under “说明” (notes) in the register, or in a notice"
+            "If the note changes the meaning of the figures, correct the sheet first. To publish the note, put it in the register's “note” column, or in a notice"
         ),
         "warning",
         example="表.xlsx 第 6 行",
@@ -1293,7 +1293,7 @@ SHEETS: dict[str, Wording] = {
         example="表.xlsx 第 4 行「收入」 | step=0.01 | value=234.505",
     ),
     "sheet-date": Wording(
-        N_("“{value}” is not a date"),
+        N_("“{value}” cannot be read as a date"),
         N_("Use a format such as 2026-03-05"),
         example="表.xlsx「日期」 | value=三月",
     ),
@@ -1319,7 +1319,7 @@ SHEETS: dict[str, Wording] = {
     ),
     "sheet-yes-no": Wording(
         N_("It is unclear whether “{value}” means yes or no"),
-        N_("Write “是” (yes) or “否” (no)"),
+        N_("Write “yes” or “no” in this cell"),
         example="value=对",
     ),
     # Writing the record

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import KeyedRow
 from generator.read.formats.cells.cell_parser import ParseOptions, read_cell
+from generator.read.formats.cells.date_orders import date_readings
 from generator.read.formats.cells.date_parser import UNORDERED_DAY
 from generator.read.formats.cells.grid import text_cell
-from generator.read.grids.layouts.short_days import date_readings
 from generator.read.tables.saved_table import period_of
 
 

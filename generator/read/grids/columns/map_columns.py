@@ -15,9 +15,10 @@ from typing import Protocol
 from generator.core.language import N_, _, translate_message
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.column_mapping import ColumnMapping
-from generator.read.formats.cells.grid import Grid, text_cell
+from generator.read.formats.cells.grid import Grid, column_name, text_cell
 from generator.read.formats.cells.header_names import SINGLE_AMOUNT, Vocabulary, is_serial
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
+from generator.read.formats.cells.row_words import proposed_role
 from generator.read.formats.cells.scheme_titles import scheme_in_title
 from generator.read.grids.answers import Answers
 from generator.read.grids.cell_findings import FindingFactory
@@ -34,6 +35,7 @@ from generator.read.grids.columns.section_labels import join_sides, read_section
 from generator.read.grids.columns.sheet_currency import take_currencies
 from generator.read.grids.columns.side_by_side import blocks_of
 from generator.read.grids.columns.single_amount import place_amount
+from generator.read.grids.columns.suggested_balance import release_unproved_balance
 from generator.read.grids.columns.vouchers.reduce_register import reduce_register
 from generator.read.grids.heading.header_rows import (
     HeadingLabel,
@@ -111,6 +113,7 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
     take_currencies(draft)
     sides = None
     if vocabulary.sides:
+        release_unproved_balance(draft)
         sides = reduce_register(draft)
         sides = place_amount(draft) if sides is None else sides
     if sides is not None:
@@ -285,7 +288,7 @@ def _month_and_day(labels: Sequence[HeadingLabel], vocabulary: Vocabulary) -> Sp
 
 
 def report_unheaded(draft: BlockDraft) -> None:
-    """Report columns that have cells but no heading, ignoring footers and cells alone in their row."""
+    """Report columns that have cells but no heading, ignoring footers, labels and cells alone in a row."""
     grid = draft.grid
     headed = {label.column for label in draft.labels}
     for column in range(draft.first, draft.last + 1):
@@ -294,9 +297,18 @@ def report_unheaded(draft: BlockDraft) -> None:
         rows = [row for row in draft.table.rows if not grid.rows[row][column].is_blank]
         # A cell alone in its row is a title or a note, and is reported as such.
         rows = [row for row in rows if sum(not cell.is_blank for cell in grid.rows[row]) > 1]
-        rows = [row for row in rows if not is_foot_row(grid, row)]
+        rows = [row for row in rows if not is_foot_row(grid, row) and not _is_label(draft, row, column)]
         if rows:
-            draft.report("sheet-cell-outside", rows[0], column, count=len(rows))
+            draft.report("sheet-cell-outside", rows[0], column, count=len(rows), letter=column_name(column))
+
+
+def _is_label(draft: BlockDraft, row: int, column: int) -> bool:
+    """Return whether a cell left of the headings is the only text of a total or a balance, as in reports."""
+    if any(label.column < column for label in draft.labels):
+        return False
+    cells = draft.grid.rows[row]
+    has_other_words = any(char.isalpha() for cell in cells[column + 1 :] for char in cell.text)
+    return not has_other_words and proposed_role(cells[column].text) is not None
 
 
 def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, plan: ColumnPlan) -> None:

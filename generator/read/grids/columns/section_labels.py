@@ -167,7 +167,7 @@ def _label_in(draft: BlockDraft, row: int) -> _SectionLabel | None:
     name, value = named_by(
         words, draft.vocabulary.schema, draft.answers, is_ledger=bool(draft.vocabulary.sides)
     )
-    if name is None and draft.vocabulary.sides and not figures:
+    if name is None and draft.vocabulary.sides and not figures and row in draft.table.rows:
         caption = cells[filled[-1]].text.strip()
         if not outline and MONEY_ACCOUNT.is_all_of(caption):
             name = draft.vocabulary.schema.name_of("account")

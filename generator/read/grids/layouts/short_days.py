@@ -9,6 +9,7 @@ from datetime import date
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.period import Period
+from generator.read.formats.cells.date_orders import date_readings, day_in_order
 from generator.read.formats.cells.date_parser import MONTHS, STOPS, UNORDERED_DAY, plain_day, read_day
 from generator.read.formats.cells.grid import Cell, Grid, Kind, day_cell
 from generator.read.formats.cells.header_names import DAY_FIRST, MONTH_FIRST
@@ -22,8 +23,6 @@ from generator.read.grids.table_reading import TableReading
 _MONTH_AND_DAY = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})[日号]?")
 # Matches a date with a two-digit year (26.10.9), or with the year last as in English locales (10/9/2026).
 _SHORT_YEAR = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4}|[0-9]{2}|[0-9])")
-# The positions of year, month and day in the date formats M/D/Y, D/M/Y and Y/M/D.
-_ORDERS = ((2, 0, 1), (2, 1, 0), (0, 1, 2))
 _NAMED_ORDERS = {DAY_FIRST: (2, 1, 0), MONTH_FIRST: (2, 0, 1)}
 _TRAILING_ZERO_DAY = lazy_regex(r"[0-9]{1,2}\.[1-3]0")
 _LEADING_ZERO_DAY = lazy_regex(r"[0-9]{1,2}\.0[1-9]")
@@ -134,30 +133,7 @@ def _day_as_stated(match: re.Match[str], name: str, span: tuple[date, date] | No
     year, month, day = (match[index + 1] or "" for index in order)
     if len(year) == len("26"):
         return date(2000 + int(year), int(month), int(day))
-    return _day_in_order(match, order, span)
-
-
-def date_readings(found: Sequence[re.Match[str]], span: tuple[date, date] | None) -> set[tuple[date, ...]]:
-    """Return the dates that matches of ``UNORDERED_DAY`` mean in each order that fits them all."""
-    fitting = set()
-    for order in _ORDERS:
-        with suppress(ValueError):
-            fitting.add(tuple(_day_in_order(match, order, span) for match in found))
-    return fitting
-
-
-def _day_in_order(match: re.Match[str], order: Sequence[int], span: tuple[date, date] | None) -> date:
-    year, month, day = (match[index + 1] or "" for index in order)
-    if len(year) == len("2026"):
-        return date(int(year), int(month), int(day))
-    # A spreadsheet shows 10.10 (10 October) as 10.1, so such a date is ambiguous.
-    may_lack_zero = not year and match[0].endswith((".1", ".2", ".3"))
-    if span is None or span[0].year != span[1].year or year not in ("", f"{span[0]:%y}") or may_lack_zero:
-        raise ValueError
-    found = date(span[0].year, int(month), int(day))
-    if not span[0] <= found <= span[1]:
-        raise ValueError
-    return found
+    return day_in_order(match, order, span)
 
 
 def whole_days(

@@ -11,19 +11,21 @@ from generator.core.values.item import TableSchema
 from generator.core.values.period import Period
 from generator.read.formats.cells.entry_texts import is_bare_label
 from generator.read.formats.cells.header_names import PARTY_COLUMNS, SINGLE_AMOUNT, Vocabulary
+from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.formats.money.currencies import currency_code, means_unit
 from generator.read.grids.columns.extra_columns import Extra, extra_findings
 from generator.read.grids.columns.mapped_headings import heads_people
+from generator.read.grids.columns.suggested_balance import only_suggests_balance
 from generator.read.grids.layouts.short_days import possible_orders
 from generator.read.grids.proposals.column_kinds import ColumnKind, FilledColumn
 from generator.read.grids.proposals.money_columns import (
     MONEY_ROLES,
     Roles,
-    balance_as_amounts,
     money_choices,
 )
 
 PROPOSED_ROLES = ("date", "lead", *MONEY_ROLES)
+_DONOR = MeaningWords("donor")
 
 
 def candidate_mappings(
@@ -35,8 +37,8 @@ def candidate_mappings(
     public = [column for column in columns if not heads_people(column.heading, plain)]
     public = [column for column in public if vocabulary.answer(column.heading) not in PARTY_COLUMNS]
     answers = {one.heading: name for one in public if (name := vocabulary.answer(one.heading)) is not None}
-    named = _named_columns(public, vocabulary)
-    unknown = [one for one in public if one.heading not in answers and not plain.field_called(one.heading)]
+    unknown = [one for one in public if one.heading not in answers and not _is_known(one.heading, plain)]
+    named = _named_columns([column for column in public if column not in unknown], vocabulary)
     free = [column for column in unknown if not _qualifies_amounts(column, plain)]
     row_signs = {sign for one in unknown if one.kind is ColumnKind.CURRENCIES for sign in one.texts.values()}
     dates = named["date"] or [column for column in free if column.kind is ColumnKind.DATES]
@@ -54,9 +56,6 @@ def candidate_mappings(
     headings = tuple(column.heading for column in columns)
     span = (period.start, period.end) if period else None
     choices = money_choices(numbers, known)
-    is_amount_named = any(vocabulary.is_amount(column.heading) for column in numbers)
-    if not is_amount_named and schema.name_of("balance") not in answers.values():
-        choices += balance_as_amounts(choices, known)
     # Only the first few mappings are tried, so references must not crowd out the amounts.
     choices.sort(key=lambda money: any(column.holds_references for column in money.values()))
     for day, text, money in product(dates, texts, choices):
@@ -134,9 +133,14 @@ def _has_negative_payments(money: Roles) -> bool:
 
 def _without_known(answers: Mapping[str, str], vocabulary: Vocabulary) -> dict[str, str]:
     """Drop the answers that repeat a known heading, so that balances still decide what "debit" means."""
-    known = {heading: field.name for heading in answers if (field := vocabulary.field_called(heading))}
+    fields = {text: vocabulary.field_called(text) for text in answers if _is_known(text, vocabulary)}
+    known = {heading: field.name for heading, field in fields.items() if field}
     names = list(known.values())
     return {text: name for text, name in answers.items() if known.get(text) != name or names.count(name) > 1}
+
+
+def _is_known(heading: str, vocabulary: Vocabulary) -> bool:
+    return vocabulary.field_called(heading) is not None and not only_suggests_balance(heading, vocabulary)
 
 
 def _role(column: FilledColumn, vocabulary: Vocabulary) -> str | None:
@@ -154,8 +158,9 @@ def _named_columns(columns: Sequence[FilledColumn], vocabulary: Vocabulary) -> d
 
 
 def _descriptions(columns: Sequence[FilledColumn]) -> list[FilledColumn]:
-    """Return the columns of text, those with the most varied text first."""
-    texts = (column for column in columns if column.kind is ColumnKind.TEXTS)
+    """Return the columns of text that name no donors, those with the most varied text first."""
+    texts = [column for column in columns if column.kind is ColumnKind.TEXTS]
+    texts = [column for column in texts if not _DONOR.find(column.heading)]
     return sorted(texts, key=lambda column: -sum(map(str.isalpha, "".join(set(column.texts.values())))))
 
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
-from itertools import permutations
+from itertools import combinations, permutations
 
 from generator.core.values.table import ZERO
-from generator.read.grids.proposals.column_kinds import FilledColumn
+from generator.read.grids.proposals.column_kinds import ColumnKind, FilledColumn
 
 # The column of each role. "amount" is a single column whose direction the sheet shows row by row.
 Roles = dict[str, FilledColumn]
@@ -21,16 +21,15 @@ def money_choices(free: Sequence[FilledColumn], known: Roles) -> list[Roles]:
     ``known`` are the roles that headings or the clerk have settled, and ``free`` the other columns.
     """
     free = sorted(free, key=lambda column: not column.figures)[:_MOST_COLUMNS]
-    for sides in (("income", "expense"), ("income",), ("expense",), ("amount",)):
-        scored = [(_explained(one), one) for one in _assignments((*sides, "balance"), free, known)]
-        best = max((score for score, _one in scored), default=0)
-        if best:
-            return [one for score, one in scored if score == best]
+    if explaining := _best_for_balances(free, known):
+        return explaining
     balance = ("balance",) if "balance" in known else ()
     pairs = [one for one in _assignments(("income", "expense", *balance), free, known) if _are_sides(one)]
     if {"income", "expense"} <= known.keys():
         return [known]
+    parts = parts_of_sums(free)
     filled_pairs = [one for one in pairs if one["income"].figures and one["expense"].figures]
+    filled_pairs = [pair for pair in filled_pairs if parts.isdisjoint(pair.values())]
     # A column with only negative figures is unlikely to be the money in.
     filled_pairs.sort(key=lambda one: max(one["income"].figures.values()) <= 0)
     singles = [
@@ -42,16 +41,39 @@ def money_choices(free: Sequence[FilledColumn], known: Roles) -> list[Roles]:
     return filled_pairs or singles
 
 
-def balance_as_amounts(choices: Sequence[Roles], known: Roles) -> list[Roles]:
-    """Return the choices in which a column headed as the balance, such as Net, is the single amount.
+def _best_for_balances(free: Sequence[FilledColumn], known: Roles) -> list[Roles]:
+    """Return the choices that explain most balances. Of equally good layouts, the first one wins."""
+    best: list[Roles] = []
+    best_score = 0
+    for sides in (("income", "expense"), ("income",), ("expense",), ("amount",)):
+        scored = [(_explained(roles), roles) for roles in _assignments((*sides, "balance"), free, known)]
+        top_score = max((score for score, _roles in scored), default=0)
+        if top_score > best_score:
+            best = [roles for score, roles in scored if score == top_score]
+            best_score = top_score
+    return best
 
-    There are none if the amounts of ``choices`` explain that balance, or are clearly money in and out.
+
+def parts_of_sums(columns: Sequence[FilledColumn]) -> set[FilledColumn]:
+    """Return the pairs of columns that add up to a third in every row, as Net and VAT add up to Gross.
+
+    Money in and money out may add up to a third column too, but no row fills both.
     """
-    if known.keys() != {"balance"} or len(known["balance"].figures) < 2:
-        return []
-    if any(_explained(one) or {"income", "expense"} <= one.keys() for one in choices):
-        return []
-    return money_choices([known["balance"]], {})
+    numbers = [column for column in columns if column.kind is ColumnKind.NUMBERS][:_MOST_COLUMNS]
+    parts: set[FilledColumn] = set()
+    for pair in combinations(numbers, 2):
+        if _filled_rows(pair[0]).isdisjoint(_filled_rows(pair[1])):
+            continue
+        if any(_is_sum(whole, *pair) for whole in numbers if whole not in pair):
+            parts.update(pair)
+    return parts
+
+
+def _is_sum(whole: FilledColumn, first: FilledColumn, second: FilledColumn) -> bool:
+    return all(
+        first.figures.get(row, ZERO) + second.figures.get(row, ZERO) == whole.figures.get(row, ZERO)
+        for row in {*whole.figures, *first.figures, *second.figures}
+    )
 
 
 def _assignments(roles: Sequence[str], free: Sequence[FilledColumn], known: Roles) -> Iterator[Roles]:
@@ -86,6 +108,10 @@ def _explained(roles: Roles) -> int:
         for row, figure in column.figures.items():
             flows[row] = flows.get(row, ZERO) + (-figure if is_taken_off else figure)
     balances = roles["balance"].figures
+    # The running total of a double-entry export is zero after each transaction, and is no account's balance.
+    zeros = sum(not figure for figure in balances.values())
+    if zeros > 1 and 2 * zeros >= len(balances) - 1:
+        return 0
     rows = sorted({*flows, *balances})
     counts = [0]
     for order in (rows, rows[::-1]):

@@ -18,6 +18,7 @@ from generator.core.values.period import Period
 from generator.core.values.table import WrittenAccount
 from generator.read.formats.cells.amounts import written
 from generator.read.formats.cells.cell_parser import Answer, CellProblem, ParseOptions
+from generator.read.formats.cells.date_orders import choice_of_dates
 from generator.read.formats.cells.grid import Cell, Grid, parse_cell_name
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import Role
@@ -322,4 +323,7 @@ def problem_finding(
         "example": _(", such as {example}").format(example=example) if example else "",
         **problem.facts,
     }
+    is_shown = message_args["value"] == problem.value
+    if field_.type == "date" and is_shown and (hint := choice_of_dates(problem.value)):
+        message_args["own_hint"] = hint
     return reporter.finding(problem.code, row, index, under=field_.name, **message_args)

@@ -24,7 +24,7 @@ from generator.privacy.detectors.placeholders import has_masked_name
 from generator.read.formats.cells.grid import Grid, parse_cell_name
 from generator.read.formats.cells.header_names import DEBIT
 from generator.read.formats.cells.row_words import ANSWERS, Role
-from generator.read.grids.proposals.propose_mappings import notation_phrases
+from generator.read.grids.proposals.proposal import notation_phrases
 
 _LISTED_PLACES = 30
 

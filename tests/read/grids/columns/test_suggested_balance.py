@@ -1,0 +1,44 @@
+"""A column such as Net is the running balance only if the amounts explain it."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator.core.config.county_config import CountyConfig, load_config
+from tests.support.desk.clerks import git_county
+from tests.support.readers.stored_ledgers import errors, ledgers, totals
+
+TWO_ENTRIES = (
+    "Date,Description,Income,Expense,{}\n2026-10-03,Pond rent,500,,{}\n2026-10-04,Electricity,,30,{}\n"
+)
+
+
+@pytest.fixture(scope="module")
+def config(tmp_path_factory: pytest.TempPathFactory) -> CountyConfig:
+    return load_config(git_county(tmp_path_factory.mktemp("balances") / "county"))
+
+
+@pytest.mark.parametrize("heading", ["Net", "Closing", "End", "Net (yuan)"])
+def test_figures_that_the_amounts_explain_are_balances(config: CountyConfig, heading: str):
+    (ledger,) = ledgers(config, TWO_ENTRIES.format(heading, 600, 570))
+
+    assert list(ledger.table.amounts("结余")) == [600, 570]
+
+
+def test_the_net_of_each_row_is_left_out_without_a_question(config: CountyConfig):
+    (ledger,) = ledgers(config, TWO_ENTRIES.format("Net", 500, -30))
+
+    assert totals(ledger) == (500, 30)
+    assert not ledger.table.states_closing
+
+
+def test_other_figures_are_asked_about(config: CountyConfig):
+    (ledger,) = ledgers(config, TWO_ENTRIES.format("Net", 420, 25))
+
+    assert errors(ledger) == ["header-unknown"]
+
+
+def test_a_heading_that_says_balance_stays_the_balance_despite_a_typo(config: CountyConfig):
+    (ledger,) = ledgers(config, TWO_ENTRIES.format("Closing balance", 600, 750))
+
+    assert list(ledger.table.amounts("结余")) == [600, 750]
