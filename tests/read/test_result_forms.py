@@ -98,7 +98,7 @@ def test_a_winner_is_a_person_whatever_the_name():
 
 
 def test_a_row_beyond_the_valid_ballots_is_questioned():
-    assert codes("Valid,800\nName,Votes\nAnn,412\nBo,388\nUnused,37\n") == ["candidate-or-count"]
+    assert codes("Valid,800\nName,Votes\nAnn,412\nBo,388\nSpare,37\n") == ["candidate-or-count"]
 
 
 @pytest.mark.parametrize(
@@ -313,5 +313,7 @@ def test_numbered_candidates_below_a_note_on_spoilt_ballots_remain_candidates():
     assert rows(text, "候选人", "姓名") == [("甲春",), ("乙夏",)]
 
 
-def test_a_tally_whose_votes_cannot_be_read_gets_one_message():
-    assert codes("Name,Votes\nAnn,312 of 431\nBo,198 of 431\nCy,20 of 431\n") == ["tally-layout"]
+def test_a_tally_whose_votes_cannot_be_read_gets_one_message_at_the_first_cell():
+    (finding,) = read("Name,Votes\nAnn,312 of 431\nBo,198 of 431\nCy,20 of 431\n")[2]
+
+    assert (finding.code, finding.place.line, finding.place.column) == ("cell-type", 2, "得票")

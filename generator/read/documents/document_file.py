@@ -35,7 +35,7 @@ from generator.read.tables.table_reader import TableReader
 
 # These arguments of a YAML problem contain the program's own wording, never text from the file, so they are
 # translated and need no redaction.
-_TRANSLATED_ARGUMENTS = ("what", "count", "character", "columns")
+_TRANSLATED_ARGUMENTS = ("what", "count", "character", "columns", "remedy", "answer")
 # The codes of errors after which every value of a document has still been read as it is written.
 _BESIDE_THE_VALUES = (
     *PUNCTUATION,
@@ -50,6 +50,8 @@ _BESIDE_THE_VALUES = (
     "candidate-repeated",
     "candidate-or-count",
     "candidate-or-margin",
+    "candidate-column",
+    "row-doubt",
 )
 _UNSTATED = ("cell-required", "key-absent")
 
@@ -311,7 +313,11 @@ def _without_unstated(
     is_absent = any(one.code == "key-absent" for one in findings)
     lacks_results = any(one.name_of("outcome") in excused for one in parts.values())
     has_namesakes = any(one.code == "candidate-repeated" for one in findings)
+    asks_about_columns = any(one.code == "candidate-column" for one in findings)
     explained = {
+        "candidate-or-count": asks_about_columns,
+        "candidate-or-margin": asks_about_columns,
+        "total-wrong": asks_about_columns,
         "extra-unshown": is_absent,
         "winner-unmatched": lacks_results,
         "key-duplicate": has_namesakes,
@@ -319,15 +325,22 @@ def _without_unstated(
     return [one for one in findings if not explained.get(one.code)]
 
 
+def problem_finding(problem: YamlProblem, file: str) -> Finding:
+    """Return a problem as a finding, with the program's own wording translated."""
+    wording = {
+        name: translate_message(problem.facts[name]) for name in problem.facts.keys() & _TRANSLATED_ARGUMENTS
+    }
+    return Finding.of(problem.code, Place(file, problem.line), **(problem.facts | wording))
+
+
 def _yaml_finding(problem: YamlProblem, file: str, reader: TableReader, keys: Container[str]) -> Finding:
     """Return a YAML problem as a finding that quotes no personal data."""
-    message_args = {
-        name: translate_message(argument)
-        if name in _TRANSLATED_ARGUMENTS or argument in keys
-        else reader.shown(argument)
+    quoted = {
+        name: translate_message(argument) if argument in keys else reader.shown(argument)
         for name, argument in problem.facts.items()
+        if name not in _TRANSLATED_ARGUMENTS
     }
-    return Finding.of(problem.code, Place(file, problem.line), **message_args)
+    return problem_finding(replace(problem, facts=problem.facts | quoted), file)
 
 
 def _at_key(finding: Finding, lines: Mapping[str, int]) -> Finding:

@@ -9,7 +9,10 @@ from generator.read.formats.cells.date_parser import read_stored_day
 from generator.read.formats.cells.normalise_label import listed_word
 from generator.read.formats.cells.simplified import simplified
 from generator.read.formats.cells.units import COUNTERS
+from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.tables.posts import elected_post
+
+_VOTE_UNIT = MeaningWords("vote_unit")
 
 
 def canonical_value(text: str, field: Field) -> str:
@@ -32,6 +35,12 @@ def canonical_value(text: str, field: Field) -> str:
     return listed_word(text, field) or listed_word(respelt, field) or text
 
 
+def without_vote_unit(text: str) -> str:
+    """Return the number in a text such as "686 votes", and any other text unchanged."""
+    unit = _VOTE_UNIT.find(text)
+    return text.removesuffix(unit).rstrip() if unit and text[0].isdigit() else text
+
+
 def _number(text: str, field: Field) -> str:
     # The parsers of spreadsheet cells are slow to load, and plain numbers do not need them.
     from generator.read.formats.cells.cell_parser import ParseOptions, read_cell
@@ -41,6 +50,8 @@ def _number(text: str, field: Field) -> str:
         return article_number(text)
     if text.endswith(COUNTERS.get(field.unit, ())):
         text = text[:-1]
+    elif field.unit in COUNTERS and text.isascii():
+        text = without_vote_unit(text)
     # Do not guess: a dash may mean zero or unknown, and "42 1" may be two numbers.
     if is_nothing(text) or sum(word[0].isdigit() for word in text.split()) > 1:
         return ""

@@ -47,11 +47,14 @@ _Lists = dict[str, list[KeyedRow]]
 
 def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = "") -> YamlText:
     """Return ``document`` with the schema's keys and spellings. Line numbers still refer to the original."""
+    main = main_list(parts)
+    is_election = bool(main and parts[main].name_of("votes"))
+    if is_election and isinstance(document.value, list):
+        document = _under_key(document, main)
     if not isinstance(document.value, dict):
         return document
     document = _unwrapped(document, head, parts)
     rest = dict(document.value)
-    main = main_list(parts)
     doubts = list(document.doubts)
     lists: _Lists = {}
     for name in sorted(parts, key=lambda name: name != main):
@@ -70,7 +73,6 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = 
     if lists.get(main):
         doubts += _misspelt_list(document, main, head, parts[main])
     top = _head(rest, document, head, parts)
-    is_election = bool(main and parts[main].name_of("votes"))
     if is_election and lists.get(main) == []:
         lists[main] = listed_winners(rest, top, head, parts)
     unwritten = [name for name, rows in lists.items() if not rows]
@@ -101,6 +103,12 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = 
     for path in quoted:
         lines.pop(path, None)
     return replace(document, value=top.cells | values, lines=lines, doubts=tuple(doubts))
+
+
+def _under_key(document: YamlText, key: str) -> YamlText:
+    """Return a document that is only a list, as if the list had been written under ``key``."""
+    lines: Lines = {(key, *path): line for path, line in document.lines.items()}
+    return replace(document, value={key: document.value}, lines=lines)
 
 
 def _misspelt_list(

@@ -30,6 +30,7 @@ from generator.read.formats.cells.article_numbers import (
 )
 from generator.read.formats.cells.compounds import cores, keys_of
 from generator.read.formats.cells.normalise_label import folded, listed_word
+from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.tables.posts import is_post
 
 COUNT = lazy_regex("[0-9]{1,9}")
@@ -39,6 +40,7 @@ _NO_NAME = r"[第一二三四五六七八九十]|[^\d（(]*(?:[票选]|[合总�
 _VOTES = lazy_regex(
     rf"(?!{_NO_NAME})([^\d:：]{{2,30}}?)(?:[得获以]|[:：（( ]*)(\d[\d,]*) ?(?:票|votes|$)(\D*)"
 )
+_COUNTS = (MeaningWords("count"), MeaningWords("count_label"))
 _Path = tuple[str | int, ...]
 # YAML does not treat a full-width colon as ending a key, so it folds the list below the colon into one
 # string. This sequence identifies such a string.
@@ -80,7 +82,11 @@ def _bare_remark(remark: str) -> str:
 def _may_follow_names(label: str, schema: TableSchema) -> bool:
     """Return whether ``label`` names a count that is listed with the candidates, such as 合计 (total)."""
     field = field_for(label, schema)
-    return field.role == "abstained" if field else label.endswith(("票", "计"))
+    return (
+        field.role == "abstained"
+        if field
+        else label.endswith("计") or any(words.find(label) for words in _COUNTS)
+    )
 
 
 def holds_votes(key: str, value: object, schema: TableSchema) -> bool:

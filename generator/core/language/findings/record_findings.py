@@ -934,16 +934,18 @@ RECORDS: dict[str, Wording] = {
         example="village_rules/2026--new.yaml | other=content/qingxi/qingshi/village_rules/2026.yaml",
     ),
     "candidate-or-count": Wording(
-        N_("This row has no result, and the sums suggest that it is a count and not a candidate"),
+        N_("“{label}” has no result, and could be either a candidate or a count of voters or ballots"),
         N_(
-            "If it is a candidate, write elected or not elected as the result. Otherwise, give it a label such as total, voted or spoilt"
+            "If it is a candidate, check the votes, and write elected or not elected under “result”. Otherwise, give it a label such as total, registered voters or unused ballots"
         ),
-        example="election/2026-02-09.csv 第 4 行",
+        example="election/2026-02-09.csv 第 4 行 | label=到场群众",
     ),
     "candidate-column": Wording(
-        N_("These columns may hold counts of ballots or other numbers, and not candidates' votes: {names}"),
         N_(
-            "If a column is a candidate's, add “(elected)” or “(not elected)” to its heading. Otherwise, delete the column"
+            "These columns could hold either a candidate's votes or other numbers, such as counts of ballots: {names}"
+        ),
+        N_(
+            "If a column is a candidate's, add “(elected)” or “(not elected)” to its heading. Otherwise, give it a heading such as registered voters or unused ballots, or delete it"
         ),
         example="election/2026-02-09.csv 第 1 行 | names=机点、手点",
     ),

@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import re
 
+from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
-from generator.core.values.finding import Finding, Place
 from generator.core.values.item import Field, TableSchema
 from generator.importer.account.source_lines import OPEN
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.importer.documents.fields.other_events import words_before
+from generator.read.documents.document_file import problem_finding
 from generator.read.documents.document_keys import KeyedRow
 from generator.read.documents.document_yaml import expanded_fields, field_name, rows_of
 from generator.read.documents.elections.count_rows import count_label
@@ -274,5 +275,10 @@ def complete_tally(reading: DocumentReading) -> None:
         return
     reading.fields, problems = expanded_fields(reading.item, reading.fields, reading.row_blocks)
     for problem in problems:
-        finding = Finding.of(problem.code, Place(""), **problem.facts)
-        reading.dispositions[problem.line] = (OPEN, finding.message)
+        reading.dispositions[problem.line] = (OPEN, question_text(problem))
+
+
+def question_text(problem: YamlProblem) -> str:
+    """Return a problem of a tally together with its fix, as the reason why a line is left open."""
+    finding = problem_finding(problem, "")
+    return _("{problem}. {hint}").format(problem=finding.message, hint=finding.hint)

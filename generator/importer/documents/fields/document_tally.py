@@ -9,14 +9,14 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.importer.account.source_lines import LEFT_OUT, OPEN, UNDERSTOOD
-from generator.importer.documents.fields.document_candidates import post_above, round_at
+from generator.importer.documents.fields.document_candidates import post_above, question_text, round_at
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.document_keys import KeyedRow, main_list
 from generator.read.documents.elections.count_rows import count_label
 from generator.read.documents.elections.election_rows import is_group_heading
 from generator.read.documents.elections.named_winners import announces_winners, has_figures
 from generator.read.documents.elections.other_villages import rows_of_other_villages
-from generator.read.documents.elections.tally_rows import read_tally_grid
+from generator.read.documents.elections.tally_rows import names_without_votes, read_tally_grid
 from generator.read.documents.prose.days import is_signers
 from generator.read.formats.cells.grid import BLANK, Grid, text_cell
 from generator.read.formats.cells.normalise_label import normalise_label
@@ -52,6 +52,8 @@ def take_tally(reading: DocumentReading, table: DocumentTable, first: int) -> bo
         signatures = {row.line for row in rows if is_signers(row_text(table.rows[row.line - 1]))}
         for line in signatures:
             reading.dispositions[first + line - 1] = (LEFT_OUT, _("signatures are not published"))
+        for problem in names_without_votes(grid, block, rows, schema):
+            reading.dispositions[first + problem.line - 1] = (OPEN, question_text(problem))
         # The notes remain for the readers of running text.
         entries = [row for row in rows if isinstance(row, KeyedRow) and row.line not in signatures]
         others = rows_of_other_villages([row.cells for row in entries], schema, reading.village)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from itertools import takewhile
 from typing import NamedTuple
@@ -12,11 +11,11 @@ from generator.read.documents.elections.count_rows import is_total_label
 from generator.read.documents.elections.tally_columns import TallyBlock
 from generator.read.documents.list_entries import COUNT
 from generator.read.formats.cells.grid import Grid
-from generator.read.formats.cells.simplified import simplified
 from generator.read.formats.cells.text_file import TextProblem
+from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.grids.heading.split_tables import row_texts
 
-_UNUSED_BALLOTS = re.compile(r"(?i)\b(?:rejected|spoil(?:t|ed)|invalid|void|informal)\b|废票|无效")
+_SPOILT = MeaningWords("spoilt")
 
 
 class Breakdown(NamedTuple):
@@ -58,8 +57,7 @@ def _is_caption(texts: Sequence[str]) -> bool:
     """Return whether a row has no count, and names ballots that went to no candidate."""
     if any(map(COUNT.fullmatch, texts)):
         return False
-    words = simplified(" ".join(texts))
-    return _UNUSED_BALLOTS.search(words) is not None
+    return bool(_SPOILT.find(" ".join(texts)))
 
 
 def _is_entry(texts: Sequence[str], number: int) -> bool:

@@ -1,4 +1,4 @@
-"""Finds the columns of a table by polling station whose figures suggest that they are not a candidate's."""
+"""Finds the columns of a table by polling station that may not be a candidate's."""
 
 from __future__ import annotations
 
@@ -6,6 +6,14 @@ from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 from itertools import combinations, pairwise
 from typing import NamedTuple
+
+from generator.read.documents.elections.summary_rows import resembles_voters
+from generator.read.documents.elections.tally_labels import (
+    Likeness,
+    is_mere_words,
+    likeness_of,
+    may_name_person,
+)
 
 # Ballots are divided in few ways, such as by machine, by hand and by post.
 _MOST_PARTS = 3
@@ -32,11 +40,32 @@ class StationFigures(NamedTuple):
 
 
 def doubtful_columns(columns: Sequence[StationFigures], stations: Sequence[str]) -> Sequence[StationFigures]:
+    """Return the columns that could be either a candidate's or a count."""
+    return _counts_by_figures(columns, stations) or list(_doubtful_headings(columns))
+
+
+def _doubtful_headings(columns: Sequence[StationFigures]) -> Iterator[StationFigures]:
+    """Yield the candidates whose headings are not names, and the counts whose headings have a name."""
+    people = [column for column in columns if column.kind in (HeadingKind.UNKNOWN, HeadingKind.CANDIDATE)]
+    names = [column.heading for column in people]
+    votes = [sum(column.counts) for column in people]
+    for index, column in enumerate(people):
+        if column.kind is HeadingKind.CANDIDATE:
+            continue
+        if is_mere_words(column.heading, names) or resembles_voters(index, names, votes):
+            yield column
+    yield from (column for column in columns if column not in people and may_name_person(column.heading))
+
+
+def _counts_by_figures(
+    columns: Sequence[StationFigures], stations: Sequence[str]
+) -> Sequence[StationFigures]:
     """Return unknown columns that number the rows, or that the other columns' sums show to be counts."""
     unknown = [one for one in columns if one.kind is HeadingKind.UNKNOWN and any(one.counts)]
     for column in unknown:
         # A minor candidate may well get one vote and then two, but is not listed first.
-        if _is_numbering(column.counts, stations) and (len(stations) > 3 or column is columns[0]):
+        is_numbering = _is_numbering(column.counts, stations) and (len(stations) > 3 or column is columns[0])
+        if is_numbering and likeness_of(column.heading) is not Likeness.NAME:
             return [column]
     people = [one for one in columns if one.kind in (HeadingKind.UNKNOWN, HeadingKind.CANDIDATE)]
     unused = [one for one in columns if one.kind is HeadingKind.UNUSED][:_MOST_UNUSED]

@@ -5,15 +5,14 @@ A total is checked. Any other count fills its field, or else is quoted in the el
 
 from __future__ import annotations
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from string import ascii_letters
 from typing import NamedTuple
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import (
+    REMARKS,
     KeyedRow,
     add_note,
     field_for,
@@ -23,6 +22,14 @@ from generator.read.documents.document_keys import (
     row_about,
 )
 from generator.read.documents.document_values import canonical_value
+from generator.read.documents.elections.tally_labels import (
+    Likeness,
+    has_count_words,
+    is_one_person,
+    is_write_in,
+    likeness_of,
+    may_name_person,
+)
 from generator.read.documents.list_entries import COUNT, caption_cell
 from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.grid import text_cell
@@ -37,19 +44,6 @@ _UNUSED_BALLOTS = ("abstained", "invalid")
 _ENGLISH_TOTALS = ("total", "subtotal", "grandtotal")
 # Each further kind of count doubles the number of possible totals.
 _MOST_KINDS = 8
-# No person's name ends like this: votes, number, blank, void, scattered.
-_COUNT_ENDINGS = ("票", "数", "空白", "作废", "零星")
-# No person's name contains one of these words.
-_COUNT_NOUNS = re.compile(r"(?:under|over)?votes?|ballots?|papers|voters|electors|turnout|totals?|blanks")
-# These words may also be surnames, as in Ann Blank, so a count has no others.
-_COUNT_WORDS = {
-    *("other", "others", "write", "scattering", "scattered", "miscellaneous", "none", "above"),
-    *("blank", "void", "informal", "invalid", "rejected", "spoilt", "spoiled", "unmarked", "exhausted"),
-    *("abstention", "abstentions"),
-}
-# A longer text with only one capital is a phrase, such as "Want of an official mark".
-_MOST_NAMES = 3
-_SMALL_WORDS = {"all", "and", "or", "in", "ins", "of", "the"}
 
 
 class _Entry(NamedTuple):
@@ -64,12 +58,17 @@ class _Entry(NamedTuple):
 
 def count_label(row: KeyedRow, head: TableSchema, parts: _Parts) -> str:
     """Return the label of a row that is a count, or "". Without a name, any cell may hold the label."""
-    name = cell_of(row, "candidate", parts[main_list(parts)])
-    if name and cell_of(row, "outcome", parts[main_list(parts)]).startswith(ELECTED):
+    schema = parts[main_list(parts)]
+    name = cell_of(row, "candidate", schema)
+    if name and cell_of(row, "outcome", schema).startswith(ELECTED):
         # Only a person is elected, whatever the name looks like.
         return ""
     texts = [name] if name[:1].isalpha() else map(str, row.cells.values())
-    return next((text for text in texts if _is_count_label(text, head, parts)), "")
+    label = next((text for text in texts if _is_count_label(text, head, parts)), "")
+    if label == name and has_result(row, schema) and _names_person(row, label):
+        # A result answers the question about a count that names a person.
+        return ""
+    return label
 
 
 def _is_count_label(text: str, head: TableSchema, parts: _Parts) -> bool:
@@ -83,20 +82,9 @@ def _is_count_label(text: str, head: TableSchema, parts: _Parts) -> bool:
     if schema.name_of("round") in caption:
         return False
     is_write_ins = schema.name_of("nominated") in caption
-    return is_write_ins or is_total_label(label) or _cannot_be_name(text, label)
-
-
-def _cannot_be_name(text: str, label: str) -> bool:
-    """Return whether a text is a phrase, or names votes or ballots; ``label`` is its normalised form."""
-    if not label.isascii():
-        # A form may give each count a letter for its formulas, as in 投票数C=A+B.
-        return label.rstrip(f"{ascii_letters}=+-").endswith(_COUNT_ENDINGS)
-    # A name may be followed by a party, whose words say nothing about the row.
-    written = re.findall("[A-Za-z]+", re.split("[(,]| - ", text)[0])
-    words = {word.lower() for word in written} - _SMALL_WORDS
-    if len(written) > _MOST_NAMES and written[0].istitle() and all(map(str.islower, written[1:])):
+    if is_total_label(label):
         return True
-    return bool(words) and (any(map(_COUNT_NOUNS.fullmatch, words)) or _COUNT_WORDS.issuperset(words))
+    return (is_write_ins or has_count_words(text)) and not is_one_person(text)
 
 
 def is_total_label(label: str) -> bool:
@@ -123,6 +111,9 @@ def take_counts(
         return
     lists[main] = [entry.row for entry in candidates]
     yield from _wrong_totals(entries, head, parts)
+    for entry in entries:
+        if entry.label and entry.votes:
+            yield from _named_persons(entry, top, head, parts[main])
     counts = defaultdict(list)
     for entry in entries:
         if entry.label and entry.votes and not is_total_label(entry.label):
@@ -136,6 +127,30 @@ def take_counts(
                 )
         else:
             _place_counts(same_label, candidates, top, lists, head, parts)
+
+
+def _named_persons(
+    count: _Entry, top: KeyedRow, head: TableSchema, schema: TableSchema
+) -> Iterator[YamlProblem]:
+    """Ask about a count that may be a person's votes."""
+    remark = str(count.row.cells.get(REMARKS, ""))
+    if _names_person(count.row, count.label):
+        yield count_question(count.row, count.label)
+    elif remark and is_write_in(count.label) and likeness_of(remark) is Likeness.NAME:
+        # The remark lists several people who share these votes.
+        add_note(top, head, f"{count.label}：{remark}")
+
+
+def _names_person(row: KeyedRow, label: str) -> bool:
+    """Return whether a count has a person's name in its label or, for a write-in, as its remark."""
+    if may_name_person(label):
+        return True
+    return REMARKS in row.cells and is_write_in(label) and is_one_person(f"{label}, {row.cells[REMARKS]}")
+
+
+def count_question(row: KeyedRow, label: str) -> YamlProblem:
+    """Return the question whether a row is a candidate or a count."""
+    return YamlProblem("candidate-or-count", row.line, {"label": label})
 
 
 def _entries(rows: Sequence[KeyedRow], head: TableSchema, parts: _Parts) -> Iterator[_Entry]:
@@ -155,13 +170,19 @@ def cell_of(row: KeyedRow, role: str, schema: TableSchema) -> str:
     return str(row.cells.get(schema.name_of(role) or "", ""))
 
 
+def has_result(row: KeyedRow, schema: TableSchema) -> bool:
+    """Return whether a row states a result, rather than a dash or nothing."""
+    result = cell_of(row, "outcome", schema)
+    return bool(result) and not is_nothing(result)
+
+
 def _label_sums(
     entries: list[_Entry], top: KeyedRow, head: TableSchema, parts: _Parts
 ) -> Iterator[YamlProblem]:
     """Find counts by their figures, whatever they are called, and give those entries a label.
 
-    A row without a result is a count if it is the sum of the rows above and exceeds a winner's votes. If only
-    one of the two holds for the last row of a race, the clerk is asked.
+    A row without a result is a count if it is the sum of the rows above and exceeds a winner's votes. If
+    nobody has won, the clerk is asked about a race's last row.
     """
     schema = parts[main_list(parts)]
     stated = " ".join(leaves(top.cells))
@@ -185,8 +206,8 @@ def _label_sums(
             if is_sum and race in decided:
                 entries[index] = entry._replace(label=name)
                 continue
-            if (is_sum or race in decided) and entry is last[race]:
-                yield YamlProblem("candidate-or-count", entry.row.line)
+            if is_sum and entry is last[race] and likeness_of(name) is not Likeness.NAME:
+                yield count_question(entry.row, name)
         kind = _kind_in_total(entry.label, head, parts)
         for scope in scopes if kind else ():
             sums[scope][kind] += votes

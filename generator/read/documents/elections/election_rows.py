@@ -68,7 +68,7 @@ def complete_election(
     candidates = lists[main]
     complete_notice(top, candidates, head, schema)
     if station:
-        add_station_rows(candidates, station, schema)
+        yield from add_station_rows(candidates, station, schema)
     yield from drop_part_counts(candidates, schema)
     _fill_posts(top, candidates, schema)
     _fill_merged_groups(candidates, schema)

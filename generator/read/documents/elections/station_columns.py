@@ -15,7 +15,7 @@ from generator.read.documents.elections.count_rows import (
     is_total_label,
     wrong_column_totals,
 )
-from generator.read.documents.elections.stations import is_station_heading
+from generator.read.documents.elections.stations import ends_with_wrong_total, is_station_heading
 from generator.read.documents.list_entries import COUNT
 from generator.read.formats.cells.amounts import is_nothing
 
@@ -52,6 +52,8 @@ def add_station_columns(rows: Sequence[KeyedRow], head: TableSchema, parts: _Par
     elif unknown:
         # Another column of figures may be one more station, or the sum.
         return
+    else:
+        yield from _wrong_last_column(rows, counts, stations)
     yield from _problems(rows, counts, stations, head, parts)
     for row, own in zip(rows, counts, strict=True):
         if own.keys() >= set(stations):
@@ -90,6 +92,19 @@ def _best_fit(stations: list[str], unknown: list[str], counts: Sequence[_Counts]
     sizes = range(_MOST_UNKNOWN + 1)
     choices = ([*stations, *more] for size in sizes for more in combinations(unknown[:_MOST_UNKNOWN], size))
     return max(choices, key=lambda keys: sum(_sum(own, keys) == own[votes] for own in counts))
+
+
+def _wrong_last_column(
+    rows: Sequence[KeyedRow], counts: Sequence[_Counts], stations: Sequence[str]
+) -> Iterator[YamlProblem]:
+    """Yield the wrong sums in a last column such as "All stations", which would otherwise be added."""
+    *others, last = stations
+    if not ends_with_wrong_total(last, [[own.get(key, 0) for own in counts] for key in stations]):
+        return
+    for row, own in zip(rows, counts, strict=True):
+        computed = _sum(own, others)
+        if own.get(last, computed) != computed:
+            yield YamlProblem("station-sum", row.line, {"stated": str(own[last]), "computed": str(computed)})
 
 
 def _are_voters(keys: Sequence[str], rows: Sequence[KeyedRow], head: TableSchema, parts: _Parts) -> bool:

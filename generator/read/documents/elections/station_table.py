@@ -8,13 +8,19 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import dropwhile
 from typing import NamedTuple
 
+from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.language import _
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import KeyedRow, main_list, outer_field, role_for
-from generator.read.documents.document_values import canonical_value
+from generator.read.documents.document_values import canonical_value, without_vote_unit
 from generator.read.documents.elections.count_columns import HeadingKind, StationFigures, doubtful_columns
 from generator.read.documents.elections.count_rows import count_label, is_total_label, is_unused_ballots
-from generator.read.documents.elections.stations import is_area_heading, is_station_heading
+from generator.read.documents.elections.stations import (
+    ends_with_wrong_total,
+    is_area_heading,
+    is_station_heading,
+    total_question,
+)
 from generator.read.documents.elections.tally_rows import Note
 from generator.read.documents.list_entries import COUNT
 from generator.read.formats.cells.amounts import is_nothing, read_amount
@@ -35,8 +41,10 @@ class _Station(NamedTuple):
     line: int
 
 
-def read_station_tables(grid: Grid, head: TableSchema, parts: _Parts) -> Iterator[KeyedRow | Note]:
-    """Yield each column's heading with its sum, and the other rows as notes; raises TextProblem."""
+def read_station_tables(
+    grid: Grid, head: TableSchema, parts: _Parts
+) -> Iterator[KeyedRow | Note | YamlProblem]:
+    """Yield each column's heading and sum, the other rows as notes, and doubts; raises TextProblem."""
     schema = parts[main_list(parts)]
     rows = [([cell.text.strip() for cell in cells], line) for line, cells in enumerate(grid.rows, 1)]
     remaining = deque(row for row in rows if any(row[0]))
@@ -63,7 +71,7 @@ def _has_counts(cells: Sequence[str], head: TableSchema, parts: _Parts) -> bool:
     """Return whether a row has a figure, and is not a count of the whole election, such as the voters."""
     filled = list(filter(None, cells))
     is_pair = len(filled) == 2 and outer_field(filled[0], head, parts) is not None
-    return not is_pair and any(read_amount(text) is not None for text in filled[1:])
+    return not is_pair and any(read_amount(without_vote_unit(text)) is not None for text in filled[1:])
 
 
 def _is_heading(filled: Sequence[str], schema: TableSchema) -> bool:
@@ -84,7 +92,7 @@ def _sums(
     body: Sequence[tuple[Sequence[str], int]],
     head: TableSchema,
     parts: _Parts,
-) -> Iterator[KeyedRow]:
+) -> Iterator[KeyedRow | YamlProblem]:
     """Yield a row for each column of counts. Percentages follow from the counts, and are left out."""
     schema = parts[main_list(parts)]
     label = next(index for index, text in enumerate(headings) if is_station_heading(text))
@@ -106,6 +114,9 @@ def _sums(
         for cells, at in body
     ]
     stations = _checked_stations(rows)
+    is_unproved = bool(stations) and stations[-1] is rows[-1]
+    if is_unproved and ends_with_wrong_total(rows[-1].label, [station.counts for station in stations]):
+        yield total_question(rows[-1].line)
     entries = [_entry(headings[index], line, schema) for index in columns]
     counted = []
     for position, entry in enumerate(entries):
@@ -114,7 +125,8 @@ def _sums(
         counted.append(StationFigures(headings[columns[position]], _kind(entry, head, parts), counts))
     areas = [one for one in counted if is_area_heading(one.heading)]
     if doubtful := areas or doubtful_columns(counted, [station.label for station in stations]):
-        raise TextProblem("candidate-column", line, {"names": _(", ").join(one.heading for one in doubtful)})
+        names = _(", ").join(column.heading for column in doubtful)
+        yield YamlProblem("candidate-column", line, {"names": names})
     yield from entries
 
 

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from itertools import combinations, product
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
+from generator.core.language import N_
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import KeyedRow, field_for, role_for
 from generator.read.documents.elections.count_rows import is_total_label
@@ -23,6 +24,10 @@ _AREAS = re.compile(
     r"(?:ward|district|town|township|village|county)(?:no|number|name)?"
     r"|[乡镇市区村里组]+[别名]?|[选片]区"
 )
+# Smaller figures agree by chance too often.
+_FEWEST_VOTES = 30
+# A total that was not updated differs from the sum by at most one part in this many.
+_STALE_PART = 25
 
 
 def is_area_heading(text: str) -> bool:
@@ -34,6 +39,29 @@ def is_station_heading(text: str) -> bool:
     """Return whether a heading names a place where votes were cast."""
     words = folded(simplified(text))
     return any(place in words for place in _PLACES)
+
+
+def ends_with_wrong_total(label: str, stations: Sequence[Sequence[int]]) -> bool:
+    """Return whether the votes at the last station, called ``label``, are nearly the sums of the others."""
+    *others, last = stations
+    if len(others) < 2 or any(map(str.isdigit, label)):
+        return False
+    pairs = list(zip(last, map(sum, zip(*others, strict=True)), strict=True))
+    equal = [stated for stated, computed in pairs if stated == computed]
+    if 2 * len(equal) >= len(pairs) and sum(equal) >= _FEWEST_VOTES:
+        return True
+    is_stale = all(_STALE_PART * abs(stated - computed) <= computed for stated, computed in pairs)
+    return is_stale and sum(last) >= _FEWEST_VOTES
+
+
+def total_question(line: int) -> YamlProblem:
+    """Return the question whether a row is a station, or a total that is wrong."""
+    facts = {
+        "what": N_("a total of the stations"),
+        "remedy": N_("correct the figures so that they add up"),
+        "answer": N_("add a last row “Total” that includes it"),
+    }
+    return YamlProblem("row-doubt", line, facts)
 
 
 def station_column(rows: Sequence[KeyedRow], schema: TableSchema) -> str:
@@ -49,7 +77,7 @@ def _by_candidate(rows: Sequence[KeyedRow], schema: TableSchema) -> list[list[Ke
     return list(groups.values())
 
 
-def add_station_rows(rows: list[KeyedRow], column: str, schema: TableSchema) -> None:
+def add_station_rows(rows: list[KeyedRow], column: str, schema: TableSchema) -> Iterator[YamlProblem]:
     """Replace each candidate's rows by their sum. Rows that cannot be added are left to be reported."""
     groups = _by_candidate(rows, schema)
     station = ""
@@ -63,7 +91,22 @@ def add_station_rows(rows: list[KeyedRow], column: str, schema: TableSchema) -> 
         if own is None:
             return
         sums.append(own)
+    if total is None:
+        yield from _last_station_doubts(groups, column, schema)
     rows[:] = sums
+
+
+def _last_station_doubts(
+    groups: Sequence[Sequence[KeyedRow]], column: str, schema: TableSchema
+) -> Iterator[YamlProblem]:
+    """Ask about a wrong total, if every candidate has votes at the same stations."""
+    votes = schema.name_of("votes") or ""
+    orders = {tuple(str(row.cells[column]) for row in group) for group in groups}
+    if len(orders) == 1 and all(votes in row.cells for group in groups for row in group):
+        by_station = [[int(row.cells[votes]) for row in station] for station in zip(*groups, strict=True)]
+        last = groups[0][-1]
+        if ends_with_wrong_total(str(last.cells[column]), by_station):
+            yield total_question(last.line)
 
 
 def _total_station(groups: Sequence[Sequence[KeyedRow]], column: str, schema: TableSchema) -> str | None:

@@ -1,18 +1,39 @@
-"""Questions a candidate whose votes are the total of the others, the winner's lead, or unused ballots."""
+"""Questions a candidate who may be a count: by the label, the position, or the sums of the other rows."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import KeyedRow, leaves, main_list
-from generator.read.documents.elections.count_rows import cell_of, describes_person
+from generator.read.documents.elections.count_rows import (
+    cell_of,
+    count_question,
+    describes_person,
+    has_result,
+)
+from generator.read.documents.elections.tally_labels import Likeness, is_mere_words, likeness_of
 from generator.read.documents.list_entries import COUNT
+from generator.read.tables.posts import ELECTED
 
 _Parts = Mapping[str, TableSchema]
 _Lists = Mapping[str, Sequence[KeyedRow]]
+
+
+class _Race(NamedTuple):
+    """The candidates for one post in one round, and the numbers that the record states for that round.
+
+    ``ballots`` count those who voted, and ``limits`` also those who could have voted.
+    """
+
+    names: list[str]
+    votes: list[int]
+    has_winner: bool
+    ballots: list[int]
+    limits: list[int]
 
 
 def summary_doubts(top: KeyedRow, lists: _Lists, parts: _Parts) -> Iterator[YamlProblem]:
@@ -20,16 +41,68 @@ def summary_doubts(top: KeyedRow, lists: _Lists, parts: _Parts) -> Iterator[Yaml
     main = main_list(parts)
     schema = parts[main]
     stated = " ".join(leaves(top.cells))
-    races = defaultdict(list)
+    everybody = [cell_of(row, "candidate", schema) for row in lists[main]]
+    by_race = defaultdict(list)
     for row in lists[main]:
         if COUNT.fullmatch(cell_of(row, "votes", schema)):
-            races[cell_of(row, "round", schema), cell_of(row, "post", schema)].append(row)
-    for (voting_round, _post), rows in races.items():
-        votes = [int(cell_of(row, "votes", schema)) for row in rows]
-        for index, code in _summaries(votes, _ballot_counts(voting_round, lists, parts)):
-            row = rows[index]
-            if cell_of(row, "candidate", schema) not in stated and not describes_person(row, schema):
-                yield YamlProblem(code, row.line)
+            by_race[cell_of(row, "round", schema), cell_of(row, "post", schema)].append(row)
+    for rows in by_race.values():
+        race = _race_of(rows, lists, parts)
+        summaries = set(_summaries(race.votes, race.ballots))
+        for index, row in enumerate(rows):
+            name = race.names[index]
+            if name in stated or has_result(row, schema):
+                continue
+            is_bare = not describes_person(row, schema)
+            codes = {code for position, code in summaries if position == index and is_bare}
+            if codes and likeness_of(name) is Likeness.NAME:
+                # The equation holds by chance.
+                codes = set()
+            if "candidate-or-margin" in codes:
+                yield YamlProblem("candidate-or-margin", row.line)
+            elif codes or is_mere_words(name, everybody) or (is_bare and _stands_out(index, race)):
+                yield count_question(row, name)
+
+
+def _race_of(rows: Sequence[KeyedRow], lists: _Lists, parts: _Parts) -> _Race:
+    schema = parts[main_list(parts)]
+    voting_round = cell_of(rows[0], "round", schema)
+    ballots = _ballot_counts(voting_round, lists, parts, ("voted", "returned", "valid"))
+    return _Race(
+        names=[cell_of(row, "candidate", schema) for row in rows],
+        votes=[int(cell_of(row, "votes", schema)) for row in rows],
+        has_winner=any(cell_of(row, "outcome", schema).startswith(ELECTED) for row in rows),
+        ballots=ballots,
+        limits=ballots + _ballot_counts(voting_round, lists, parts, ("registered", "issued")),
+    )
+
+
+def _stands_out(index: int, race: _Race) -> bool:
+    """Return whether a row is as large as a count of voters, or has the most votes although another won."""
+    figure = race.votes[index]
+    if any(limit < figure for limit in race.limits):
+        # The checks report that there are more votes than voters, which says more about a mistyped figure.
+        return False
+    if resembles_voters(index, race.names, race.votes):
+        return True
+    others = [*race.votes[:index], *race.votes[index + 1 :]]
+    if not race.has_winner or not 0 < max(others) < figure:
+        return False
+    return index == len(others) or likeness_of(race.names[index]) is not Likeness.NAME
+
+
+def resembles_voters(index: int, names: Sequence[str], votes: Sequence[int]) -> bool:
+    """Return whether the last figure could be the voters of those above, and only its label is not a name.
+
+    More than half of the voters must vote, so they number at most twice the votes.
+    """
+    if index < 2 or index != len(votes) - 1:
+        return False
+    cast = sum(votes[:index])
+    if not 0 < cast <= votes[index] <= 2 * cast:
+        return False
+    are_names = [likeness_of(name) is Likeness.NAME for name in names]
+    return all(are_names[:index]) and not are_names[index]
 
 
 def _summaries(votes: Sequence[int], ballots: Sequence[int]) -> Iterator[tuple[int, str]]:
@@ -72,14 +145,14 @@ def _lead(votes: Sequence[int]) -> int:
     return first - second
 
 
-def _ballot_counts(voting_round: str, lists: _Lists, parts: _Parts) -> list[int]:
-    """Return the numbers of voters, returned ballots and valid ballots that the record states for a round."""
+def _ballot_counts(voting_round: str, lists: _Lists, parts: _Parts, roles: Sequence[str]) -> list[int]:
+    """Return the numbers of voters or ballots with ``roles`` that the record states for a round."""
     cells = (
         cell_of(row, role, parts[name])
         for name, rows in lists.items()
         if parts[name].short.in_head
         for row in rows
         if cell_of(row, "round", parts[name]) == voting_round
-        for role in ("voted", "returned", "valid")
+        for role in roles
     )
     return [int(cell) for cell in cells if COUNT.fullmatch(cell)]

@@ -16,6 +16,7 @@ from generator.read.documents.prose.days import DAY
 from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.normalise_label import listed_word
 from generator.read.formats.cells.simplified import simplified
+from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.tables.posts import (
     ELECTED,
     elected_post,
@@ -24,8 +25,9 @@ from generator.read.tables.posts import (
     leading_post,
 )
 
+_VOTE_UNIT = MeaningWords("vote_unit")
 _WITH_REMARK = lazy_regex(r"([^（(]+)[（(]([^（()）]+)[)）]")
-_WITH_RESULT = lazy_regex(r"(\d[\d,]*票?)[\s,，–-]*([^\W\d][^\d(（]+)")
+_WITH_RESULT = lazy_regex(r"(\d[\d,]*)[\s,，–-]*([^\W\d][^\d(（]+)")
 # The words that may follow a date without changing it: a day of the week, and times of day.
 _TIME_OF_DAY = lazy_regex(
     r"(?:(?:星期|周)[日天]|[\W\d星期周一二三四五六七八九十早晚上中下午时点分半整至到])+"
@@ -35,8 +37,11 @@ _TIME_OF_DAY = lazy_regex(
 def split_votes_and_result(cells: dict[str, Any], schema: TableSchema) -> None:
     """Move the result in a cell of votes such as "312 Elected" to its own column, if that is empty."""
     votes, outcome = (schema.name_of(role) or "" for role in ("votes", "outcome"))
-    match = _WITH_RESULT.fullmatch(str(cells.get(votes, "")))
-    if not match or not outcome or outcome in cells:
+    text = str(cells.get(votes, ""))
+    if text.isdecimal() or not outcome or outcome in cells:
+        return
+    match = _WITH_RESULT.fullmatch(_VOTE_UNIT.removed_from(text))
+    if not match:
         return
     count = canonical_value(match[1], schema.field_named(votes))
     result = listed_word(simplified(match[2]), schema.field_named(outcome))

@@ -21,7 +21,7 @@ def tally_findings(
 ) -> list[Finding]:
     """Return ``findings``, with an error if a row is another village's.
 
-    If most votes of a table cannot be read, its layout is the cause, and one error replaces all the others.
+    If most votes of a table cannot be read, they share one cause, and only the first is reported.
     """
     main = main_list(parts)
     schema = parts[main]
@@ -31,7 +31,7 @@ def tally_findings(
     votes = schema.name_of("votes")
     unread = [one for one in findings if one.code == "cell-type" and one.place.column == votes]
     if format_of(file) == "csv" and len(unread) > max(1, len(rows) // 2):
-        return [Finding.of("tally-layout", Place(file, unread[0].place.line))]
+        return unread[:1]
     names = {field.name for field in schema.fields}
     if all(row.keys() <= names for row in rows):
         return findings

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
+from generator.core.config.strict_yaml.yaml_result import YamlProblem
+from generator.core.language import N_
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import KeyedRow, main_list, outer_field, row_of
 from generator.read.documents.elections.ballot_breakdown import find_breakdown
@@ -12,6 +15,7 @@ from generator.read.documents.elections.count_rows import count_label
 from generator.read.documents.elections.named_winners import names_in
 from generator.read.documents.elections.tally_cells import split_votes_and_result
 from generator.read.documents.elections.tally_columns import TallyBlock, tally_blocks
+from generator.read.documents.elections.tally_labels import is_bare_name
 from generator.read.documents.elections.tally_notes import has_colon
 from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.grid import Grid
@@ -37,6 +41,27 @@ def read_tally_grid(
     body = sorted({row for block in blocks for row in block.table.rows})
     grid = with_dittos_resolved(grid, body, range(grid.width))
     return [(block, list(_rows(grid, block, head, parts))) for block in blocks]
+
+
+def names_without_votes(
+    grid: Grid, block: TallyBlock, rows: Sequence[KeyedRow | Note], schema: TableSchema
+) -> Iterator[YamlProblem]:
+    """Ask about each name directly below a candidate that is read as a note because it has no votes."""
+    columns = {key: column for column, key in block.keys.items()}
+    name = schema.name_of("candidate") or ""
+    if name not in columns or schema.name_of("votes") not in columns:
+        return
+    for above, row in pairwise(rows):
+        if not isinstance(row, Note) or not isinstance(above, KeyedRow) or row.line != above.line + 1:
+            continue
+        text = grid.rows[row.line - 1][columns[name]].text.strip()
+        if row.cells == [text] and is_bare_name(text):
+            facts = {
+                "what": N_("a signature"),
+                "remedy": N_("write the signer's role first, as in “Tellers: Zhou Jia”"),
+                "answer": N_("write the candidate's votes"),
+            }
+            yield YamlProblem("row-doubt", row.line, facts)
 
 
 def _rows(grid: Grid, block: TallyBlock, head: TableSchema, parts: _Parts) -> Iterator[KeyedRow | Note]:

@@ -17,7 +17,7 @@ from generator.read.documents.elections.stated_seats import seats_part, stated_s
 from generator.read.documents.elections.station_table import read_station_tables
 from generator.read.documents.elections.tally_columns import TallyBlock
 from generator.read.documents.elections.tally_notes import TallyNotes
-from generator.read.documents.elections.tally_rows import Note, read_tally_grid
+from generator.read.documents.elections.tally_rows import Note, names_without_votes, read_tally_grid
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.text_file import TextProblem, swallowing_lines
@@ -87,7 +87,9 @@ def _rows(grid: Grid, notes: TallyNotes, head: TableSchema, parts: _Parts) -> It
     """Yield the candidates and the counts, and pass all other rows to ``notes``; raises TextProblem."""
     lists = read_tally_grid(grid, head, parts)
     if not lists:
-        entries = list(read_station_tables(grid, head, parts))
+        read = list(read_station_tables(grid, head, parts))
+        notes.doubts += (entry for entry in read if isinstance(entry, YamlProblem))
+        entries = [entry for entry in read if not isinstance(entry, YamlProblem)]
         if not any(isinstance(entry, KeyedRow) for entry in entries):
             rows_with_cells = (one.line for one in entries if len(one.cells) > 1)
             raise TextProblem("tally-layout", next(rows_with_cells, 1))
@@ -99,6 +101,7 @@ def _rows(grid: Grid, notes: TallyNotes, head: TableSchema, parts: _Parts) -> It
             notes.read(filled, index + 1, may_be_title=True)
     for block, rows in lists:
         notes.doubts += _split_votes(grid, block, [row.line - 1 for row in rows if isinstance(row, KeyedRow)])
+        notes.doubts += names_without_votes(grid, block, rows, parts[main_list(parts)])
         yield from _with_notes_read(rows, notes, head, parts, may_have_title=False)
 
 

@@ -138,6 +138,19 @@ def has_clear_surname(name: str) -> bool:
     return name[:1] in _CLEAR_SURNAMES
 
 
+def may_be_name(text: str) -> bool:
+    """Return whether a short text is a surname and a possible given name, or a usual given name alone."""
+    surname = text[:2] if text[:2] in DISTINCTIVE_COMPOUND_SURNAMES else text[:1]
+    given_name = text.removeprefix(surname)
+    if not 0 < len(given_name) <= 2:
+        return False
+    if given_name.startswith("某"):
+        return True
+    if surname in _SURNAMES or len(surname) > 1:
+        return _NON_NAME_CHARS.isdisjoint(given_name)
+    return _GIVEN_NAME_CHARS.issuperset(text)
+
+
 def doubtful_among(text: str, names: Sequence[Span], fact_spans: Sequence[Span]) -> frozenset[Span]:
     """Return the ``names`` that are ordinary words too, and nowhere in the text stand as only names do."""
     starts = {start for start, _end in fact_spans}

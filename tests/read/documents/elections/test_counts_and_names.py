@@ -1,0 +1,181 @@
+"""A count never becomes a candidate, and a person never becomes a count, without a question."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator.read.documents.document_file import read_published_document
+from tests.support.elections import read_election_text as read
+
+ENGLISH = ("Mara Lind", "Tom Reed")
+CHINESE = ("王建国", "李秀英")
+STATIONS = "Station,Mara Lind,Tom Reed\nSchool,198,120\nHall,223,131\n"
+
+
+def rivals_of(label: str) -> tuple[str, str]:
+    return ENGLISH if label.isascii() else CHINESE
+
+
+def in_rows(label: str, votes: int, result: str = "") -> str:
+    first, second = rivals_of(label)
+    return f'Name,Votes,Result\n{first},421,\n{second},251,\n"{label}",{votes},{result}\n'
+
+
+def in_columns(label: str, school: int, hall: int) -> str:
+    first, second = rivals_of(label)
+    return f'Station,{first},{second},"{label}"\nSchool,198,120,{school}\nHall,223,131,{hall}\n'
+
+
+def names(text: str, file: str = "2026.csv") -> list[str]:
+    _head, parts, findings = read(text, file)
+    assert findings == [], text
+    return list(parts["候选人"].column("姓名"))
+
+
+def questions(text: str, file: str = "2026.csv") -> list[tuple[int, str]]:
+    return [(finding.place.line, finding.code) for finding in read(text, file)[2]]
+
+
+@pytest.mark.parametrize("label", ["On the roll", "Not returned", "Spoilt (Village Hall)", "在册", "张数"])
+def test_a_known_count_is_not_a_candidate(label: str):
+    assert names(in_rows(label, 829)) == list(rivals_of(label))
+    assert names(in_columns(label, 437, 392)) == list(rivals_of(label))
+
+
+@pytest.mark.parametrize(
+    ("label", "half"),
+    [
+        ("Stayed home", 5),
+        ("Residents", 900),
+        ("Names Listed", 400),
+        ("无法辨认", 5),
+        ("到场群众", 900),
+        ("拢共", 400),
+        ("Votes for Ed Lake", 40),
+        ("Write-in (Dlamini)", 40),
+        ("张小明得票", 40),
+    ],
+)
+def test_a_doubtful_label_is_questioned_until_it_has_a_result(label: str, half: int):
+    assert questions(in_rows(label, 2 * half)) == [(4, "candidate-or-count")]
+    assert questions(in_columns(label, half, half)) == [(1, "candidate-column")]
+    assert label in names(in_rows(label, 2 * half, "not elected"))
+    assert label in names(in_columns(f"{label} (not elected)", half, half))
+
+
+def test_a_question_quotes_the_label():
+    (finding,) = read("candidates: {Mara Lind: 421, Tom Reed: 251, Stayed home: 9}", "2026.yaml")[2]
+
+    assert "Stayed home" in finding.message
+
+
+@pytest.mark.parametrize("label", ["Write-In, Ed Lake", "BLANK, Ann", "另选他人（张小明）", "王有数"])
+def test_a_name_beside_a_word_of_counts_is_a_candidate(label: str):
+    assert names(in_rows(label, 91))[-1] == label
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["Hope Day", "Sukarno", "J. Church", "Maria de la Cruz", "买买提", "阿不都热合曼", "高兴", "甲某某"],
+)
+@pytest.mark.parametrize("half", [4, 900])
+def test_an_unusual_name_is_not_questioned_even_in_a_landslide(name: str, half: int):
+    assert names(in_rows(name, 2 * half))[-1] == name
+    assert names(in_columns(name, half, half))[-1] == name
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "Church,400",
+        "Smith,400\nChurch,20",
+        "Candidate A,10\nCandidate B,200",
+        "Ann Lee,100\nTom Reed,200\nMara Lind,300",
+    ],
+)
+def test_an_honest_tally_gets_no_question(rows: str):
+    assert questions(f"Name,Votes\n{rows}\n") == []
+
+
+def test_a_name_is_questioned_if_its_votes_are_a_sum_that_beats_the_winner():
+    text = "Name,Votes,Result\nMara Lind,421,elected\nTom Reed,251,\nAnn Lee,672,\n"
+
+    assert questions(text) == [(4, "candidate-or-count")]
+
+
+def test_more_votes_than_voters_are_left_to_the_checks():
+    tally = "Name,Votes,Result\nMara Lind,342,elected\nTom Reed,2230,\n"
+
+    assert questions(tally) == [(3, "candidate-or-count")]
+    assert questions(f"{tally}Ballots cast,571,\n") == []
+
+
+def test_a_write_in_who_is_named_in_a_remark_is_not_dropped():
+    tally = "姓名,得票,说明\n王建国,421,\n另选他人,9,{}\n"
+
+    assert questions(tally.format("张小明")) == [(3, "candidate-or-count")]
+    assert "张小明5票、李四4票" in read(tally.format("张小明5票、李四4票"))[0].texts["说明"][0]
+
+
+@pytest.mark.parametrize(("name", "signed"), [("Ann Lee", "Tellers: Ann Lee"), ("张小明", "计票人：张小明")])
+def test_a_name_without_votes_is_questioned_unless_it_is_a_signature(name: str, signed: str):
+    assert questions(f"Name,Votes\nMara Lind,4\n{name},\n") == [(3, "row-doubt")]
+    assert questions(f"Name,Votes\nMara Lind,4\n{signed},\n") == []
+
+
+@pytest.mark.parametrize(
+    ("text", "question"),
+    [
+        (f"{STATIONS}Whole village,521,251\n", (4, "row-doubt")),
+        (f"{STATIONS}Whole village,418,249\n", (4, "row-doubt")),
+        (
+            "Station,Name,Votes\nA,Ann,40\nA,Bo,9\nB,Ann,30\nB,Bo,8\nBoth,Ann,70\nBoth,Bo,71\n",
+            (6, "row-doubt"),
+        ),
+        ("Name,Station 1,Station 2,Both stations\nAnn,40,30,70\nBo,9,8,71\n", (3, "station-sum")),
+    ],
+)
+def test_a_wrong_total_is_not_added_as_a_station(text: str, question: tuple[int, str]):
+    assert questions(text) == [question]
+
+
+def test_a_total_confirms_a_station_that_resembles_one():
+    assert questions(f"{STATIONS}Square,418,249\nTotal,839,500\n") == []
+
+
+@pytest.mark.parametrize(
+    ("text", "votes"),
+    [
+        (in_rows("Stayed home", 9), [421, 251, 9]),
+        (in_columns("Stayed home", 5, 4), [421, 251, 9]),
+        (in_rows("Votes for Ed Lake", 9), [421, 251]),
+        (f"{STATIONS}Whole village,521,251\n", [942, 502]),
+    ],
+)
+def test_a_published_tally_keeps_its_figures_and_gets_a_note(text: str, votes: list[int]):
+    _head, parts, findings = read(text, reader=read_published_document)
+
+    assert list(parts["候选人"].column("得票")) == votes
+    assert [finding.code for finding in findings] == ["shown-error"]
+
+
+@pytest.mark.parametrize(
+    ("file", "text"),
+    [
+        ("2026.csv", "Name,Votes\nAnn,686 Votes\nBo,1 vote\n"),
+        ("2026.csv", "Name,Votes\nAnn,686 votes Elected\nBo,1\n"),
+        ("2026.csv", "Station,Ann,Bo\nHall,600 votes,0 votes\nSchool,86 votes,1 vote\n"),
+        ("2026.yaml", "- {name: Ann, votes: 686}\n- {name: Bo, votes: 1}\n- {name: Total, votes: 687}\n"),
+        ("2026.yaml", "candidates: {Ann: 686, Bo: 1, Total: 687}\n"),
+    ],
+)
+def test_votes_are_read_with_a_unit_and_from_a_bare_list(file: str, text: str):
+    _head, parts, findings = read(text, file)
+
+    assert (parts["候选人"].keys(("姓名", "得票")), findings) == ([("Ann", 686), ("Bo", 1)], [])
+
+
+def test_a_finding_in_a_bare_list_has_its_line():
+    assert questions("- {name: Ann, votes: 686}\n- {name: Bo, votes: many}\n", "2026.yaml") == [
+        (2, "cell-type")
+    ]
