@@ -17,9 +17,9 @@ from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO, Table
 from generator.read.formats.cells.entry_texts import is_bare_label
-from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import (
     Role,
+    explains_receipt,
     may_name_an_opening,
     says_only_money,
     sounds_like_payment,
@@ -71,12 +71,13 @@ def _is_on_first_day(resource: Resource, row: int) -> bool:
 
 def _is_worded_as_opening(table: Table, row: int) -> bool:
     lead = table.schema.name_of("lead")
-    return lead is not None and may_name_an_opening(normalise_label(table.texts[lead][row]))
+    return lead is not None and may_name_an_opening(table.texts[lead][row])
 
 
 def _reads_as_receipt(table: Table, row: int) -> bool:
     label, voucher = (table.texts.get(table.schema.name_of(role) or "") for role in ("lead", "voucher"))
-    return bool(voucher and voucher[row]) or sounds_like_payment(label[row] if label else "")
+    text = label[row] if label else ""
+    return bool(voucher and voucher[row]) or sounds_like_payment(text) or explains_receipt(text)
 
 
 def _is_unnamed_fund(resource: Resource, row: int) -> bool:
@@ -116,19 +117,44 @@ def possible_openings(resource: Resource, rows: Iterable[int]) -> Iterator[Findi
 
 
 def receipt_is_first_balance(ledger: Resource, ledgers: Sequence[Resource]) -> Iterator[Finding]:
-    """Ask about a village's first entry if it is the whole balance, and only a bare label describes it."""
+    """Ask about the first row of a book without an opening balance, if that row may be the balance."""
+    table = ledger.table
+    if ledger.is_held_back or table.states_opening or not len(table):
+        return
+    if not all(map(table.schema.name_of, ("lead", "category", "income", "balance"))):
+        return
+    columns = series_columns(ledger.item)
+    books = table.keys(columns)
+    first_rows = sorted(map(books.index, set(books)))
+    for row in first_rows:
+        if not _may_be_first_balance(ledger, row, is_first_period=ledger.period == ledgers[0].period):
+            continue
+        earlier = (other for other in ledgers if other.period.start < ledger.period.start)
+        if not any(other.is_held_back or books[row] in other.table.keys(columns) for other in earlier):
+            yield _balance_doubt(ledger, row, Role.OPENING)
+
+
+def _may_be_first_balance(ledger: Resource, row: int, *, is_first_period: bool) -> bool:
+    """Return whether a book's first row is unclassified money in, before which the book held nothing known.
+
+    On the period's first day, any label is suspect that does not say what the money was for. A later row is
+    suspect only if it states its amount as the balance, and its label could be a mere name.
+    """
     table = ledger.table
     schema = table.schema
-    if ledger.period != ledgers[0].period or ledger.is_held_back or table.states_opening or not len(table):
-        return
     names = [schema.name_of(role) or "" for role in ("lead", "category", "income", "balance")]
-    if not all(names):
-        return
-    label, category, income, balance = (table.column(name)[0] for name in names)
-    if not income or income != balance or category != schema.field_named(names[1]).default:
-        return
-    if is_bare_label(label or "", schema) and not (_reads_as_receipt(table, 0) or is_marked(table, 0)):
-        yield _balance_doubt(ledger, 0, Role.OPENING)
+    label, category, income, balance = (table.column(name)[row] for name in names)
+    if not income or income < 0 or balance not in (None, income) or is_marked(table, row):
+        return False
+    field = schema.field_named(names[1])
+    own_word = category if field.is_own(category) else ""
+    if category != field.default and not own_word:
+        return False
+    if _is_on_first_day(ledger, row) and not explains_receipt(f"{label or ''} {own_word}"):
+        return True
+    if own_word or balance is None or row or not is_first_period:
+        return False
+    return is_bare_label(label or "", schema) and not _reads_as_receipt(table, row)
 
 
 def repeated_balances(derived: DerivedTable) -> Iterator[Finding]:
@@ -157,10 +183,12 @@ def _balance_doubt(ledger: Resource, row: int, role: Role) -> Finding:
     """Return the finding that asks whether a row is a balance or an entry."""
     table = ledger.table
     cells = {name: texts[row] for name, texts in table.texts.items()}
+    category = table.schema.field_named(table.schema.name_of("category") or "")
     return row_doubt(
         Place(ledger.path, table.lines[row]),
         _("balance"),
         role,
         sides=filled_sides(cells, table.schema),
         is_mapped=any(mapping.headings for mapping in ledger.mappings),
+        has_category=category.is_own(cells.get(category.name)),
     )

@@ -11,6 +11,7 @@ from itertools import pairwise
 
 from generator.check.arithmetic.cross_table import CrossTotal
 from generator.check.arithmetic.totals import total_row
+from generator.core.values.entry_mark import is_marked
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Resource
@@ -60,7 +61,13 @@ def _stray_totals(resource: Resource) -> Iterator[Finding]:
     if not has_stated_balances and "of_which" not in resource.item.check_names:
         yield from _stray_of_which_rows(resource)
     labels = _total_labels(table)
-    if not has_stated_balances and len(table) - 1 not in labels and _ends_with_sum(table):
+    last = len(table) - 1
+    if (
+        not has_stated_balances
+        and last not in labels
+        and _ends_with_sum(table)
+        and not is_marked(table, last)
+    ):
         yield Finding.of("total-unlabelled", Place(resource.path, table.lines[-1]))
     if labels and any(field.is_numeric for field in table.schema.fields):
         yield from _labelled_totals(resource, labels, has_stated_balances=has_stated_balances)

@@ -1,4 +1,4 @@
-"""The remark by which a ledger's row states that it is an entry, and not a total, balance or duplicate.
+"""The remark by which a row states that it is an entry, and not a total, balance or duplicate.
 
 The answer is in the row itself, so it survives sorting, editing and downloading, and needs no new column.
 """

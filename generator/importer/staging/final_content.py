@@ -9,15 +9,16 @@ from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from generator.core.values.entry_mark import REMARKS, with_mark
 from generator.core.values.finding import Finding
+from generator.core.values.table import Table
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import TargetFile
-from generator.read.formats.csv_text import format_csv
 from generator.read.grids.schema_roles import ledger_sides
+from generator.read.tables.canonical_rows import canonical_bytes
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
 from generator.read.tables.unpaid_rows import unanswered_rows
@@ -57,10 +58,7 @@ def final_content(
         content = _edited(target.content, draft, emptied, marked)
         table, findings = read_csv(content, target.display_path, reader)
         errors = [finding for finding in findings if finding.is_error]
-        misread = set()
-        if can_be_marked(draft):
-            entries = set(table.lines) - {one.place.line for one in errors if one.code == "row-doubt"}
-            misread = {row for row in range(len(draft.records)) if row + FIRST_LINE not in entries}
+        misread = _misread_rows(draft, table, errors)
         if REMARKS in table.texts and not errors:
             # The import has asked about these rows, or proved them by a total that the file lacks.
             misread |= {unpaid.row for unpaid in unanswered_rows(table)}
@@ -72,6 +70,17 @@ def final_content(
             return content, errors
 
 
+def _misread_rows(draft: ParsedTable, stored: Table, errors: Sequence[Finding]) -> set[int]:
+    """Return the rows of a draft that its file does not show to be entries, although a mark would."""
+    if all(field.name != REMARKS for field in draft.item.schema.fields):
+        return set()
+    lines = set(range(FIRST_LINE, FIRST_LINE + len(draft.records)))
+    misread = lines.intersection(error.place.line for error in errors if error.code == "row-doubt")
+    if can_be_marked(draft):
+        misread |= lines.difference(stored.lines)
+    return {line - FIRST_LINE for line in misread}
+
+
 def _edited(content: bytes, draft: ParsedTable, emptied: Cells, marked: Collection[int]) -> bytes:
     if not emptied and not marked:
         return content
@@ -79,8 +88,13 @@ def _edited(content: bytes, draft: ParsedTable, emptied: Cells, marked: Collecti
     for name, row in emptied:
         if name in header:
             rows[row][header.index(name)] = ""
-    lead = draft.item.schema.name_of("lead") or draft.item.schema.name_of("person") or ""
+    schema = draft.item.schema
+    by_column = [dict(zip(header, row, strict=True)) for row in rows]
+    label = schema.name_of("lead") or schema.name_of("person") or ""
     for row in marked:
         cells = draft.records[row].cells
-        rows[row][header.index(REMARKS)] = with_mark(cells[REMARKS], cells.get(lead, ""))
-    return format_csv([header, *rows]).encode()
+        by_column[row][REMARKS] = with_mark(cells[REMARKS], cells.get(label, ""))
+    if marked:
+        # A table may leave out its column of remarks.
+        header = [field.name for field in schema.columns_of([*header, REMARKS])]
+    return canonical_bytes(header, by_column)

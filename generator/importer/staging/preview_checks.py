@@ -44,7 +44,8 @@ from generator.read.folders.period_files import told_apart
 from generator.read.folders.stored_files import book_key, record_key
 from generator.read.formats.cells.grid import cell_name
 from generator.read.formats.cells.row_words import Role
-from generator.read.grids.cell_findings import CellFinding
+from generator.read.grids.cell_findings import CellFinding, answer_address
+from generator.read.grids.rows.report_summaries import doubt_facts
 from generator.read.package_reader import PackageReader
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
@@ -336,7 +337,18 @@ def _locate(finding: Finding, draft: ParsedTable, lines: Mapping[int, int]) -> C
         return CellFinding(finding, draft.sheet)
     finding = _citing_sheet_row(finding, draft, lines)
     finding = replace(finding, place=replace(finding.place, line=draft.records[index].row + 1))
+    if finding.code == "row-doubt" and finding.facts["role"] == Role.OPENING:
+        return _opening_question(finding, draft, index)
     return _cell_finding(finding, draft, index, finding.place.column)
+
+
+def _opening_question(doubt: Finding, draft: ParsedTable, index: int) -> CellFinding:
+    """Return a check's doubt about an opening balance as a question that the clerk can answer."""
+    record = draft.records[index]
+    income = draft.item.schema.name_of("income") or ""
+    cell = answer_address(record.sheet or draft.sheet, record.row, draft.columns[record.block].get(income, 0))
+    facts = doubt_facts(Role.OPENING, record.amount(income), cell)
+    return _cell_finding(Finding.of("sheet-row-doubt", doubt.place, **facts), draft, index, income)
 
 
 def _citing_sheet_row(finding: Finding, draft: ParsedTable, lines: Mapping[int, int]) -> Finding:

@@ -21,6 +21,7 @@ from generator.read.formats.cells.amounts import may_be_split, number_form
 from generator.read.formats.cells.damaged_text import CELL_LIMIT
 from generator.read.formats.cells.swallowed_rows import swallows_rows
 from generator.read.formats.cells.text_file import ROW_LIMIT
+from generator.read.tables.summed_rows import may_hold_split_entry, may_hold_unlabelled_total
 from generator.read.tables.table_reader import TableReader
 
 # These constants detect text that is valid in a cell but still needs the full table reader: whitespace to
@@ -57,8 +58,8 @@ def plain_columns(text: str, reader: TableReader) -> dict[str, list[str]] | None
     if has_own_books or _may_have_split_amount(texts, schema) or _has_private_labels(texts, schema):
         return None
     if schema.rows.accounts is None:
-        return texts
-    doubts = (_may_hold_sums, _may_open_late, _has_row_without_money)
+        return None if may_hold_unlabelled_total(texts, schema) else texts
+    doubts = (_may_hold_sums, _may_open_late, _has_row_without_money, may_hold_split_entry)
     return None if any(doubt(texts, schema) for doubt in doubts) else texts
 
 

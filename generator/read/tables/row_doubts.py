@@ -58,13 +58,16 @@ def filled_sides(cells: Mapping[str, str], schema: TableSchema) -> int:
     return sum(bool(cells[schema.name_of(role) or ""]) for role in ("income", "expense"))
 
 
-def row_doubt(place: Place, what: str, role: Role, *, sides: int, is_mapped: bool) -> Finding:
+def row_doubt(
+    place: Place, what: str, role: Role, *, sides: int, is_mapped: bool, has_category: bool = False
+) -> Finding:
     """Return the finding that asks whether a row is ``what`` (such as a total) or an ordinary entry.
 
     ``sides`` are the row's ``filled_sides``, or 0 if the table is not a ledger. ``is_mapped`` means that the
-    table is read with a mapping that was saved for its headings.
+    table is read with a mapping that was saved for its headings. ``has_category`` means that the row is
+    doubted although it has a category.
     """
-    answer = _how_to_confirm(role, sides)
+    answer = _how_to_confirm(role, sides, has_category=has_category)
     if sides and is_mapped:
         answer = _(
             "{answer}. If you add a column, copy this table's mapping in mappings.yaml and add the new "
@@ -75,10 +78,10 @@ def row_doubt(place: Place, what: str, role: Role, *, sides: int, is_mapped: boo
     words = _NAMES.get(role, ())[: None if sides else 1]
     names = _(" or ").join(_("“{about}”").format(about=translate_term(word)) for word in words)
     remedy = _("call it {names}").format(names=names) if names else _("delete the row")
-    return Finding.of("row-doubt", place, what=what, remedy=remedy, answer=answer)
+    return Finding.of("row-doubt", place, what=what, remedy=remedy, answer=answer, role=role.value)
 
 
-def _how_to_confirm(role: Role, sides: int) -> str:
+def _how_to_confirm(role: Role, sides: int, *, has_category: bool) -> str:
     """Return how the clerk can state that a row which looks like ``role`` is an entry."""
     if not sides:
         return _("add a last row “Total” that includes it")
@@ -86,6 +89,8 @@ def _how_to_confirm(role: Role, sides: int) -> str:
         return _(
             "write income and expense in two rows, each with its “category”, adding the column if need be"
         )
+    if role is Role.PART or has_category:
+        return _("write [separate entry] in its remarks")
     if role is Role.OPENING:
         answer = _("write its “category”, adding the column if need be")
     else:

@@ -39,7 +39,10 @@ CASES = {
     ),
     "no balance was ever stated": ({1: [PAPER], 3: [WATER]}, {1: [None], 3: [None]}, []),
     "the first opening comes later": ({1: [PAPER], 2: [OPENING, WATER]}, {1: [None], 2: [893]}, []),
-    "being first is no reason for doubt": ({1: ["Township grant,银行,700,", PAPER]}, {1: [None]}, []),
+    "a first receipt that says what it is for": ({1: ["Township grant,银行,700,", PAPER]}, {1: [None]}, []),
+    "a first receipt in unknown words": ({1: ["Kitty,银行,700,", PAPER]}, {}, [(1, "row-doubt")]),
+    "unknown words in a later ledger": ({1: [PAPER], 2: ["Kitty,银行,700,"]}, {1: [None], 2: [None]}, []),
+    "an opening in the plural": ({1: ["Opening Balances,银行,700,", PAPER]}, {1: [650]}, []),
     "a first row that may be the opening": ({1: ["账上原有,银行,700,", PAPER]}, {}, [(1, "row-doubt")]),
     "an opening in unknown words": (
         {1: [OPENING], 3: ["账上原有,银行,700,", PAPER]},

@@ -13,6 +13,7 @@ from generator.read.formats.cells.row_words import (
     names_only_a_balance,
     names_only_a_sum,
     proposed_role,
+    usual_balance_label,
 )
 from generator.read.formats.cells.simplified import simplified
 from generator.read.formats.cells.units import MEASURES, money_factor, split_scale
@@ -77,7 +78,8 @@ class Glossary:
             name = text
             colon = ""
             figure = ""
-        word = self._first_of(folded(_CIRCUMSTANCE.sub("", name.lower())))
+        phrase = _CIRCUMSTANCE.sub(" ", name.lower())
+        word = self._first_of(folded(phrase)) or self._known_balance(phrase)
         # "Bank payment" is an entry, though "payment" alone is a side.
         return word + colon + figure if proposed_role(word) and word not in ("收入", "支出") else text
 
@@ -86,6 +88,11 @@ class Glossary:
         pairs = ((phrase[:at], phrase[at:]) for at in range(len(phrase)) if phrase[:at] in self._words)
         firsts = (first for first, second in pairs if balance_role(self._word(second)))
         return self._words.get(phrase) or next(filter(balance_role, map(self._word, firsts)), "")
+
+    def _known_balance(self, phrase: str) -> str:
+        """Return the word for a balance in other words than the glossary's, if the table has balances."""
+        word = usual_balance_label(phrase)
+        return word if word in self._words.values() else ""
 
     def _word(self, text: str) -> str:
         return self._words.get(folded(text), text)

@@ -164,7 +164,7 @@ def _candidates_by_row(cells: Sequence[Cell], span: tuple[date, date]) -> list[M
 
 
 def _is_summary(cells: Sequence[Cell]) -> bool:
-    return any(proposed_role(normalise_label(cell.text)) for cell in cells)
+    return any(proposed_role(cell.text) for cell in cells)
 
 
 def _is_opening(cells: Sequence[Cell]) -> bool:

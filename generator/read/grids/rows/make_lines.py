@@ -16,7 +16,6 @@ from string import ascii_letters, digits
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.entry_mark import REMARKS, has_mark
-from generator.core.values.surnames import SURNAMES
 from generator.read.formats.cells.cell_parser import read_cell
 from generator.read.formats.cells.grid import Kind, column_name
 from generator.read.formats.cells.header_names import is_serial, side_in
@@ -49,6 +48,7 @@ from generator.read.grids.row_data.figure_line import (
 from generator.read.grids.row_data.row_records import ReadContext, Record, opening_category
 from generator.read.grids.rows.group_names import is_group_name, is_place_name
 from generator.read.grids.rows.numbered_parts import NumberedLine, mark_numbered_parts
+from generator.read.grids.rows.recipient_names import is_known_name, person_naming, scheme_naming
 from generator.read.grids.rows.side_labels import clear_side_hints
 from generator.read.grids.schema_roles import (
     account_columns,
@@ -63,7 +63,6 @@ _ZERO = Decimal(0)
 _HALF_CENT = Decimal("0.005")
 _REFERENCE = lazy_regex(r"([A-Z]{1,3})\$?[0-9]+")
 _NUMBERING = f"{digits}{ascii_letters}甲乙丙丁戊己庚辛壬癸"
-_LONGEST_NAME = 4
 _ROLES = ("date", "voucher", "category", "group", "person", "lead", "balance", "account", "count")
 
 
@@ -102,6 +101,8 @@ def table_facts(context: ReadContext, closings: Sequence[Decimal], opening: Deci
         is_opened_later=context.is_record,
         has_waived_cells=any(field.is_waived for field in schema.fields),
         is_of_payments=has_recipients and schema.name_of("amount") is not None,
+        is_of_schemes=schema.name_of("count") is not None,
+        has_remarks=any(field.name == REMARKS for field in schema.fields),
     )
 
 
@@ -177,7 +178,7 @@ class LineMaker:
         has_label = bool(label) or self._label_column is None
         if self._is_label_waived:
             has_label = bool(label or day)
-        line = self._with_figures(record, label or self._first_text(record.row))
+        line = self._with_figures(record, label or normalise_label(self._first_text(record.row)))
         line.day = day
         line.series = tuple(map(cells.__getitem__, self._series))
         line.is_described = self._is_described
@@ -225,7 +226,7 @@ class LineMaker:
         line.is_summary = not has_label or bool(self._role["person"] and is_place_name(label))
         if self._context.grid.formulas and self._sums_its_column(record.row, line.column):
             line.is_summary = True
-        if line.flow and cells.get(REMARKS) and has_mark(cells[REMARKS]):
+        if (line.flow or not self._sides) and cells.get(REMARKS) and has_mark(cells[REMARKS]):
             line.worded = Role.ENTRY
             line.is_answered = True
         elif kind is not RowKind.RECORD:
@@ -241,7 +242,7 @@ class LineMaker:
             details = (normalise_label(record.cells[name]) for name in self._details)
             if Role.PART in map(proposed_role, details):
                 return Role.PART
-        if hint := self._hint(line.label):
+        if hint := self._hint(record.cells.get(self._label_field) or self._first_text(record.row)):
             return hint
         if own_word and (names_only_a_sum(own_word) or names_only_a_balance(own_word)):
             hint = self._hint(own_word)
@@ -259,6 +260,20 @@ class LineMaker:
         self._note_missing_marks()
         if self._role["count"]:
             self._unmark_sum_of_schemes()
+        if not self._sides:
+            self._weigh_names()
+
+    def _weigh_names(self) -> None:
+        """Note in the last row of a list how far its label is a name."""
+        lines = [line for line, _marks in self._marks if line.worded in (None, Role.ENTRY)]
+        if not lines or self._label_column is None:
+            return
+        rows = self._context.grid.rows
+        labels = [rows[line.row][self._label_column].text for line in lines]
+        if self._role["count"]:
+            lines[-1].naming = scheme_naming(labels[-1])
+        else:
+            lines[-1].naming = person_naming(labels[-1], labels[:-1])
 
     def _ignore_constant_quantity(self) -> None:
         """Do not expect a total to add up a quantity that is the same in every row, such as 3 months."""
@@ -326,10 +341,10 @@ class LineMaker:
         money = money_names(self._context.schema)
         groups = Counter(line.section for line in lines)
         for line in lines:
-            is_one_group = line.row in self._group_rows and groups[line.section] == 1
+            line.is_only_row_of_group = line.row in self._group_rows and groups[line.section] == 1
             # One group may be paid as much as all others. A row whose amount cannot be read has its own
             # finding, which a doubt would hide.
-            if is_one_group or line.amounts.keys().isdisjoint(money):
+            if line.is_only_row_of_group or line.amounts.keys().isdisjoint(money):
                 continue
             if all(2 * amount == sums[name] for name, amount in line.amounts.items() if amount):
                 line.likeness = Likeness.NONE
@@ -388,7 +403,7 @@ class LineMaker:
 
     def _first_text(self, row: int) -> str:
         cells = self._context.grid.rows[row][self._block.first : self._block.last + 1]
-        texts = (normalise_label(cell.text) for cell in cells if cell.kind is Kind.TEXT)
+        texts = (cell.text for cell in cells if cell.kind is Kind.TEXT)
         return next((text for text in texts if _has_words(text)), "")
 
     def _amount_without_side(self, row: int) -> dict[str, Decimal]:
@@ -447,8 +462,7 @@ class LineMaker:
             # In a table that counts recipients, each row is a subsidy scheme. Judge by the name, because one
             # scheme may well be larger than all others together.
             return Likeness.WORDS if names_a_scheme(label) else Likeness.NONE
-        is_name = 1 < len(label) <= _LONGEST_NAME and label[:1] in SURNAMES and not is_place_name(label)
-        return Likeness.WORDS if is_name or "某" in label or "*" in label else Likeness.NONE
+        return Likeness.WORDS if is_known_name(label) else Likeness.NONE
 
     def _sums_its_column(self, row: int, column: int) -> bool:
         formula = self._context.grid.formulas.get((row, column), "")

@@ -47,6 +47,17 @@ _ROLE_DESCRIPTIONS = {
 }
 
 
+def doubt_facts(role: Role, amount: Decimal, cell: str) -> dict[str, Any]:
+    """Return the facts of the question whether the ``amount`` in ``cell`` is an entry or has ``role``."""
+    return {
+        "amount": amount,
+        "what": translate_message(_ROLE_DESCRIPTIONS[role]),
+        "cell": cell,
+        "answer": answer_word(role),
+        "likely": translate_message(_TYPED_ANSWERS[ANSWERS[answer_word(role)]]).format(cell=cell),
+    }
+
+
 class Summaries:
     """Reports on the summary rows of one table."""
 
@@ -157,13 +168,7 @@ class Summaries:
                 continue
             asked.add(line.label or str(line.row))
             cell = answer_address(self._context.reporter.sheet, line.row, line.column)
-            message_args: dict[str, Any] = {
-                "amount": line.sole_figure or line.figure or 0,
-                "what": translate_message(_ROLE_DESCRIPTIONS[role]),
-                "cell": cell,
-                "answer": answer_word(role),
-                "likely": translate_message(_TYPED_ANSWERS[ANSWERS[answer_word(role)]]).format(cell=cell),
-            }
+            message_args = doubt_facts(role, line.sole_figure or line.figure or Decimal(0), cell)
             self._context.report("sheet-row-doubt", line.row, line.column, **message_args)
 
     def _check_other_columns(self, line: FigureLine, block: TableBlock, run: Run, word: str) -> None:

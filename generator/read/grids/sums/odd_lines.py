@@ -118,6 +118,11 @@ def _is_odd_edge(search: LineSearch, line: FigureLine, column: _Column, is_balan
     return stands_out and (not search.facts.is_of_payments or _has_one_wrong_digit(column.largest, others))
 
 
+def is_near_sum(amount: Decimal, total: Decimal) -> bool:
+    """Return whether ``amount`` may be ``total``, outdated or mistyped."""
+    return _MIN_SHARE * total <= amount <= _MAX_SHARE * total or _has_one_wrong_digit(amount, total)
+
+
 def _has_one_wrong_digit(amount: Decimal, total: Decimal) -> bool:
     """Return whether ``amount`` is ``total`` with one digit mistyped, such as 2188 for 1188.
 

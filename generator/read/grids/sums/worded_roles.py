@@ -16,9 +16,9 @@ from generator.read.formats.cells.row_words import Role, names_only_a_sum
 from generator.read.grids.row_data.figure_line import FigureLine, Likeness, TableFacts
 from generator.read.grids.sums.balance_chain import BalanceChain
 from generator.read.grids.sums.check_totals import in_blocks
+from generator.read.grids.sums.payment_sums import MOST_PARTS
 
 Roles = dict[FigureLine, Role]
-_MAX_BREAKDOWN_ROWS = 30
 
 
 def roles_by_words(
@@ -27,9 +27,11 @@ def roles_by_words(
     """Return the roles of the rows that are clearly not data, and the rows that may be breakdowns."""
     roles = _evident_roles(lines, facts, chain)
     doubts: Roles = {}
-    if facts.is_searched:
-        for block in in_blocks(lines):
-            _find_breakdowns(block, roles, doubts, chain)
+    for block in in_blocks(lines):
+        if facts.is_searched or facts.sides:
+            # Parts follow their entry in the file, even where the newest entry comes first.
+            _find_breakdowns(sorted(block, key=lambda line: line.row), roles, doubts, chain)
+        if facts.is_searched:
             _doubt_orphans(block, roles, doubts)
             _find_parts_of_balances(block, roles)
     return roles, doubts
@@ -138,17 +140,21 @@ def _find_breakdowns(block: Sequence[FigureLine], roles: Roles, doubts: Roles, c
             or not _may_be_part(first, whole, roles=roles, chain=chain)
         ):
             continue
-        if not is_worded and (whole in roles or whole.is_bare or whole.is_summary):
+        if not is_worded and (whole in roles or whole.is_bare or whole.is_summary or whole.is_answered):
             continue
-        following = block[index + 1 : index + 1 + _MAX_BREAKDOWN_ROWS]
+        following = block[index + 1 : index + 1 + MOST_PARTS]
         below = list(takewhile(partial(_may_be_part, whole=whole, roles=roles, chain=chain), following))
         sums = list(accumulate(abs(line.figure or Decimal(0)) for line in below))
         is_exact = abs(figure) in sums
         parts = [line for line, so_far in zip(below, sums, strict=True) if so_far <= abs(figure)]
-        if is_worded and is_exact:
+        # A category does not show that a row is no part. But only an exact sum puts such a row in doubt, and
+        # only the clerk can leave it out.
+        unsettled = list(takewhile(lambda line: line in roles or not line.is_settled, parts))
+        if is_worded and is_exact and unsettled == parts:
             roles.update(dict.fromkeys(parts, Role.PART))
         elif is_worded:
-            doubts.update({line: Role.PART for line in parts if line not in roles})
+            doubted = parts if is_exact else unsettled
+            doubts.update({line: Role.PART for line in doubted if line not in roles})
         elif is_exact and len(parts) > 1 and all(part.flow * whole.flow >= 0 for part in parts):
             by_sum_alone.append((whole, *parts))
     for _whole, *parts in _without_coincidences(by_sum_alone, block, roles):
@@ -177,7 +183,7 @@ def _find_parts_of_balances(block: Sequence[FigureLine], roles: Roles) -> None:
     for index, whole in enumerate(block):
         if whole not in roles or not whole.balance:
             continue
-        following = block[index + 1 : index + 1 + _MAX_BREAKDOWN_ROWS]
+        following = block[index + 1 : index + 1 + MOST_PARTS]
         parts = list(takewhile(lambda line: line in roles and line.balance and not line.figure, following))
         if len(parts) > 1 and sum(line.balance or 0 for line in parts) == whole.balance:
             roles.update(dict.fromkeys(parts, Role.PART))
@@ -187,11 +193,23 @@ def _may_be_part(line: FigureLine, whole: FigureLine, *, roles: Roles, chain: Ba
     """Return whether ``line`` may be a breakdown row, whose amount is already included in ``whole``."""
     # A breakdown has its parent's date and no voucher of its own, like "labour" and "materials" below
     # "repairs".
-    is_like_part = bool(whole.flow) and line.day == whole.day != "" and line.voucher in ("", whole.voucher)
+    is_like_part = bool(whole.flow) and line.day == whole.day != "" and _shares_voucher(line, whole)
     # After "closing balance" and "of which: cash", a row "bank deposits" continues the breakdown. It is not a
     # second closing balance.
     is_open = line not in roles or roles[line] is roles.get(whole) is Role.CLOSING
-    is_free = not (line.worded or line.is_settled or line in chain.moving) and is_open
+    is_free = not (line.worded or line in chain.moving) and is_open
+    if line.is_settled and not (whole.flow and _shares_book(line, whole)):
+        is_free = False
     return bool(line.figure) and (
         roles.get(line) is Role.PART or (is_free and (line.is_bare or (is_like_part and line.is_described)))
     )
+
+
+def _shares_voucher(line: FigureLine, whole: FigureLine) -> bool:
+    """Return whether a row has no voucher number, that of ``whole``, or one below it, such as 12.1 for 12."""
+    rest = line.voucher.removeprefix(whole.voucher)
+    return not rest or (rest != line.voucher and not rest[0].isdigit())
+
+
+def _shares_book(line: FigureLine, whole: FigureLine) -> bool:
+    return all(name in ("", other) for name, other in zip(line.series, whole.series, strict=True))
