@@ -9,7 +9,7 @@ from generator.importer.import_results import ImportedTable
 from generator.importer.staging.verdict import TableSums, Witness
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.row_words import Role
-from generator.read.grids.cell_findings import CellFinding, FindingFactory, answer_address
+from generator.read.grids.cell_findings import CellFinding, FindingFactory, SkippedKind, answer_address
 from generator.read.grids.row_data.row_answers import RowAnswers
 from generator.read.grids.row_data.row_records import Record
 
@@ -37,6 +37,18 @@ class RowQuestions:
         """Return the kinds of figure that confirm a row's amount."""
         sums = self.sums_of(record)
         return sums.witnesses if sums else ()
+
+    def heading_above(self, record: Record, name: str) -> str:
+        """Return the sheet's own heading of the column ``name``, or ``name`` if the sheet has none."""
+        draft = self.table.draft
+        grid = self.grids.get((record.file, record.sheet))
+        column = draft.columns[record.block].get(name)
+        if grid is None or column is None or column >= grid.width:
+            return name
+        headers = (skipped for skipped in draft.skipped if skipped.kind is SkippedKind.HEADING)
+        lines = [header.row for header in headers if header.sheet == record.sheet and header.row]
+        texts = [grid.rows[line - 1][column].text.strip() for line in lines if line <= record.row]
+        return next(filter(None, reversed(texts)), name)
 
     def ask(self, code: str, record: Record, name: str, **facts: object) -> CellFinding:
         """Return a question at a row's cell in the column ``name``, or else at its first cell."""

@@ -39,7 +39,7 @@ def _question(questions: RowQuestions, record: Record, unpaid: UnpaidRow) -> Cel
     state = unpaid.mark.words
     if draft.item.schema.field_named(name).role:
         return questions.ask("sheet-summary-state", record, name, state=state)
-    heading = quoted_heading(next((text for text, field in draft.headings.items() if field == name), name))
+    heading = quoted_heading(questions.heading_above(record, name))
     return questions.ask("sheet-state", record, name, state=state, heading=heading, typed=typed(heading))
 
 

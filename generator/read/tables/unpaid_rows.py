@@ -17,9 +17,9 @@ from generator.core.values.table import Table
 from generator.read.formats.meanings.payment_marks import (
     DESCRIPTIONS,
     HOUSEHOLD_NAMES,
+    HOUSEHOLD_REMARKS,
     LEDGER_LABELS,
     LEDGER_REMARKS,
-    STATUS_REMARKS,
     MarkReader,
     PaymentMark,
 )
@@ -80,7 +80,7 @@ def _mark_readers(schema: TableSchema) -> Iterator[tuple[str, MarkReader]]:
         remarks = LEDGER_REMARKS
     elif schema.name_of("person") and schema.name_of("amount"):
         by_role = {"person": HOUSEHOLD_NAMES}
-        remarks = STATUS_REMARKS
+        remarks = HOUSEHOLD_REMARKS
     else:
         return
     for field in schema.fields:

@@ -3,7 +3,7 @@
 import pytest
 
 from generator.read import package_reader
-from generator.read.tables.csv_file import read_csv
+from generator.read.tables.csv_file import read_as_shown, read_csv
 from generator.read.tables.table_reader import TableReader
 from generator.read.tables.unpaid_rows import unanswered_rows
 from tests.support.counties import sample_config
@@ -67,6 +67,16 @@ def test_a_total_or_balance_outweighs_only_a_suspicion(description, ending, is_a
 )
 def test_a_household_that_was_not_paid_is_found(row, column):
     assert asked(f"{HOUSEHOLDS}{row}\n", "subsidy") == [(4, column)]
+
+
+def test_a_published_ledger_stays_readable_if_a_further_column_now_shows_a_status():
+    content = PLAIN.replace("remarks", "flag").replace("35,", "35,cheque bounced").encode()
+    reader = TableReader(sample_config().catalogue.versions["finance"][-1].schema)
+    assert [finding.code for finding in read_csv(content, "2026-10.csv", reader)[1]] == ["header-unknown"]
+
+    table, findings = read_as_shown(content, "2026-10.csv", reader, None)
+
+    assert (len(table), [finding.code for finding in findings]) == (2, ["shown-doubt"])
 
 
 @pytest.mark.slow

@@ -17,7 +17,7 @@ from generator.importer.recognise.batch_words import RECOVERY, batch_words
 from generator.importer.recognise.item_reading import ItemReading
 from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.quoting import quoted_heading, typed
-from generator.read.formats.meanings.payment_marks import STATUS_REMARKS
+from generator.read.formats.meanings.payment_marks import STATUSES
 from generator.read.grids.cell_findings import CellFinding, answer_address
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.state_words import (
@@ -29,6 +29,7 @@ from generator.read.grids.columns.state_words import (
     SETTLED,
     STATUS_HEADING,
     WHETHER_SETTLED,
+    status_reader,
 )
 from generator.read.grids.heading.header_rows import HeadingLabel
 
@@ -136,9 +137,8 @@ def _unpaid_wording(draft: BlockDraft, label: HeadingLabel, texts: Mapping[int, 
         return {}
     # English words are found only in the cell itself, which has its spaces. A merged cell is empty.
     written = {draft.grid.rows[row][label.column].text or text: text for row, text in texts.items()}
-    states = {
-        written[cell]: STATUS_REMARKS.explicit_words(cell) for cell in STATUS_REMARKS.candidates(written)
-    }
+    reader = status_reader(draft.vocabulary.schema)
+    states = {written[cell]: reader.explicit_words(cell) for cell in reader.candidates(written)}
     return {text: words for text, words in states.items() if words}
 
 
@@ -224,5 +224,5 @@ def _quoted(draft: BlockDraft, state: str) -> str:
     if not state:
         return _("(empty)")
     is_short = len(state) <= _LONGEST_STATE and "代" not in state
-    is_plain = is_short or STATUS_REMARKS.explicit_words(state) == state
+    is_plain = is_short or STATUSES.explicit_words(state) == state
     return state if is_plain and not draft.reporter.hides(state) else draft.reporter.shown(state)

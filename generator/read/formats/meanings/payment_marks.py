@@ -32,28 +32,29 @@ class PaymentMark:
 class MarkReader:
     """Finds the marks in one kind of column.
 
-    - ``meanings`` are those that such a column can have.
-    - In a ``is_description`` column, most words name the purpose of the money.
-    - In a ``is_label`` column, such as names or categories, only a clause of its own is a mark.
+    The words of ``meanings`` count among other words too, and those of ``clause_meanings`` only in a clause
+    of their own. If the column ``is_description``, most of its words name the purpose of the money.
     """
 
-    meanings: tuple[MeaningWords, ...]
+    meanings: tuple[MeaningWords, ...] = ()
+    clause_meanings: tuple[MeaningWords, ...] = ()
     is_description: bool = False
-    is_label: bool = False
 
     def candidates(self, texts: Collection[str]) -> set[str]:
         """Return those of a column's ``texts`` that may have a mark."""
-        meanings = (*self.meanings, _ACCRUED) if self.is_description else self.meanings
+        meanings = [*self.meanings, *self.clause_meanings]
+        if self.is_description:
+            meanings.append(_ACCRUED)
         return {text for meaning in meanings for text in meaning.candidates(texts)}
 
     def mark_in(self, text: str, description: str = "") -> PaymentMark | None:
         """Return the mark in ``text``, if it has one. ``description`` is that of the same ledger row."""
         gives_back = bool(_MONEY_BACK.find(text) or _MONEY_BACK.find(description))
-        for meaning in self.meanings:
+        for meaning in (*self.meanings, *self.clause_meanings):
             words = _own_clause(text, meaning)
             if words and not (gives_back and _MONEY_BACK.is_all_of(words)):
                 return PaymentMark(words, is_explicit=True)
-        if self.is_label or _OTHER_MONEY.find(text):
+        if _OTHER_MONEY.find(text):
             return None
         if not gives_back and (mark := self._among_other_words(text)):
             return mark
@@ -80,10 +81,11 @@ class MarkReader:
 
 DESCRIPTIONS = MarkReader((VOID, UNPAID), is_description=True)
 LEDGER_REMARKS = MarkReader((VOID, UNPAID))
-LEDGER_LABELS = MarkReader((VOID,), is_label=True)
-# Households' remarks, and any column that is not published and so may hold statuses.
-STATUS_REMARKS = MarkReader((VOID, UNPAID, NOT_GRANTED))
-HOUSEHOLD_NAMES = MarkReader((VOID, UNPAID, NOT_GRANTED), is_label=True)
+LEDGER_LABELS = MarkReader(clause_meanings=(VOID,))
+HOUSEHOLD_REMARKS = MarkReader((VOID, UNPAID, NOT_GRANTED))
+HOUSEHOLD_NAMES = MarkReader(clause_meanings=(VOID, UNPAID, NOT_GRANTED))
+# For a column that is not published, and so may hold statuses, in any table but a list of households.
+STATUSES = MarkReader((VOID, UNPAID), clause_meanings=(NOT_GRANTED,))
 
 
 def _own_clause(text: str, meaning: MeaningWords) -> str:

@@ -18,7 +18,7 @@ from generator.core.values.item import Field
 from generator.core.values.surnames import SURNAMES
 from generator.read.formats.cells.grid import Cell, Grid, column_name
 from generator.read.formats.cells.header_names import Vocabulary
-from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.cells.normalise_label import folded, normalise_label
 from generator.read.formats.cells.quoting import quoted_heading, typed
 from generator.read.formats.cells.title_dates import find_dates, times_of
 from generator.read.formats.cells.units import MEASURES, money_factor, unit_of_heading
@@ -193,7 +193,8 @@ class BlockDraft:
 
     def is_just_mapped(self, label: HeadingLabel) -> bool:
         """Return whether the clerk mapped a heading in this import, and not in an earlier one."""
-        return any(normalise_label(text) in self.answers.just_mapped for text in (label.text, label.lower))
+        mapped = set(map(folded, self.answers.just_mapped))
+        return any(folded(text) in mapped for text in (label.text, label.lower, label.written))
 
     def is_of_other_period(self, label: HeadingLabel) -> bool:
         """Return whether a heading names a month, quarter or year that is outside the table's period."""

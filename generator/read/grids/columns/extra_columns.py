@@ -159,7 +159,7 @@ def _bearing(name: str, written: Sequence[str], schema: TableSchema) -> str:
     figures = {row: found for row, text in enumerate(texts) if (found := figure_in(text_cell(text)))}
     if holds_money(HeadingLabel(0, "", name), figures, {}):
         return _("Amount")
-    if questions_payment(name, set(written)):
+    if questions_payment(name, set(written), schema):
         return _("Status")
     if schema.name_of("income") and 2 * sum(bool(mark_of(text)) for text in texts) > len(texts):
         return _("Income or expense")

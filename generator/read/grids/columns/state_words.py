@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.item import TableSchema
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.meanings.payment_marks import STATUS_REMARKS
+from generator.read.formats.meanings.payment_marks import HOUSEHOLD_REMARKS, STATUSES, MarkReader
 
 _PAYING = "(?:发放|支付|打款|打卡|到[账帐]|领取|兑付|交易|入账|付款|转账|汇款|代发|拨付|结算|审核|处理)"
 _GRANTING = "(?:批准?|准予|同意|通过|符合|合格|属实|认定|享受|纳入|救助|受理)"
@@ -37,11 +38,17 @@ SETTLED = lazy_regex(f"(?:^|已经?){_ENDED}")
 NO = ("否", "×", "✗", "N", "未")
 
 
-def questions_payment(heading: str, texts: Collection[str]) -> bool:
+def status_reader(schema: TableSchema) -> MarkReader:
+    """Return the reader for the columns of a table that are not published."""
+    return HOUSEHOLD_REMARKS if schema.name_of("person") else STATUSES
+
+
+def questions_payment(heading: str, texts: Collection[str], schema: TableSchema) -> bool:
     """Return whether a column suggests that any row is unpaid, void, rejected or already settled."""
     words = set(map(normalise_label, texts))
     if FAILURE_HEADING.search(heading) or WHETHER_SETTLED.search(heading):
         return any(word not in NO for word in words)
     if STATUS_HEADING.search(heading) and not PERSONAL_STATUS_HEADING.search(heading):
         return not all(map(DONE.fullmatch, words))
-    return any(map(STATUS_REMARKS.explicit_words, texts))
+    reader = status_reader(schema)
+    return any(map(reader.explicit_words, reader.candidates(texts)))

@@ -2,7 +2,7 @@
 
 import pytest
 
-from generator.read.formats.meanings.payment_marks import DESCRIPTIONS, LEDGER_REMARKS, STATUS_REMARKS
+from generator.read.formats.meanings.payment_marks import DESCRIPTIONS, HOUSEHOLD_REMARKS, LEDGER_REMARKS
 
 
 def texts(lines: str) -> list[str]:
@@ -73,8 +73,8 @@ def kind_of(reader, text):
         (DESCRIPTIONS, "ordinary", ORDINARY_DESCRIPTIONS),
         (LEDGER_REMARKS, "marked", MARKED_REMARKS),
         (LEDGER_REMARKS, "ordinary", ORDINARY_REMARKS),
-        (STATUS_REMARKS, "marked", MARKED_HOUSEHOLDS),
-        (STATUS_REMARKS, "ordinary", ORDINARY_HOUSEHOLDS),
+        (HOUSEHOLD_REMARKS, "marked", MARKED_HOUSEHOLDS),
+        (HOUSEHOLD_REMARKS, "ordinary", ORDINARY_HOUSEHOLDS),
     ],
     ids=range(7),
 )
