@@ -123,7 +123,7 @@ def _read_leniently(
         if not _has_error(findings):
             return table, findings + notes
     errors = [finding for finding in asked.findings if finding.is_error]
-    excused = (*_QUESTIONS, *SHEETS, "header-unknown")
+    excused = (*_QUESTIONS, *SHEETS, "header-unknown", "row-unpaid")
     if not errors or not all(finding.code in excused for finding in errors):
         return None
     reminders = [as_reminder(finding) if finding.is_error else finding for finding in asked.findings]

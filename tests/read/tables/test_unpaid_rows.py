@@ -2,6 +2,7 @@
 
 import pytest
 
+from generator.core.values.column_mapping import ColumnMapping
 from generator.read import package_reader
 from generator.read.tables.csv_file import read_as_shown, read_csv
 from generator.read.tables.table_reader import TableReader
@@ -77,6 +78,16 @@ def test_a_published_ledger_stays_readable_if_a_further_column_now_shows_a_statu
     table, findings = read_as_shown(content, "2026-10.csv", reader, None)
 
     assert (len(table), [finding.code for finding in findings]) == (2, ["shown-doubt"])
+
+
+@pytest.mark.parametrize(("memo", "codes"), [("VOID", ["row-unpaid"]), ("VOID [separate entry]", [])])
+def test_a_column_that_a_saved_mapping_leaves_out_can_still_mark_a_row(memo, codes):
+    content = f"date,description,income,expense,flag\n2026-10-07,Paint,,35,{memo}\n".encode()
+    headings = ("date", "description", "income", "expense", "flag")
+    mapping = ColumnMapping(columns={"flag": ""}, headings=headings)
+    reader = TableReader(sample_config().catalogue.versions["finance"][-1].schema, mappings=[mapping])
+
+    assert [finding.code for finding in read_csv(content, "2026-10.csv", reader)[1]] == codes
 
 
 @pytest.mark.slow

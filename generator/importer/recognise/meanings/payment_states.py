@@ -135,8 +135,7 @@ def _unpaid_wording(draft: BlockDraft, label: HeadingLabel, texts: Mapping[int, 
     """
     if any(column.index == label.column for column in draft.columns):
         return {}
-    # English words are found only in the cell itself, which has its spaces. A merged cell is empty.
-    written = {draft.grid.rows[row][label.column].text or text: text for row, text in texts.items()}
+    written = {cell: texts[row] for row, cell in draft.cells.written(label).items()}
     reader = status_reader(draft.vocabulary.schema)
     states = {written[cell]: reader.explicit_words(cell) for cell in reader.candidates(written)}
     return {text: words for text, words in states.items() if words}

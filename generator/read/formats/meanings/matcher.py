@@ -81,7 +81,9 @@ class MeaningWords:
         This is much faster than they are, and is meant for whole columns.
         """
         column = _squeezed("\n".join(texts))
-        phrases = [phrase for phrase in self._squeezed_phrases if phrase in column]
+        by_initial = self._squeezed_phrases
+        initials = by_initial.keys() & set(column)
+        phrases = [phrase for initial in initials for phrase in by_initial[initial] if phrase in column]
         if not phrases:
             return set()
         return {text for text in texts if any(map(_squeezed(text).__contains__, phrases))}
@@ -139,8 +141,12 @@ class MeaningWords:
         return self._pattern(self._listed("words") + self._listed("alone"))
 
     @cached_property
-    def _squeezed_phrases(self) -> set[str]:
-        return set(map(_squeezed, self._listed("words") + self._listed("alone")))
+    def _squeezed_phrases(self) -> dict[str, list[str]]:
+        """Return the phrases as ``candidates`` compares them, by their first character."""
+        by_initial: dict[str, list[str]] = {}
+        for phrase in map(_squeezed, self._listed("words") + self._listed("alone")):
+            by_initial.setdefault(phrase[0], []).append(phrase)
+        return by_initial
 
     def _pattern(self, phrases: Iterable[str]) -> re.Pattern[str]:
         # An exception comes first, so that it uses up the word that it contains.
@@ -160,8 +166,9 @@ def clauses_of(text: str) -> list[str]:
     return _CLAUSE_END.split(_comparable(text))
 
 
+@lru_cache(maxsize=1)
 def _squeezed(text: str) -> str:
-    """Return a text in lower case, with its words joined up. Whole columns are too big to cache."""
+    """Return a text in lower case, with its words joined up. Meanings ask about one column in turn."""
     letters = unicodedata.normalize("NFKC", without_unseen(text)).lower()
     for joiner in " _-":
         letters = letters.replace(joiner, "")

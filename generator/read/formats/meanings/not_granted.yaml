@@ -6,10 +6,12 @@ en:
     not eligible, ineligible, no longer eligible, does not qualify, did not qualify, disqualified,
     not approved, not granted, not awarded, not claimed, unclaimed, did not collect, did not receive,
     application rejected, application refused, application denied, application withdrawn,
+    on hold, held pending, pending review, pending appeal, suspended pending, withdrawn from, returned to county,
+    returned to the county, returned to treasury, no bank account, awaiting bank details, did not turn up,
     payment suspended, payment refused, money returned, funds returned, removed from list, removed from the list,
   ]
   alone: [
-    deceased, died, dead, passed away, moved away, moved out, left the village, emigrated, withdrew, withdrawn,
+    deceased, died, dead, passed away, moved away, moved out, left village, left the village, emigrated, withdrew, withdrawn,
     suspended, terminated, discontinued, denied, waived, forfeited, reversed, held, held back, under review,
     waiting list, waitlisted, not entitled, card expired, no account,
   ]
@@ -22,7 +24,7 @@ en:
 zh:
   words: [
     退回, 停发, 缓发, 未领, 未领取, 没领, 没有领, 无法领取, 无法打卡, 停止发放, 暂停发放, 暂缓发放, 不再发, 不予发, 不发放,
-    停止享受, 不再享受, 不予享受, 停止补贴, 不再补贴, 不予补贴, 取消资格, 取消发放, 起取消, 起退出, 停保, 清退,
+    停止享受, 不再享受, 不予享受, 停止补贴, 不再补贴, 不予补贴, 取消资格, 资格取消, 待重发, 取消发放, 起取消, 起退出, 停保, 清退,
     下月发, 下月补发, 下月再发, 下月一并, 下季度发, 下季度补发, 下季度一并, 下次发, 下次补发, 下批发, 下批补发, 待补发, 另行发放, 另行补发,
     不批, 未批, 待批, 不予批准, 未获批, 不同意, 未同意, 不通过, 未通过, 没通过, 没有通过, 不符合, 不合格, 不属实,
     不予认定, 未认定, 不予纳入, 不予救助, 不予受理, 未受理, 待审, 审批中, 审核中, 否决, 驳回, 拒绝, 自愿放弃,

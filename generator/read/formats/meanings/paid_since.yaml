@@ -1,13 +1,14 @@
 # After words such as "returned" or "deceased": the money was paid after all.
 en:
   words: [
-    paid, repaid, resent, re sent, reissued, re issued, now received, since received, now settled, now cleared,
-    collected by, received by, signed for by, transferred to, goes to,
+    paid, received, collected, repaid, resent, re sent, reissued, re issued, now settled, now cleared,
+    signed for by, transferred to, goes to,
   ]
   except: [
     not paid, never paid, yet paid, be paid, not been paid, wasn't paid, nothing paid, last paid, paid next,
-    paid until, paid up to, paid back, be resent, be reissued, not reissued, be collected by, not collected by,
-    not received by,
+    paid until, paid up to, paid back, be resent, be reissued, not reissued,
+    not received, never received, yet received, be received, not collected, yet collected, be collected,
+    invoice received, bill received, goods received,
   ]
 zh:
   words: [

@@ -49,16 +49,13 @@ class MarkReader:
 
     def mark_in(self, text: str, description: str = "") -> PaymentMark | None:
         """Return the mark in ``text``, if it has one. ``description`` is that of the same ledger row."""
-        gives_back = bool(_MONEY_BACK.find(text) or _MONEY_BACK.find(description))
-        for meaning in (*self.meanings, *self.clause_meanings):
-            words = _own_clause(text, meaning)
-            if words and not (gives_back and _MONEY_BACK.is_all_of(words)):
-                return PaymentMark(words, is_explicit=True)
-        if _OTHER_MONEY.find(text):
-            return None
-        if not gives_back and (mark := self._among_other_words(text)):
-            return mark
-        if self.is_description and (words := _ACCRUED.find_at_start(text)):
+        # Compiling the patterns is slow, and most texts that get here only resemble an accrual.
+        if any(meaning.candidates([text]) for meaning in (*self.meanings, *self.clause_meanings)):
+            mark = self._void_or_unpaid(text, description)
+            if mark is not None:
+                return mark
+        words = _ACCRUED.find_at_start(text) if self.is_description else ""
+        if words and not _OTHER_MONEY.find(text):
             return PaymentMark(words, is_explicit=False)
         return None
 
@@ -66,6 +63,16 @@ class MarkReader:
         """Return the words of an explicit mark in ``text``, or ""."""
         mark = self.mark_in(text)
         return mark.words if mark is not None and mark.is_explicit else ""
+
+    def _void_or_unpaid(self, text: str, description: str) -> PaymentMark | None:
+        gives_back = bool(_MONEY_BACK.find(text) or _MONEY_BACK.find(description))
+        for meaning in (*self.meanings, *self.clause_meanings):
+            words = _own_clause(text, meaning)
+            if words and not (gives_back and _MONEY_BACK.is_all_of(words)):
+                return PaymentMark(words, is_explicit=True)
+        if gives_back or _OTHER_MONEY.find(text):
+            return None
+        return self._among_other_words(text)
 
     def _among_other_words(self, text: str) -> PaymentMark | None:
         for meaning in self.meanings:

@@ -9,6 +9,7 @@ en:
     not disbursed, not yet disbursed, not transferred, not yet transferred, did not go through, never went through,
     awaiting payment, waiting for payment, payment pending, pending payment, payment outstanding, payment withheld,
     payment on hold, still owed, still owing, still outstanding, still due, not yet due,
+    payment due, has not paid, have not paid, hasn't paid, did not pay, bounced back,
     payment failed, transfer failed, transaction failed, failed payment, failed transfer, payment declined,
     payment rejected, transfer rejected, payment returned, transfer returned, cheque returned, check returned,
     returned cheque, returned check, returned payment, returned by bank, returned by the bank,
@@ -38,6 +39,7 @@ zh:
     未收到, 未收款, 未到账, 未到帐, 未交款, 未缴款, 未缴纳, 未发, 未发放, 未能支付, 未能发放, 未能到账,
     没付, 没付款, 没付钱, 没有付, 没支付, 没有支付, 没给钱, 没收到, 没有收到, 没到账, 没有到账, 没发, 没有发, 没打款,
     待付, 待付款, 待支付, 待收款, 待发, 待发放, 待拨付, 暂不支付, 暂不发放, 暂缓支付, 无法支付, 无法发放,
+    支付未成功, 货款未结, 对方未交, 欠款未还,
     支付失败, 付款失败, 转账失败, 汇款失败, 交易失败, 打款失败, 打卡失败, 发放失败, 代发失败, 银行退回, 被退回, 退票, 退汇,
   ]
   alone: [

@@ -69,6 +69,11 @@ class ColumnCells:
             }
         return self._texts[index]
 
+    def written(self, label: HeadingLabel) -> dict[int, str]:
+        """Return the ``texts`` with their spaces, without which English words cannot be told apart."""
+        texts = self.texts(label).items()
+        return {row: self._grid.rows[row][label.column].text or merged for row, merged in texts}
+
     def figures(self, label: HeadingLabel) -> Figures:
         """Return a column's numbers by row, with money in yuan, or {} if most cells are not numbers."""
         if label.column not in self._figures:

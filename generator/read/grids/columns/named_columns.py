@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping
 
 from generator.core.language import _
+from generator.core.values.entry_mark import has_mark
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import Field
 from generator.core.values.village import Village
@@ -14,6 +15,7 @@ from generator.read.formats.cells.grid import BLANK
 from generator.read.formats.cells.normalise_label import listed_word, normalise_label
 from generator.read.formats.cells.row_words import balance_role
 from generator.read.formats.cells.units import MEASURES, money_factor, unit_of_heading
+from generator.read.formats.meanings.payment_marks import STATUSES
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.amount_parts import leave_parts_of_amount
 from generator.read.grids.columns.column_contents import take_turns
@@ -84,6 +86,8 @@ class NamedColumns:
         draft.plan.findings += map(CellFinding, _unmapped_findings(draft))
         if not draft.plan.findings:
             _name_entries_by_category(draft)
+        for label in left_out:
+            _report_unpaid(draft, label)
         return None
 
     def _compare_village(self, draft: BlockDraft, label: HeadingLabel) -> None:
@@ -152,6 +156,18 @@ def _name_entries_by_category(draft: BlockDraft) -> None:
         draft.columns.append(MappedColumn(category.column, category.text, schema.field_named(lead)))
 
 
+def _report_unpaid(draft: BlockDraft, label: HeadingLabel) -> None:
+    """Report the rows that a column calls void or unpaid, although a saved mapping leaves it out."""
+    money = [heading for role in ("income", "expense") if (heading := draft.in_role(role))]
+    texts = draft.cells.written(label)
+    marked = set(filter(STATUSES.explicit_words, STATUSES.candidates(set(texts.values()))))
+    for row, text in texts.items():
+        if text not in marked or any(has_mark(cell.text) for cell in draft.grid.rows[row]):
+            continue
+        if any(draft.cells.figures(heading).get(row) for heading in money):
+            draft.report("row-unpaid", row, label.column)
+
+
 def _unmapped_findings(draft: BlockDraft) -> list[Finding]:
     extras = [_extra(draft, label) for label in draft.unplaced]
     present = {column.field.name for column in draft.columns} | draft.supplied
@@ -163,7 +179,7 @@ def _extra(draft: BlockDraft, label: HeadingLabel) -> Extra:
     name = None if draft.reporter.hides_all else draft.heading(label)
     shown = name or _("column {position}").format(position=label.column + 1)
     place = Place(draft.reporter.file, draft.table.heading.row + 1, name)
-    return Extra(label.text, shown, place, list(draft.cells.texts(label).values()))
+    return Extra(label.text, shown, place, list(draft.cells.written(label).values()))
 
 
 def _choose_among(draft: BlockDraft, field: Field) -> None:
