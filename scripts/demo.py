@@ -15,6 +15,7 @@ import sys
 import threading
 import time
 from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 
 from generator.admin.county.checkout_history import replay_checkout
@@ -22,15 +23,13 @@ from generator.admin.county.checkout_versions import CONTENT
 from generator.admin.county.template_files import sample_files
 from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.cli import VERBS
-from generator.commands.common_options import effective_date, show_progress
-from generator.commands.county.build import print_report
-from generator.commands.terminal import say, warn
+from generator.commands.common_options import effective_date
+from generator.commands.terminal import TERMINAL, say, show_progress, warn
 from generator.core.config.settings import load_settings
 from generator.core.config.user_language import choice_in_county
 from generator.core.git.queries import commit_of, list_files_at
 from generator.core.language.languages import ENGLISH
 from generator.core.language.translate import _, for_user, user_language
-from generator.core.system.console import Console
 from generator.core.system.disk_errors import problem_text
 from generator.core.system.loopback_server import serving_audit_site, serving_folder, with_address
 from generator.core.system.program_files import files_below
@@ -39,6 +38,7 @@ from generator.core.values.finding import SetupError
 from generator.core.values.site import File
 from generator.publish.builder.build_county import BuildPaths, run_build
 from generator.publish.builder.write_output import write_files
+from generator.publish.steps.build_step import print_report
 
 SET_UP = ("schemas", "site_config", "mkdocs.yml", ".gitignore")
 _COMMAND = re.compile(rf"(?<![A-Za-z/])cunwu(?= (?:{'|'.join(VERBS)})(?![A-Za-z-]))")
@@ -49,7 +49,8 @@ def with_full_commands(message: str) -> str:
     return _COMMAND.sub(".venv/bin/cunwu", for_user(message))
 
 
-CONSOLE = Console(
+CONSOLE = replace(
+    TERMINAL,
     say=lambda message: say(with_full_commands(message)),
     warn=lambda message: warn(with_full_commands(message)),
 )
@@ -100,7 +101,7 @@ def build(county: Path, paths: BuildPaths) -> bool:
         notify=CONSOLE.warn,
         today=effective_date(None, None),
     )
-    print_report(report, time.monotonic() - started, county, console=CONSOLE)
+    print_report(report, time.monotonic() - started, county, CONSOLE)
     return not (report.failures or report.errors)
 
 

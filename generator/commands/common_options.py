@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import sys
 from collections.abc import Iterable
 from datetime import UTC, date, datetime
 from pathlib import Path
@@ -11,15 +10,16 @@ from typing import Any
 
 import click
 
-from generator.commands.terminal import QUIET, draw_progress, warn, write
+from generator.commands.terminal import warn, write
 from generator.core.config.settings import Settings
 from generator.core.config.staff_language import county_around
 from generator.core.language import N_, _, for_user, in_user_language
 from generator.core.system.atomic_write import replacing, write_all
+from generator.core.values.clock import Clock
 from generator.core.values.publication_log import CHINA
 from generator.privacy.printed_paths import without_personal_paths
 
-_MANY_PICTURES = 50
+CLOCK = Clock(lambda: datetime.now(UTC))
 
 
 def county_here() -> Path:
@@ -85,20 +85,6 @@ def write_parts(parts: Iterable[str], output: Path | None) -> None:
             write_all(file, part.encode())
 
 
-def show_progress(done: int, total: int, name: str) -> None:
-    """Say on standard error how much of something long is done; a terminal shows it in one line."""
-    if sys.stderr.isatty():
-        draw_progress(done, total, name)
-    elif done % 50 == 0 or (done == total and not os.environ.get(QUIET)):
-        warn(f"{done}/{total}")
-
-
-def show_pictures_read(done: int, total: int) -> None:
-    """Show the progress of reading pictures; outside a terminal only when there are many."""
-    if sys.stderr.isatty() or total >= _MANY_PICTURES:
-        show_progress(done, total, _("pictures"))
-
-
 def settings_without_lists(root: Path) -> Settings:
     """Return the settings of a county that may lack its lists of persons, and say so where it does."""
     from generator.core.config.settings import load_settings
@@ -135,23 +121,7 @@ as_of_option = click.option(
 
 def effective_date(as_of: date | None, pinned: date | None) -> date:
     """Return the day against which deadlines are checked: the option, else county.yaml's, else today."""
-    return as_of or pinned or china_date(datetime.now(UTC))
-
-
-def day_of_lists(settings: Settings) -> date:
-    """Return the day that decides whether a list has expired: only a demonstration may pin it."""
-    return effective_date(None, settings.as_of)
-
-
-def report_pinned_day(asked: date | None, settings: Settings) -> None:
-    """Warn that ``as_of`` in county.yaml is ignored for the site, unless the county is a demonstration."""
-    if asked is None and settings.check_as_of != settings.as_of:
-        warn(
-            _(
-                "Note: as_of in county.yaml has no effect on the site, which is built for today; "
-                "delete that line unless this is a demo"
-            )
-        )
+    return as_of or pinned or CLOCK.today()
 
 
 def china_date(moment: datetime) -> date:

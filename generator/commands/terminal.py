@@ -5,13 +5,11 @@ from __future__ import annotations
 import os
 import re
 import sys
-from pathlib import Path
 
 import click
 
 from generator.core.language import _
-from generator.core.language.languages import SOURCE
-from generator.core.language.translate import for_terminal, terminal_language
+from generator.core.language.translate import for_terminal
 from generator.core.system.console import Console
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.system.verbose import is_verbose
@@ -23,6 +21,7 @@ QUIET = "CUNWU_QUIET"
 _CONTROL = lazy_regex(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]|\r(?!\n|$)")
 _CLEAR = "\r\033[K"
 _BAR = 24
+_MANY_PICTURES = 50
 _LONGEST_DRAWN = 56
 
 
@@ -63,6 +62,20 @@ def draw_progress(done: int, total: int, name: str = "") -> None:
     _draw(f"[{bar:<{_BAR}}] {done}/{total} " + name if done < total else "")
 
 
+def show_progress(done: int, total: int, name: str) -> None:
+    """Say on standard error how much of something long is done; a terminal shows it in one line."""
+    if sys.stderr.isatty():
+        draw_progress(done, total, name)
+    elif done % 50 == 0 or (done == total and not os.environ.get(QUIET)):
+        warn(f"{done}/{total}")
+
+
+def show_pictures_read(done: int, total: int) -> None:
+    """Show the progress of reading pictures; outside a terminal only when there are many."""
+    if sys.stderr.isatty() or total >= _MANY_PICTURES:
+        show_progress(done, total, _("pictures"))
+
+
 def _begin_step(heading: str) -> None:
     (_draw if is_watched() and not is_verbose() else say)(heading)
 
@@ -94,11 +107,13 @@ def _coloured(text: str, lead: str = "") -> str:
     return re.sub(pattern, lambda mark: click.style(mark[0], mark.lastgroup, bold=True), text, flags=re.M)
 
 
-TERMINAL = Console(say, warn, _begin_step)
-
-
-def in_user_edition(site: Path, page: str) -> str:
-    """Return the address of ``page`` in the user's language, if the folder ``site`` has that edition."""
-    language = terminal_language()
-    translated = f"{language.code if language else SOURCE}/{page}"
-    return translated if (site / translated).is_dir() else page
+TERMINAL = Console(
+    say=say,
+    warn=warn,
+    begin=_begin_step,
+    detail=detail,
+    highlight=say,
+    write=write,
+    progress=show_progress,
+    pictures_read=show_pictures_read,
+)

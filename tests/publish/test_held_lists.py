@@ -54,10 +54,7 @@ class Host(HookedServer):
         self.git("clone", "--quiet", "--no-local", str(self.store), str(self.work))
         pipeline = {"CI": "1", "CUNWU_STAGED": "1", "CUNWU_PRIVATE": str(self.folder / "private")}
         pipeline["GIT_COMMITTER_DATE"] = f"{on(day)}T13:00:00+08:00"
-        with (
-            patch("generator.commands.common_options.datetime", wraps=datetime) as clock,
-            patch("generator.commands.server.publish.datetime", clock),
-        ):
+        with patch("generator.commands.common_options.datetime", wraps=datetime) as clock:
             clock.now.return_value = datetime.combine(on(day), time(5), UTC)
             with patch.dict(os.environ, pipeline | variables):
                 done = self.on_server("deploy", self.www)

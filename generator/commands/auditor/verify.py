@@ -7,25 +7,20 @@ leaked personal data.
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 
 import click
 
-from generator.check.reports.finding_json import printed_finding
-from generator.check.reports.finding_text import line_with_file
 from generator.commands.common_options import effective_date, root_option
-from generator.commands.terminal import detail, say
-from generator.core.language import N_, _, for_user, ngettext
+from generator.commands.terminal import TERMINAL
+from generator.core.language import N_, _
 from generator.core.system.verbose import is_verbose
 from generator.publish.http_client import is_web_address
+from generator.publish.steps.verify_step import print_verification
 from generator.publish.verify.verify_county import (
-    Verification,
     VerifyOptions,
     verify_county,
 )
-
-_MAX_LISTED = 50
 
 
 @click.command()
@@ -93,44 +88,6 @@ def verify(
     notes_head = is_verbose() or form == "json"
     options = VerifyOptions(site, older, head, authority, skips_history, skips_lists, reads_all, notes_head)
     result = verify_county(root, options, effective_date(None, None))
-    print_verification(result, form)
+    print_verification(result, TERMINAL, form)
     if any(finding.is_error for finding in result.findings):
         raise SystemExit(1)
-
-
-def print_verification(result: Verification, form: str = "text") -> None:
-    """Print what was checked, the mismatches and the verdict."""
-    findings = result.findings
-    notes = [*result.notes, *result.skipped]
-    if form == "json":
-        report = {
-            "told": list(map(for_user, notes)),
-            "findings": [printed_finding(finding) for finding in findings],
-        }
-        say(json.dumps(report, ensure_ascii=False, indent=1))
-        return
-    for line in notes:
-        detail(line)
-    errors = sum(finding.is_error for finding in findings)
-    for finding in sorted(findings, key=lambda finding: not finding.is_error)[:_MAX_LISTED]:
-        say(line_with_file(finding))
-    if len(findings) > _MAX_LISTED:
-        say(
-            _("{count} more not listed; list them all with --format json").format(
-                count=len(findings) - _MAX_LISTED
-            )
-        )
-    if len(findings) > errors:
-        say(
-            ngettext(
-                "{count} warning (warnings do not affect the result)",
-                "{count} warnings (warnings do not affect the result)",
-                len(findings) - errors,
-            ).format(count=len(findings) - errors)
-        )
-    if errors:
-        say(ngettext("{count} mismatch", "{count} mismatches", errors).format(count=errors), "red")
-    else:
-        detail(
-            _("Everything that was checked this time matches") if result.skipped else _("Everything matches")
-        )

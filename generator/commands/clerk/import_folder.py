@@ -14,8 +14,7 @@ from typing import Any
 
 from generator.check.arithmetic.continuity import Continuity
 from generator.check.reports.reading_text import MOST_READINGS, readings_report
-from generator.commands.common_options import show_progress
-from generator.commands.terminal import warn
+from generator.commands.terminal import show_progress, warn
 from generator.core.language import N_, _, ngettext, translate_message, translate_term
 from generator.core.values.finding import Finding
 from generator.core.values.period import Period

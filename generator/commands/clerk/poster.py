@@ -8,27 +8,14 @@ from pathlib import Path
 import click
 
 from generator.commands.common_options import (
+    CLOCK,
     as_of_option,
-    day_of_lists,
     effective_date,
     root_option,
 )
-from generator.commands.terminal import say, warn
+from generator.commands.terminal import TERMINAL, say, warn
 from generator.core.language import N_, _, ngettext
-from generator.publish.builder.build_paths import BuildPaths
-
-
-def clear_expired_posters(root: Path) -> None:
-    """Delete the posters whose names may no longer be shown, and say which."""
-    if not BuildPaths.below(root).posters.is_dir():
-        return
-    from generator.core.config.settings import load_settings
-    from generator.publish.builder.posters.expired_posters import clear_posters
-
-    for path in clear_posters(root, day_of_lists(load_settings(root))):
-        warn(
-            _("The display period has ended, so this poster with names was deleted: {path}").format(path=path)
-        )
+from generator.publish.steps.remove_names import clear_expired_posters
 
 
 @click.command()
@@ -78,7 +65,7 @@ def poster(
     from generator.render.village.poster_page import MOST_ROWS
 
     settings = load_settings(root)
-    clear_expired_posters(root)
+    clear_expired_posters(root, CLOCK, TERMINAL)
     posters = open_posters(root, village, effective_date(as_of, settings.as_of), effective_date(None, None))
     if posters.leaks:
         warn(

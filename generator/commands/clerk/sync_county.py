@@ -13,8 +13,8 @@ from pathlib import Path
 
 import click
 
-from generator.commands.common_options import root_option
-from generator.commands.leak_report import find_leaks, print_leaks
+from generator.check.reports.leak_report import ErasedPushError, find_leaks, print_leaks
+from generator.commands.common_options import CLOCK, root_option
 from generator.commands.terminal import TERMINAL, warn
 from generator.core.git.remote.outgoing_commits import OutgoingCommits
 from generator.core.language import N_, _
@@ -52,9 +52,13 @@ def sync_county(address: str, root: Path, before_push: bool, receipts: bool) -> 
 def _passes_scan(root: Path, commits: OutgoingCommits) -> bool:
     """Report the personal data in ``commits`` on standard error, and return whether they may be sent."""
     try:
-        leaks, tally = (
-            find_leaks(root, pushed=commits.span) if commits.base else find_leaks(root, history=True)
-        )
+        if commits.base:
+            leaks, tally = find_leaks(root, CLOCK.today(), pushed=commits.span)
+        else:
+            leaks, tally = find_leaks(root, CLOCK.today(), history=True)
+    except ErasedPushError as error:
+        warn(str(error))
+        raise SystemExit(1) from None
     except SetupError as error:
         warn(problem_text(error) or "")
         warn(
@@ -66,7 +70,7 @@ def _passes_scan(root: Path, commits: OutgoingCommits) -> bool:
         return False
     if leaks or tally.unseen:
         with redirect_stdout(sys.stderr):
-            print_leaks(leaks, tally)
+            print_leaks(leaks, tally, TERMINAL)
     if not has_errors(leaks):
         return True
     warn(

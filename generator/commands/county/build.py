@@ -3,32 +3,25 @@
 from __future__ import annotations
 
 import os
-import time
 from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import click
 
-from generator.commands.clerk.poster import clear_expired_posters
 from generator.commands.common_options import (
+    CLOCK,
     as_of_option,
-    effective_date,
-    report_pinned_day,
     root_option,
-    show_progress,
     workers_option,
 )
-from generator.commands.terminal import TERMINAL, detail, is_watched, say, warn
-from generator.core.language import N_, _, ngettext
-from generator.core.language.counts import finding_counts
+from generator.commands.terminal import TERMINAL, is_watched, say, warn
+from generator.core.language import N_, _
 from generator.publish.builder.build_lock import LOCK_TIMEOUT
 from generator.publish.builder.build_paths import BuildPaths
+from generator.publish.steps.build_step import build_and_report
 
 if TYPE_CHECKING:
-    from generator.core.config.settings import Settings
-    from generator.core.system.console import Console
-    from generator.publish.builder.build_report import BuildReport
     from generator.publish.builder.workers.executors import BuildExecutor
     from generator.publish.mirrors.upload_staging import StagingUploader
 
@@ -107,6 +100,7 @@ def build(
         raise click.UsageError(
             _("--bucket requires --scheduler; for a single-machine build, use cunwu publish --bucket")
         )
+    from generator.audit.build_step.county_audit import AUDIT_STEP
     from generator.publish.builder.workers.executors import ProcessPool, SomeVillages
 
     executor: BuildExecutor = ProcessPool(workers or os.cpu_count() or 1)
@@ -126,71 +120,20 @@ def build(
         if paths := affected_paths(root, changed_paths(root, preview)):
             executor = SomeVillages(executor, paths)
     report = build_and_report(
-        root, executor, as_of=as_of, wait=wait, is_whole=is_whole, has_audit_site=not preview
+        root,
+        executor,
+        audit_step=AUDIT_STEP,
+        clock=CLOCK,
+        console=TERMINAL,
+        as_of=as_of,
+        wait=wait,
+        is_whole=is_whole,
+        has_audit_site=not preview,
     )
     if is_watched() and (front := BuildPaths.below(root).site / "index.html").is_file():
         say(_("See {address}").format(address=front))
     if report.failures or (report.errors and not preview):
         raise SystemExit(1)
-
-
-def build_and_report(
-    root: Path,
-    executor: BuildExecutor,
-    *,
-    as_of: date | None = None,
-    wait: float = LOCK_TIMEOUT,
-    is_whole: bool = False,
-    has_audit_site: bool = True,
-    is_audit_next: bool = False,
-) -> BuildReport:
-    """Build what changed, and print and return the report."""
-    started = time.monotonic()
-    from generator.audit.build_step.county_audit import AUDIT_STEP
-    from generator.publish.builder.build_county import run_build
-
-    def build_date(settings: Settings) -> date:
-        report_pinned_day(as_of, settings)
-        return effective_date(as_of, settings.as_of)
-
-    report = run_build(
-        root,
-        BuildPaths.below(root),
-        as_of=build_date,
-        audit_step=AUDIT_STEP,
-        executor=executor,
-        is_whole=is_whole,
-        progress=show_progress,
-        lock_timeout=wait,
-        notify=warn,
-        today=effective_date(None, None),
-        has_audit_site=has_audit_site,
-        is_audit_next=is_audit_next,
-    )
-    clear_expired_posters(root)
-    print_report(report, time.monotonic() - started, root)
-    # By this file a county's own ci/publish.sh of an earlier version tells a crash from bad records.
-    crash_marker = BuildPaths.below(root).states / "crashed"
-    if report.failures:
-        crash_marker.touch()
-    else:
-        crash_marker.unlink(missing_ok=True)
-    return report
-
-
-def build_quietly(root: Path, executor: BuildExecutor) -> BuildReport:
-    """Build again what ``build_and_report`` has just reported on."""
-    from generator.audit.build_step.county_audit import AUDIT_STEP
-    from generator.publish.builder.build_county import run_build
-
-    return run_build(
-        root,
-        BuildPaths.below(root),
-        as_of=lambda settings: effective_date(None, settings.as_of),
-        audit_step=AUDIT_STEP,
-        executor=executor,
-        today=effective_date(None, None),
-    )
 
 
 def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
@@ -206,63 +149,3 @@ def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
     return StagingUploader(
         address, endpoint, temporary_pages_pattern(temporary_lists(config), languages_below(config))
     )
-
-
-def print_report(
-    report: BuildReport, seconds: float, root: Path | None = None, *, console: Console = TERMINAL
-) -> None:
-    """Say what a build did, and what it left undone; errors quote the records below ``root``."""
-    sites = ngettext(
-        "Built {built} site ({pages} pages), {unchanged} unchanged",
-        "Built {built} sites ({pages} pages), {unchanged} unchanged",
-        report.built,
-    ).format(built=report.built, pages=report.pages, unchanged=report.unchanged)
-    files = ngettext(
-        "wrote {changed} file and deleted {removed} in {seconds:.1f} s",
-        "wrote {changed} files and deleted {removed} in {seconds:.1f} s",
-        report.changed,
-    ).format(changed=report.changed, removed=report.removed, seconds=seconds)
-    say(
-        sites + _("; ") + files,
-        "green",
-    )
-    if report.staged:
-        console.say(
-            ngettext(
-                "{staged} object is staged in the bucket; run cunwu publish --bucket to publish",
-                "{staged} objects are staged in the bucket; run cunwu publish --bucket to publish",
-                report.staged,
-            ).format(staged=report.staged)
-        )
-    for failure in report.failures:
-        console.warn(
-            _("{name} ({slug}) was not built; its earlier pages stay as they were:").format(
-                name=failure.name, slug=failure.slug
-            )
-        )
-        console.warn(failure.reason.rstrip())
-    for withheld in report.withheld:
-        console.warn(
-            _(
-                "{name} ({slug}) contains personal information that must not be disclosed; "
-                "its pages were not updated:"
-            ).format(name=withheld.name, slug=withheld.slug)
-        )
-    if not report.errors and not report.warnings:
-        detail(_("No errors or warnings in the records"))
-        return
-    from generator.check.reports.finding_text import by_file, line_with_file
-    from generator.check.reports.source_lines import SourceLines
-    from generator.publish.builder.config_cache import load_county
-
-    sources = SourceLines(load_county(root)[0]) if root and (report.errors or report.reminders) else None
-    for file, found in by_file((*report.errors, *report.reminders)):
-        findings = sources.in_own_words(file, found) if sources else found
-        quoted = sources.of(file, findings) if sources and report.errors else {}
-        for finding in findings:
-            for line in ("  " + line_with_file(finding), *quoted.get(finding.place, ())):
-                console.warn(line)
-    summary = finding_counts(len(report.errors), report.warnings)
-    if report.warnings:
-        summary += _("; run cunwu check for details")
-    console.say(summary)

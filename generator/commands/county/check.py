@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import json
 import os
 import posixpath
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
@@ -15,28 +14,27 @@ from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from generator.check.reports.finding_json import masked, printed_finding
+from generator.check.reports.finding_json import masked
 from generator.check.reports.finding_store import FindingStore
-from generator.check.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
 from generator.check.reports.reading_text import readings_report
 from generator.check.reports.report_formats import REPORTS
+from generator.check.reports.report_parts import report_parts, with_file
 from generator.commands.common_options import (
     as_of_option,
     effective_date,
     output_option,
     root_option,
     settings_without_lists,
-    show_pictures_read,
     typed_path,
     workers_option,
     write_report_parts,
 )
-from generator.commands.terminal import detail, draw_progress, warn
+from generator.commands.terminal import detail, draw_progress, show_pictures_read, warn
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.config.engine_version import LOCK
 from generator.core.config.staff_language import county_around
 from generator.core.git.repository_health import require_readable_head
-from generator.core.language import N_, _, for_user, join_texts, ngettext, translate_term
+from generator.core.language import N_, _, join_texts, ngettext
 from generator.core.language.counts import finding_counts
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.finding import Finding, SetupError
@@ -50,7 +48,6 @@ if TYPE_CHECKING:
 
 # A commit waits for this many villages at most.
 _STAGED_VILLAGES = 10
-_ANNOTATING_FORMATS = ("github", "gitlab")
 _HOST_REPORTS = {"markdown": "comment.md", "gitlab": "gitlab.json", "junit": "junit.xml"}
 
 
@@ -462,72 +459,6 @@ def _fix_files(root: Path, below: tuple[str, ...]) -> None:
         warn(message.format(path=fixed.file.display_path))
 
 
-def report_parts(
-    root: Path,
-    form: str,
-    findings: Collection[Finding],
-    summary: str,
-    *,
-    shows_all: bool,
-    sources: SourceLines | None = None,
-) -> Iterator[str]:
-    """Yield the report on the county at ``root`` in the format that is asked for."""
-    files = _files_of(findings, sources)
-    worded: Iterable[Finding] = findings
-    if sources:
-        worded = (finding for _file, found in files for finding in found)
-    if form in _ANNOTATING_FORMATS:
-        worded = _in_repository(root, worded)
-    if form in REPORTS:
-        yield REPORTS[form](list(worded), _("Village affairs disclosure check"), summary)
-    elif form == "json":
-        yield from _json_parts(findings)
-    elif form == "github":
-        yield from (f"{annotation(finding)}\n" for finding in worded)
-    else:
-        limit = None if shows_all else SHOWN_ALIKE
-        rest = _("{count} more of the same kind not listed [{code}]; list them all with --all")
-        for file, found in files:
-            quoted = sources.of(file, found) if sources else None
-            lines = finding_lines(found, rest, limit, quoted)
-            yield "".join(f"{line}\n" for line in (file, *lines))
-        yield f"{summary}\n"
-
-
-def _in_repository(root: Path, findings: Iterable[Finding]) -> Iterator[Finding]:
-    """Yield the findings with their files' paths in the repository, by which a code host places them."""
-    from generator.core.git.run_git import git_output
-
-    prefix = git_output(root, "rev-parse", "--show-prefix")
-    for finding in findings:
-        if prefix:
-            yield _with_file(finding, posixpath.normpath(posixpath.join(prefix, finding.place.file)))
-        else:
-            yield finding
-
-
-def _with_file(finding: Finding, file: str) -> Finding:
-    return replace(finding, place=replace(finding.place, file=file))
-
-
-def _files_of(
-    findings: Collection[Finding], sources: SourceLines | None
-) -> Iterator[tuple[str, Sequence[Finding]]]:
-    """Yield each file with its findings, in the file's own words if ``sources`` can read it."""
-    for file, found in findings.by_file() if isinstance(findings, FindingStore) else by_file(findings):
-        yield file, sources.in_own_words(file, found) if sources else found
-
-
-def _json_parts(findings: Iterable[Finding]) -> Iterator[str]:
-    """Yield the findings as JSON, one after the other."""
-    separator = "["
-    for finding in findings:
-        text = json.dumps(printed_finding(finding), ensure_ascii=False, indent=1).replace("\n", "\n ")
-        yield f"{separator}\n {text}"
-        separator = ","
-    yield "[]\n" if separator == "[" else "\n]\n"
-
-
 def _display_paths(paths: Iterable[Path], root: Path) -> tuple[str, ...]:
     """Return the paths as findings name them; raises UsageError for one that does not exist."""
     names = []
@@ -555,23 +486,6 @@ def summary_line(findings: FindingStore, villages: int, rows: int) -> str:
     return counts + _(": ") + finding_counts(errors=findings.errors, warnings=len(findings) - findings.errors)
 
 
-def annotation(finding: Finding) -> str:
-    """Return a finding as a workflow command that code hosts show beside the line."""
-    location = f"file={_escaped(finding.place.file, ':,')}"
-    if finding.place.line:
-        location += f",line={finding.place.line}"
-    column = finding.place.heading or for_user(translate_term(finding.place.column or ""))
-    title = _escaped(f"{column} {finding.code}".strip(), ":,")
-    text = _escaped(for_user(finding.message + _(". ") + finding.hint))
-    return f"::{finding.severity} {location},title={title}::{text}"
-
-
-def _escaped(text: str, extra: str = "") -> str:
-    for char in "%\r\n" + extra:
-        text = text.replace(char, f"%{ord(char):02X}")
-    return text
-
-
 def permission_findings(
     root: Path, user: str, span: str, *, is_proposed: bool, is_desk: bool = False
 ) -> list[Finding]:
@@ -589,7 +503,7 @@ def permission_findings(
     )
     if prefix:
         # The push rules name files from the top of the repository, and reports from the county's folder.
-        found = [_with_file(finding, posixpath.relpath(finding.place.file, prefix)) for finding in found]
+        found = [with_file(finding, posixpath.relpath(finding.place.file, prefix)) for finding in found]
     return list(map(masked, found))
 
 

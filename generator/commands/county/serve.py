@@ -12,15 +12,16 @@ import click
 
 from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.commands.common_options import as_of_option, effective_date, root_option
-from generator.commands.county.build import print_report
 from generator.commands.county.clone_hooks import ensure_hooks
-from generator.commands.terminal import draw_progress, in_user_edition, say, warn
+from generator.commands.terminal import TERMINAL, draw_progress, say, warn
 from generator.core.config.own_site.mkdocs_file import MkDocsFile
 from generator.core.config.settings import load_settings
+from generator.core.config.user_language import in_user_edition
 from generator.core.language import N_, _
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.publish.builder.build_county import BuildPaths, run_build
+from generator.publish.steps.build_step import print_report
 
 if TYPE_CHECKING:
     from generator.render.mkdocs.county_hook import BuiltCounty
@@ -81,7 +82,7 @@ def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None
         progress=draw_progress,
         today=effective_date(None, None),
     )
-    print_report(report, time.monotonic() - started, root)
+    print_report(report, time.monotonic() - started, root, TERMINAL)
     settings = load_settings(root)
     if settings.lacks_lists:
         warn(_("The private repository is not available, so lists of people are neither checked nor shown"))

@@ -9,9 +9,10 @@ from pathlib import Path
 
 import click
 
+from generator.check.reports.leak_report import ErasedPushError, NoRepositoryError, find_leaks, print_leaks
 from generator.commands.click_messages import translated_command
-from generator.commands.leak_report import find_leaks, print_leaks
-from generator.commands.terminal import say, warn
+from generator.commands.common_options import CLOCK
+from generator.commands.terminal import TERMINAL, say, warn
 from generator.core.language import N_, _
 from generator.core.system.crash import print_crash
 from generator.core.system.disk_errors import problem_text
@@ -83,8 +84,6 @@ def privacy() -> None:
     metavar="NAME",
     help=N_("Skip folders with this name; may be given more than once"),
 )
-# For ``deploy``, whose build leaves oversized files out. The hooks refuse them.
-@click.option("--before-build", is_flag=True, hidden=True)
 # For the pre-commit hook: after a clean scan, do what ``check --staged`` does, in the same process.
 @click.option("--then-check", is_flag=True, hidden=True)
 def scan(
@@ -95,25 +94,31 @@ def scan(
     message: Path | None,
     form: str,
     exclude: tuple[str, ...],
-    before_build: bool,
     then_check: bool = False,
 ) -> None:
     """Print the leaks and exit 1 when any of them is an error."""
     if sum((history, pushed is not None, staged, message is not None)) > 1:
         raise click.UsageError(_("Give only one of --history, --range, --staged and --message"))
-    reported, tally = find_leaks(
-        path,
-        history=history,
-        pushed=pushed,
-        staged=staged,
-        message=message,
-        exclude=exclude,
-        before_build=before_build,
-    )
+    try:
+        reported, tally = find_leaks(
+            path,
+            CLOCK.today(),
+            history=history,
+            pushed=pushed,
+            staged=staged,
+            message=message,
+            exclude=exclude,
+            progress=TERMINAL.pictures_read,
+        )
+    except NoRepositoryError as error:
+        raise click.UsageError(str(error)) from None
+    except ErasedPushError as error:
+        warn(str(error))
+        raise SystemExit(1) from None
     if form == "json":
         say(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
     else:
-        print_leaks(reported, tally)
+        print_leaks(reported, tally, TERMINAL)
     if has_errors(reported):
         raise SystemExit(1)
     if staged and then_check:

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import click
 
-from generator.commands.clerk.poster import clear_expired_posters
-from generator.commands.common_options import as_of_option, county_here, day_of_lists, root_option
-from generator.commands.terminal import say
+from generator.commands.common_options import CLOCK, as_of_option, county_here, root_option
+from generator.commands.terminal import TERMINAL, say
 from generator.core.language import N_, _, ngettext
+from generator.publish.steps.remove_names import clear_expired_posters, day_of_lists, withhold_lists
 
 _SALT_BYTES = 32
 
@@ -71,12 +71,12 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
     from generator.read.folders.find_files import walk_county
 
     config = load_config(root, needs_private=True)
-    day = as_of or day_of_lists(config.settings)
+    day = as_of or day_of_lists(config.settings, CLOCK.today())
     if not dry_run and not config.settings.is_demo:
         # A future --as-of must not delete a list that is still due to be displayed.
-        day = min(day, day_of_lists(config.settings))
+        day = min(day, day_of_lists(config.settings, CLOCK.today()))
     if not dry_run:
-        clear_expired_posters(root)
+        clear_expired_posters(root, CLOCK, TERMINAL)
     county = walk_county(config)
     due = list(expire_lists(config, county, day, keeps_files=True))
     open_flags = open_flag_lines(config, county, day, [one.path for one in due]) if due else {}
@@ -133,24 +133,4 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
 @root_option
 def withhold(site: Path, root: Path) -> None:
     """Remove the files that show persons from SITE, since a copy of it may outlive their display."""
-    from generator.core.config.county_config import load_config
-    from generator.publish.builder.jobs import manifest_path
-    from generator.publish.private_pages import files_with_persons
-    from generator.publish.serving_rules import temporary_lists
-
-    count = 0
-    for path in list(files_with_persons(site, temporary_lists(load_config(root)))):
-        path.unlink()
-        for name in path.relative_to(site).parts:
-            # The manifest's new modification time shows the next build that pages are missing.
-            manifest = site / manifest_path(name)
-            if manifest.is_file():
-                manifest.touch()
-        count += 1
-    say(
-        ngettext(
-            "Removed {count} file containing lists of people from the build folder",
-            "Removed {count} files containing lists of people from the build folder",
-            count,
-        ).format(count=count)
-    )
+    withhold_lists(site, root, TERMINAL)

@@ -3,53 +3,33 @@
 from __future__ import annotations
 
 import re
-import time
-from collections.abc import Iterator
 from dataclasses import replace
-from datetime import UTC, datetime
-from functools import partial
-from itertools import islice
 from pathlib import Path
 
 import click
 
-from generator.commands.common_options import root_option
+from generator.commands.common_options import CLOCK, root_option
 from generator.commands.server.mirrors import mirror_options, named_mirrors, update_and_report
 from generator.commands.server.publish_common import (
     keep_option,
     key_option,
-    print_publication,
-    print_refusal,
-    publish_options,
     push_log,
     push_option,
     sign_option,
 )
-from generator.commands.terminal import detail, in_user_edition, say, warn
+from generator.commands.terminal import TERMINAL, warn
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import N_, _, ngettext
-from generator.core.system.disk_errors import publish_disk_errors
-from generator.publish.builder.build_paths import BuildPaths
+from generator.core.language import N_, _
 from generator.publish.builder.config_cache import load_county
-from generator.publish.builder.outdated_villages import outdated_folders
 from generator.publish.mirrors.hosting_limits import exceeded_limits
-from generator.publish.mirrors.known_mirrors import KnownMirror, find_mirror, note_target
+from generator.publish.mirrors.known_mirrors import KnownMirror, find_mirror
 from generator.publish.releases.check_release import ReleaseProblems
-from generator.publish.releases.publish_site import (
-    PublishOptions,
-    PublishResult,
-    UnchangedSite,
-    publish_site,
-)
-from generator.publish.releases.release_notice import notice_lines
-from generator.publish.releases.rollback_site import RollbackResult, keep_rollback
-from generator.publish.releases.stricter_rules import note_phones
 from generator.publish.serving_rules import temporary_lists, temporary_pages_pattern
+from generator.publish.steps.publish_options import publish_options
+from generator.publish.steps.publish_step import (
+    publish_and_report,
+)
 from generator.publish.storage.release_folders import files_below
-from generator.read.folders.find_files import County, office_phones
-from generator.read.record_path import stored_subject
-
-_MOST_PAGES = 4
 
 
 @click.command()
@@ -146,13 +126,17 @@ def publish(
         config,
         key,
         signs,
+        clock=CLOCK,
+        console=TERMINAL,
         tsa_url=authority,
         keep=keep,
         is_whole=whole,
         only_changes=only_changes,
         county=county,
     )
-    result = publish_and_report(config, target, replace(options, dropped=dropped))
+    result = publish_and_report(
+        config, target, replace(options, dropped=dropped), clock=CLOCK, console=TERMINAL
+    )
     if isinstance(result, ReleaseProblems):
         raise SystemExit(1)
     try:
@@ -164,106 +148,6 @@ def publish(
     if branch:
         for line in exceeded_limits(result.folder):
             warn(line)
-
-
-def publish_and_report(
-    config: CountyConfig, target: Path, options: PublishOptions, *, is_staged: bool = False
-) -> PublishResult | UnchangedSite | ReleaseProblems:
-    """Publish the built site, and print and return what came of it."""
-    started = time.monotonic()
-    root = config.root
-    options = replace(options, outdated=partial(outdated_folders, BuildPaths.below(root)))
-    with publish_disk_errors(target):
-        result = _publish_or_hold(config, target, options)
-        note_target(root, target)
-    if isinstance(result, ReleaseProblems):
-        # Pages may have been damaged since they were built: the next build checks every one.
-        BuildPaths.below(root).overview.unlink(missing_ok=True)
-        print_refusal(result)
-        return result
-    if options.county:
-        note_phones(BuildPaths.below(root).phones, office_phones(config, options.county))
-    if isinstance(result, UnchangedSite):
-        _print_unchanged(result, target)
-    elif is_staged:
-        # The target began empty, so it tells nothing of what changes on the code host.
-        say(
-            _("The site is ready (log entry {number}); the pipeline deploys it next").format(
-                number=result.number
-            )
-        )
-        print_publication(replace(result, change=replace(result.change, villages=())), options.tsa_url)
-    else:
-        _print_published(result, time.monotonic() - started, options.tsa_url, target)
-    if isinstance(result, PublishResult) and options.county and result.entry.changes:
-        # Imported only now, so that the new pages are served first.
-        from generator.commands.server.published_readings import print_readings
-
-        print_readings(config, options.county, result.entry)
-    for line in notice_lines(result.notice, target):
-        warn(line)
-    if isinstance(result, PublishResult) and options.county and not is_staged:
-        pages = list(islice(_changed_pages(config, options.county, result), _MOST_PAGES + 1))
-        url = config.settings.site_url
-        for page in pages if 0 < len(pages) <= _MOST_PAGES else [""]:
-            address = f"{url.rstrip('/')}/{page}" if url else target / "current" / page / "index.html"
-            say(_("See {address}").format(address=address))
-    return result
-
-
-def _changed_pages(config: CountyConfig, county: County, result: PublishResult) -> Iterator[str]:
-    """Yield the pages of the records that a publication added or changed, in the user's edition."""
-    slugs = {village.folder: village.slug for village in county.villages}
-    for path in filter(result.entry.changes.get, result.entry.changes):
-        record = stored_subject(path, config)
-        page = f"{slugs.get(record.village)}/{record.name}/{record.stem}/"
-        if record.item and (result.folder / page).is_dir():
-            yield in_user_edition(result.folder, page)
-
-
-def _publish_or_hold(
-    config: CountyConfig, target: Path, options: PublishOptions
-) -> PublishResult | UnchangedSite | ReleaseProblems:
-    """Publish the county's site, unless a rollback is to stay in force."""
-    moment = datetime.now(UTC)
-    held = keep_rollback(config, target, moment, options) if options.only_changes else None
-    if held is None:
-        return publish_site(config, config.root / "site", target, moment, options)
-    return held.publication if isinstance(held, RollbackResult) else held
-
-
-def _print_unchanged(result: UnchangedSite, target: Path) -> None:
-    if result.is_held:
-        message = _(
-            "The site stays as it was after the rollback (log entry {number}): "
-            "records and settings did not change, so nothing new was published. Fix the records and push "
-            "to publish again. To restore the newest site, run cunwu publish {target}"
-        )
-    else:
-        message = _("Nothing changed; the site is unchanged (log entry {number}), and no log entry was added")
-    say(message.format(number=result.number, target=target))
-
-
-def _print_published(result: PublishResult, seconds: float, authority: str, target: Path) -> None:
-    say(
-        ngettext(
-            "Published (log entry {number}): {added} file added, {changed} changed, {removed} deleted, "
-            "{same} unchanged, in {seconds:.1f} seconds",
-            "Published (log entry {number}): {added} files added, {changed} changed, {removed} deleted, "
-            "{same} unchanged, in {seconds:.1f} seconds",
-            result.change.added,
-        ).format(
-            number=result.entry.number,
-            added=result.change.added,
-            changed=result.change.changed,
-            removed=result.change.removed,
-            same=result.change.same,
-            seconds=seconds,
-        ),
-        "green",
-    )
-    print_publication(result, authority)
-    detail(_("Point the web server's root folder to {folder}").format(folder=target / "current"))
 
 
 def _require_branch_options(config: CountyConfig, target: Path, mirror: KnownMirror) -> None:

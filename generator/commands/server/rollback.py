@@ -8,19 +8,16 @@ from pathlib import Path
 
 import click
 
-from generator.commands.common_options import root_option
+from generator.commands.common_options import CLOCK, root_option
 from generator.commands.server.mirrors import mirror_options, named_mirrors, update_and_report
 from generator.commands.server.publish_common import (
     keep_option,
     key_option,
-    print_publication,
-    print_refusal,
-    publish_options,
     push_log,
     push_option,
     sign_option,
 )
-from generator.commands.terminal import say
+from generator.commands.terminal import TERMINAL, say
 from generator.core.language import N_, _, ngettext
 from generator.core.system.disk_errors import publish_disk_errors
 from generator.core.system.server_user import require_owner
@@ -28,6 +25,8 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.publish.builder.config_cache import load_county
 from generator.publish.releases.check_release import ReleaseProblems
 from generator.publish.releases.rollback_site import roll_back
+from generator.publish.steps.publish_options import publish_options
+from generator.publish.steps.publish_step import print_publication, print_refusal
 
 
 @click.command()
@@ -63,11 +62,13 @@ def rollback(
     require_owner(target)
     mirrors = named_mirrors(address, endpoint, machine, ssh)
     config, county = load_county(root, needs_private=True)
-    options = publish_options(config, key=key, signs=signs, keep=keep, county=county)
+    options = publish_options(
+        config, key=key, signs=signs, clock=CLOCK, console=TERMINAL, keep=keep, county=county
+    )
     with publish_disk_errors(target):
         result = roll_back(config, target, wanted, datetime.now(UTC), options)
     if isinstance(result, ReleaseProblems):
-        print_refusal(result)
+        print_refusal(result, TERMINAL)
         raise SystemExit(1)
     change = result.publication.change
     say(
@@ -97,7 +98,7 @@ def rollback(
                 result.withdrawal.lists,
             ).format(count=result.withdrawal.lists, villages=_(", ").join(result.withdrawal.villages))
         )
-    print_publication(result.publication)
+    print_publication(result.publication, TERMINAL)
     say(
         _(
             "The records in the repository have not changed. "

@@ -14,7 +14,7 @@ from pathlib import Path
 from generator.core.config.staff_language import is_checkout_sample, staff_language
 from generator.core.language.languages import ASKED, ENGLISH, SOURCE, SOURCE_CODES
 from generator.core.language.system_language import is_system_chinese
-from generator.core.language.translate import user_reads
+from generator.core.language.translate import terminal_language, user_reads
 
 # Set for a command that something else has started. Hooks and pipeline scripts, which belong to a county,
 # set it to BY_SCRIPT. A command sets it to its default language, since it runs programs in a fixed locale.
@@ -56,3 +56,10 @@ def default_outside_counties() -> str:
     if inherited := os.environ.get(NESTED):
         return ENGLISH if inherited == ENGLISH else SOURCE
     return SOURCE if is_system_chinese() else ENGLISH
+
+
+def in_user_edition(site: Path, page: str) -> str:
+    """Return the address of ``page`` in the user's language, if the folder ``site`` has that edition."""
+    language = terminal_language()
+    translated = f"{language.code if language else SOURCE}/{page}"
+    return translated if (site / translated).is_dir() else page

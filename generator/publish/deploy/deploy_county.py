@@ -13,7 +13,6 @@ from collections.abc import Mapping
 from contextlib import nullcontext, redirect_stdout, suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import Protocol
 
 from generator.check.reports.finding_text import line_with_file
 from generator.core.config.settings import load_settings
@@ -27,16 +26,18 @@ from generator.core.system.cache_file import remove_file
 from generator.core.system.console import Console
 from generator.core.system.crash import CRASHED
 from generator.core.system.file_lock import file_lock
+from generator.core.values.clock import Clock
 from generator.core.values.finding import HaltError, SetupError
 from generator.core.values.manifest import HELD, KEPT
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import PURGES, LogKind, read_log
 from generator.core.values.shown_records import UNREACHED_NOTE
-from generator.publish.builder.build_report import BuildReport
+from generator.publish.builder.build_county import AuditWithWorklist
 from generator.publish.builder.write_output import require_own_output
 from generator.publish.deploy.deploy_job import PROBLEMS_NOTE, DeployJob, DeployResult, JobRun, StepError
 from generator.publish.deploy.fetched_folders import claimed_folder
 from generator.publish.deploy.host_schedule import push_trailers
+from generator.publish.deploy.job_steps import JobSteps
 from generator.publish.deploy.last_publication import (
     REFUSED,
     LastPublication,
@@ -66,9 +67,10 @@ from generator.publish.log.log_file import (
 )
 from generator.publish.mirrors.known_mirrors import has_mirrors
 from generator.publish.releases.check_release import ReleaseProblems
-from generator.publish.releases.publish_site import PublishResult, UnchangedSite
+from generator.publish.releases.publish_site import PublishResult
 from generator.publish.releases.stage_release import manifest_in
 from generator.publish.site_size import HostUsage
+from generator.publish.steps.remove_names import withhold_lists
 from generator.publish.storage.release_folders import (
     CURRENT,
     current_release,
@@ -89,39 +91,11 @@ _UNREACHED = N_(
 )
 
 
-class Verbs(Protocol):
-    """The steps of a job that are verbs of their own; each prints its report."""
-
-    def of(self, job: DeployJob) -> Verbs:
-        """Return the verbs of another job."""
-
-    def fetch_receipts(self) -> None:
-        """Fetch the receipts that the records name."""
-
-    def scan(self, since: str) -> bool:
-        """Return whether the commits after ``since``, or for "" all files, are free of personal data."""
-
-    def build(self, *, is_whole: bool) -> BuildReport:
-        """Build the site."""
-
-    def finish_build(self) -> BuildReport:
-        """Build the audit site, and the villages that a new line of the log concerns; it prints nothing."""
-
-    def verify(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
-        """Return the codes of the mismatches between ``site``, the log and the history."""
-
-    def publish(
-        self, *, is_whole: bool, passed: frozenset[str] | None, movable: frozenset[str]
-    ) -> PublishResult | UnchangedSite | ReleaseProblems:
-        """Serve the built site; ``PublishOptions`` explains the arguments."""
-
-    def withhold(self, site: Path) -> bool:
-        """Take the lists out of ``site``, and return whether that worked."""
-
-
-def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResult:
+def deploy_county(
+    job: DeployJob, *, audit_step: AuditWithWorklist, clock: Clock, console: Console
+) -> DeployResult:
     """Publish the county's commits and say how it goes; every failure, even a crash, is in the result."""
-    run = _Deployment(job, verbs, console)
+    run = _Deployment(JobSteps(job, audit_step, clock, console))
     with run.noting(Outcome.NOT_PUBLISHED), run.step(_("preparation failed; see above")):
         clone = _open_clone(job)
         job = replace(job, branch=job.branch or find_main_branch(clone))
@@ -177,9 +151,9 @@ def _update_clone(job: DeployJob, clone: WorkClone) -> None:
 class _Deployment(JobRun):
     """The steps of one run."""
 
-    def __init__(self, job: DeployJob, verbs: Verbs, console: Console) -> None:
-        super().__init__(job, console)
-        self.verbs = verbs
+    def __init__(self, steps: JobSteps) -> None:
+        super().__init__(steps.job, steps.console)
+        self.steps = steps
         self.has_republished = False
         self._has_committed = False
         self._owes_audit_site = False
@@ -321,7 +295,7 @@ class _Deployment(JobRun):
         job = replace(self.job, root=last.root, check_format="text", summary=None, is_takedown=True)
         if job.is_staged:
             (job.target / CURRENT).unlink(missing_ok=True)
-        again = _Deployment(job, self.verbs.of(job), self.console)
+        again = _Deployment(replace(self.steps, job=job))
         copy = WorkClone.at(job.root)
         if last.restore_lists(job.lists_address, job.branch):
             again._fetch_receipts(copy, "")
@@ -421,7 +395,7 @@ class _Deployment(JobRun):
             if not is_known or clone.names_new_receipts(examined):
                 receipts = load_settings(job.root).receipts if job.is_pipeline else None
                 with claimed_folder(job.root, receipts) if receipts else nullcontext():
-                    self.verbs.fetch_receipts()
+                    self.steps.fetch_receipts()
                 clone.write_note("cunwu-receipts", state)
 
     def _scan(self, examined: str) -> None:
@@ -431,19 +405,19 @@ class _Deployment(JobRun):
             self.step(_("the scan for personal data did not finish; see above"), title=_("Personal data")),
             redirect_stdout(sys.stderr),
         ):
-            is_clean = self.verbs.scan(examined)
+            is_clean = self.steps.scan(examined)
             if not is_clean and examined and self.job.is_pipeline:
                 # As without a cache, the files decide: a later commit may have taken the value out.
-                is_clean = self.verbs.scan("")
+                is_clean = self.steps.scan("")
             if not is_clean:
                 raise StepError(_("there is personal data that must not be published; see above"))
 
     def _build(self, *, is_whole: bool = False) -> None:
         with self.step(_("the build failed; see above"), title=_("Build")):
-            report = self.verbs.build(is_whole=is_whole)
+            report = self.steps.build(is_whole=is_whole)
             if self.job.is_staged and self._cache and self._cache.forget(report.unbuilt):
                 # A code host has no earlier pages of such a village, so the county's must not quote them.
-                report = self.verbs.build(is_whole=False)
+                report = self.steps.build(is_whole=False)
         self._owes_audit_site = self.job.builds_audit_site_later
         if report.failures:
             self.console.warn(
@@ -473,7 +447,7 @@ class _Deployment(JobRun):
             redirect_stdout(sys.stderr),
         ):
             # A list that breaks its commitment is held back already; it must not keep a purged site online.
-            if self.verbs.verify(None, skips_lists=True):
+            if self.steps.verify(None, skips_lists=True):
                 raise StepError(_("the publication log does not match the history; see above"))
 
     def _switch(self) -> None:
@@ -500,7 +474,7 @@ class _Deployment(JobRun):
             self._fail()
 
     def _release(self, *, is_whole: bool = False) -> ReleaseProblems:
-        result = self.verbs.publish(is_whole=is_whole, passed=self._passed, movable=self._movable)
+        result = self.steps.publish(is_whole=is_whole, passed=self._passed, movable=self._movable)
         self._usage = result.usage
         if result.usage:
             report_usage(self.job, result.usage, self.console)
@@ -514,13 +488,13 @@ class _Deployment(JobRun):
     def _verify_served(self, advice: str) -> bool:
         """Return whether every served file was sound; publish anew if some were damaged."""
         site = str(self.job.target / CURRENT)
-        mismatches = self.verbs.verify(site)
+        mismatches = self.steps.verify(site)
         if not mismatches:
             return True
         # Publishing anew would end a rollback.
         if (mismatches & _DAMAGE or _has_cut_log(self.job.target)) and not _is_rolled_back(self.job):
             self._build(is_whole=True)
-            if not self._release(is_whole=True) and not self.verbs.verify(site):
+            if not self._release(is_whole=True) and not self.steps.verify(site):
                 self.console.warn(
                     _(
                         "Files on the server were changed or damaged (see above) "
@@ -537,8 +511,8 @@ class _Deployment(JobRun):
         """Return its seal, with the lists taken out: others can read a cache, and beyond their display."""
         site = self.job.root / "site"
         with suppress(StepError), self.step(""):
-            if self.verbs.withhold(site):
-                return cache.seal(self.job.target / CURRENT, is_staged=self.job.is_staged)
+            withhold_lists(site, self.job.root, self.console)
+            return cache.seal(self.job.target / CURRENT, is_staged=self.job.is_staged)
         shutil.rmtree(site, ignore_errors=True)
         return ""
 
@@ -593,7 +567,7 @@ class _Deployment(JobRun):
         """Build what no reader waits for, and what the next publication would have to wait for."""
         try:
             with self.step(_("The audit pages were not updated; see above")):
-                failures = self.verbs.finish_build().failures if self._owes_audit_site else []
+                failures = self.steps.finish_build().failures if self._owes_audit_site else []
                 if failures and self.exit_code != CRASHED:
                     self.exit_code = CRASHED
                     raise HaltError("\n".join(f"{one.name}\n{one.reason}" for one in failures))

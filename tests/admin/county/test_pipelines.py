@@ -17,7 +17,7 @@ from click.testing import CliRunner
 from generator.admin.county.create_repository import EngineVersion, engine_files
 from generator.admin.county.template_files import HOSTS, NIGHTLY_WORKFLOW
 from generator.cli import VERBS, verbs
-from generator.commands.server.deploy import NOT_SCANNED
+from generator.publish.deploy.job_steps import NOT_SCANNED
 from tests.support.git.repositories import Repo
 from tests.support.web import SHUTDOWN_POLL
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from generator.commands.command_language import command_language
-from generator.commands.terminal import in_user_edition
+from generator.core.config.user_language import in_user_edition
 from tests.support.browser.web_servers import free_port
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.counties import changed

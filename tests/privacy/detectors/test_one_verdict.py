@@ -9,7 +9,7 @@ from random import Random
 
 import pytest
 
-from generator.commands.leak_report import find_leaks, report_lines
+from generator.check.reports.leak_report import find_leaks, report_lines
 from generator.core.git.hooks.install_hooks import install_hooks
 from generator.desk.submissions.privacy_check import submitted_leaks
 from generator.desk.submissions.record_roots import RecordRoots
@@ -108,9 +108,9 @@ def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_file(repo: Rep
     for path, content in files.items():
         repo.write(path, content)
     repo.git("add", "--all")
-    assert verdicts(find_leaks(repo.root, staged=True)[0]) == expected
+    assert verdicts(find_leaks(repo.root, AS_OF, staged=True)[0]) == expected
     tip = repo.commit("Records")
-    assert verdicts(find_leaks(repo.root, pushed=f"origin/main..{tip}")[0]) == expected
+    assert verdicts(find_leaks(repo.root, AS_OF, pushed=f"origin/main..{tip}")[0]) == expected
 
 
 @pytest.mark.parametrize(
@@ -126,11 +126,11 @@ def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_message(
         message = form.format(one.text)
         draft.write_text(message, encoding="utf-8")
         assert verdict_of(submitted_leaks(roots, {}, message, AS_OF)) == one.verdict, one.text
-        assert verdict_of(find_leaks(repo.root, message=draft)[0]) == one.verdict, one.text
+        assert verdict_of(find_leaks(repo.root, AS_OF, message=draft)[0]) == one.verdict, one.text
         repo.git("commit", "--quiet", "--allow-empty", "--file", draft)
         commits[one.text] = repo.git("rev-parse", "HEAD")
 
-    leaks, _tally = find_leaks(repo.root, pushed=f"origin/main..{repo.git('rev-parse', 'HEAD')}")
+    leaks, _tally = find_leaks(repo.root, AS_OF, pushed=f"origin/main..{repo.git('rev-parse', 'HEAD')}")
 
     def at(commit: str) -> list[Leak]:
         return [leak for leak in leaks if commit.startswith(re.split("[:;]", leak.where or "")[1])]

@@ -146,7 +146,7 @@ def test_a_village_with_a_past_is_rendered_again_only_if_the_log_may_change_its_
 def test_a_village_that_was_edited_on_the_day_of_its_first_publication_is_rendered_again(county: ShownCounty):
     with (
         committing_on("2026-09-22"),
-        patch("generator.commands.server.publish.datetime", wraps=datetime) as clock,
+        patch("generator.commands.common_options.datetime", wraps=datetime) as clock,
     ):
         clock.now.return_value = datetime(2026, 9, 22, 8, tzinfo=UTC)
         a_record_has_two_versions(county)

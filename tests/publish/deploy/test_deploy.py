@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 
 from generator.admin.county.template_files import PUBLISH_SCRIPT
-from generator.commands.common_options import effective_date
-from generator.commands.server.deploy import JobVerbs
+from generator.audit.build_step.county_audit import AUDIT_STEP
+from generator.commands.common_options import CLOCK, effective_date
 from generator.commands.terminal import TERMINAL
 from generator.core.git.remote.push_outcome import STATUS, Outcome, lacks_backup, read_outcome
 from generator.core.system.file_lock import file_lock
@@ -34,7 +34,7 @@ pytestmark = pytest.mark.slow
 
 MONTH, OLD, NEW = "qingshi/finance/2026-08/index.html", "维修水渠", "维修东渠"
 STEPS = "generator.publish.deploy.deploy_county"
-VERBS = "generator.commands.server.deploy"
+SHARED = "generator.publish.deploy.job_steps"
 RELEASE = "generator.publish.releases.publish_site"
 
 
@@ -43,7 +43,7 @@ class Deployed(HookedServer):
 
     def deploy(self, **options) -> tuple[Outcome, int]:
         job = DeployJob(self.root, self.www, effective_date(None, None), **options)
-        return astuple(deploy_county(job, JobVerbs(job), TERMINAL))
+        return astuple(deploy_county(job, audit_step=AUDIT_STEP, clock=CLOCK, console=TERMINAL))
 
     def correct(self, words: str = NEW) -> None:
         self.edit(AUGUST, OLD, words)
@@ -217,7 +217,7 @@ def test_a_village_that_keeps_its_former_pages_fails_only_the_night(county):
 @pytest.mark.parametrize(
     ("place", "error", "expected"),
     [
-        (f"{VERBS}.build_and_report", KeyError(), (Outcome.NOT_PUBLISHED, 70)),
+        (f"{SHARED}.build_and_report", KeyError(), (Outcome.NOT_PUBLISHED, 70)),
         (f"{RELEASE}.prune_releases", KeyError(), (Outcome.UNVERIFIED, 70)),
         (f"{RELEASE}.prune_releases", OSError(errno.ENOSPC, ""), (Outcome.UNVERIFIED, 1)),
     ],
@@ -355,8 +355,8 @@ with unittest.mock.patch({place!r}, lambda *given, **named: os.kill(os.getpid(),
 _BEFORE = (
     f"{RELEASE}.activate",
     f"{STEPS}.fetch_lists",
-    f"{VERBS}._passes",
-    f"{VERBS}.build_and_report",
+    f"{SHARED}.JobSteps.scan",
+    f"{SHARED}.build_and_report",
     f"{RELEASE}.fill_release",
 )
 _AFTER = (f"{RELEASE}.prune_releases", f"{STEPS}.commit_lines", f"{STEPS}.push_lines")

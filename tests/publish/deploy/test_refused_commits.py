@@ -51,10 +51,7 @@ class Host(HookedServer):
             shutil.rmtree(folder, ignore_errors=True)
         self.git("clone", "--quiet", "--no-local", "--branch", branch, str(self.store), str(self.work))
         variables = dict.fromkeys(ROADS[road], "1") | {"CUNWU_PRIVATE": str(self.folder / "private")}
-        with (
-            patch("generator.commands.common_options.datetime", wraps=datetime) as clock,
-            patch("generator.commands.server.publish.datetime", clock),
-        ):
+        with patch("generator.commands.common_options.datetime", wraps=datetime) as clock:
             clock.now.return_value = datetime(2026, 10, day, tzinfo=UTC)
             with patch.dict(os.environ, variables):
                 done = self.on_server("deploy", self.www)

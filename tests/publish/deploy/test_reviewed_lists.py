@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.commands.common_options import effective_date
-from generator.commands.server.deploy import JobVerbs
+from generator.audit.build_step.county_audit import AUDIT_STEP
+from generator.commands.common_options import CLOCK, effective_date
 from generator.commands.terminal import TERMINAL
 from generator.core.git.remote.push_outcome import Outcome
 from generator.publish.deploy.deploy_county import deploy_county
@@ -40,7 +40,7 @@ class Pipeline(HookedServer):
             self.commit()
         today = effective_date(None, None)
         job = DeployJob(self.root, self.www, today, lists_address=address, summary=self.folder / "summary")
-        return deploy_county(job, JobVerbs(job), TERMINAL).outcome
+        return deploy_county(job, audit_step=AUDIT_STEP, clock=CLOCK, console=TERMINAL).outcome
 
     def propose_correction(self) -> None:
         self.git("switch", "--quiet", "--create", "request")

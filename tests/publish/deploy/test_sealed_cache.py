@@ -83,10 +83,7 @@ class Server(HookedServer):
 
     @contextmanager
     def clock(self) -> Iterator[None]:
-        with (
-            patch("generator.commands.common_options.datetime", wraps=datetime) as clock,
-            patch("generator.commands.server.publish.datetime", clock),
-        ):
+        with patch("generator.commands.common_options.datetime", wraps=datetime) as clock:
             clock.now.return_value = self.now
             yield
 

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from generator.commands.common_options import effective_date
-from generator.commands.server.deploy import JobVerbs
+from generator.audit.build_step.county_audit import AUDIT_STEP
+from generator.commands.common_options import CLOCK, effective_date
 from generator.commands.terminal import TERMINAL
 from generator.core.git.remote.push_outcome import Outcome
 from generator.core.git.remote.receipt_refs import RECEIPTS
@@ -49,7 +49,7 @@ class Publisher(HookedServer):
             is_staged=road == "staged",
             is_scheduled=is_scheduled,
         )
-        return astuple(deploy_county(job, JobVerbs(job), TERMINAL))
+        return astuple(deploy_county(job, audit_step=AUDIT_STEP, clock=CLOCK, console=TERMINAL))
 
     def shows(self) -> tuple[bool, bool, bool]:
         has_receipt = any(self.www.glob("current/qingshi/receipts/*/*.jpg"))

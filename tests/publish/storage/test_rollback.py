@@ -204,7 +204,7 @@ def test_a_list_whose_display_ends_leaves_the_site_that_stays(
     put_back(published)
     assert shown_in(published / "www/current") != []
     monkeypatch.setattr(
-        "generator.commands.server.publish_common.day_of_lists", lambda *_days: date(2026, 3, 21)
+        "generator.publish.steps.publish_options.day_of_lists", lambda *_days: date(2026, 3, 21)
     )
 
     night(published, "2026-03-21")

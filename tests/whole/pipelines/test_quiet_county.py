@@ -23,8 +23,7 @@ ON_A_DATE = """import datetime, unittest.mock, generator.cli
 clock = unittest.mock.Mock(wraps=datetime.datetime)
 clock.now.return_value = datetime.datetime.fromisoformat("{day}T00:00Z")
 with unittest.mock.patch("generator.commands.common_options.datetime", clock):
-    with unittest.mock.patch("generator.commands.server.publish.datetime", clock):
-        generator.cli.main()
+    generator.cli.main()
 """
 
 

@@ -6,8 +6,8 @@ from itertools import islice
 
 from generator.check.reports.county_check import CheckJob, CheckWorker, scan_and_check
 from generator.check.reports.reading_text import MOST_READINGS, readings_report
-from generator.commands.terminal import say
 from generator.core.config.county_config import CountyConfig
+from generator.core.system.console import Console
 from generator.core.values.publication_log import LogEntry
 from generator.core.values.reading import Reading
 from generator.read.folders.find_files import County
@@ -15,7 +15,7 @@ from generator.read.record_path import parse_record_path
 from generator.render.readings.record_readings import Readings
 
 
-def print_readings(config: CountyConfig, county: County, entry: LogEntry) -> None:
+def print_readings(config: CountyConfig, county: County, entry: LogEntry, console: Console) -> None:
     """Print the first few readings with their warnings, and count the other records of the log entry."""
     changed = (parse_record_path(path, config) for path, digest in entry.changes.items() if digest)
     records = (record for record in changed if record.item)
@@ -30,4 +30,4 @@ def print_readings(config: CountyConfig, county: County, entry: LogEntry) -> Non
         if village.folder in folders:
             readings += scan_and_check(worker, village).readings
     for line in readings_report(readings, unread=sum(1 for _record in records)):
-        say(line)
+        console.say(line)

@@ -1,4 +1,4 @@
-"""The report of a privacy scan, for the commands that run one.
+"""The report of a privacy scan, for a command or a deployment.
 
 A leak is personal data where it must not be. The allowlist ("allowances") holds the leaks that a county
 accepts. A purge is an earlier rewrite of the git history that removed a leak.
@@ -10,18 +10,14 @@ from __future__ import annotations
 
 import os
 import shlex
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from datetime import UTC, datetime
+from datetime import date
 from pathlib import Path
 
-import click
-
-from generator.commands.common_options import china_date, show_pictures_read
-from generator.commands.terminal import detail, say, warn
 from generator.core.config.settings import load_settings
 from generator.core.config.staff_language import county_around
-from generator.core.language import _, in_user_language, join_texts, ngettext, translate_message
+from generator.core.language import WordedError, _, in_user_language, join_texts, ngettext, translate_message
 from generator.core.language.counts import finding_counts
 from generator.core.language.findings.privacy_findings import (
     KINDS,
@@ -29,7 +25,8 @@ from generator.core.language.findings.privacy_findings import (
     PLACES,
     describe_location,
 )
-from generator.core.values.finding import Finding, Place, SetupError
+from generator.core.system.console import Console
+from generator.core.values.finding import Finding, HaltError, Place, SetupError
 from generator.privacy.allowlist import Allowlist, load_allowances
 from generator.privacy.leak_advice import advice_for
 from generator.privacy.leaks import PERSON_LIST, UNREADABLE, Leak, oversized_as_warning
@@ -37,8 +34,17 @@ from generator.privacy.scan.tally import Tally
 from generator.read.formats.ocr.reader import ocr_problem, use_models
 
 
+class NoRepositoryError(HaltError):
+    """Commits were to be scanned in a folder that is not in a git repository."""
+
+
+class ErasedPushError(WordedError):
+    """The commits to be scanned bring back what a purge erased."""
+
+
 def find_leaks(
     path: Path,
+    today: date,
     *,
     history: bool = False,
     pushed: str | None = None,
@@ -46,8 +52,12 @@ def find_leaks(
     message: Path | None = None,
     exclude: Sequence[str] = (),
     before_build: bool = False,
+    progress: Callable[[int, int], None] = lambda done, total: None,
 ) -> tuple[list[Leak], Tally]:
-    """Return the leaks that the county has not allowed, and how much was read; see ``cunwu privacy scan``."""
+    """Return the leaks that the county has not allowed, and how much was read; see ``cunwu privacy scan``.
+
+    ``before_build`` makes an oversized file a warning, because the build leaves it out. The hooks refuse it.
+    """
     folder = path if path.is_dir() else path.parent
     county = county_around(folder.resolve())
     # The settings name the models that read pictures, and a message has no pictures.
@@ -62,7 +72,7 @@ def find_leaks(
         from generator.privacy.scan.scan_folder import scan_path
 
         base = folder.resolve()
-        leaks = scan_path(path, exclude=exclude, tally=tally, progress=show_pictures_read)
+        leaks = scan_path(path, exclude=exclude, tally=tally, progress=progress)
     if county is None and (history or pushed is not None):
         # A server keeps the repository without its files.
         allowlist = _allowances_pushed(base, pushed)
@@ -73,18 +83,21 @@ def find_leaks(
     def named(file: str) -> str:
         return Path(os.path.relpath(base / file, top_folder)).as_posix()
 
-    reported = list(allowlist.keep(leaks, china_date(datetime.now(UTC)), named=named))
+    reported = list(allowlist.keep(leaks, today, named=named))
     if base == top_folder and not (staged or pushed or message):
         reported.extend(allowlist.unused())
     return reported, tally
 
 
-def print_leaks(leaks: Sequence[Leak], tally: Tally) -> None:
+def print_leaks(leaks: Sequence[Leak], tally: Tally, console: Console) -> None:
     """Print the leaks and the summary; a hook prints nothing if all was read and found clean."""
     with in_user_language():
         for line in report_lines(leaks):
-            say(line)
-    (say if leaks or tally.unseen else detail)(summary_line(leaks, tally))
+            console.say(line)
+    if leaks or tally.unseen:
+        console.say(summary_line(leaks, tally))
+    else:
+        console.detail(summary_line(leaks, tally))
 
 
 def _git_leaks(
@@ -94,7 +107,7 @@ def _git_leaks(
 
     top_folder = find_top(folder)
     if top_folder is None:
-        raise click.UsageError(_("{path} is not in a git repository").format(path=folder))
+        raise NoRepositoryError(_("{path} is not in a git repository").format(path=folder))
     if message is not None:
         from generator.core.git.commit_text import decode_git_text
         from generator.privacy.scan.scan_message import scan_message
@@ -115,7 +128,7 @@ def _git_leaks(
 
 
 def _without_erased(top_folder: Path, pushed: str) -> str:
-    """Return the range to scan; exit 1 where the push brings back what a purge took out."""
+    """Return the range to scan; raises ErasedPushError."""
     from generator.core.git.run_git import git_output
 
     # Most counties have no purge, and every push waits for these imports.
@@ -130,8 +143,7 @@ def _without_erased(top_folder: Path, pushed: str) -> str:
     if findings:
         from generator.check.reports.finding_text import line_with_file
 
-        warn(join_texts("\n", map(line_with_file, findings)))
-        raise SystemExit(1)
+        raise ErasedPushError(join_texts("\n", map(line_with_file, findings)))
     return new_commits
 
 

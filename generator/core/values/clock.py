@@ -1,0 +1,20 @@
+"""The clock that a command passes to code which runs for a long time, and so must ask for the time again."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from generator.core.values.publication_log import CHINA
+
+
+@dataclass(frozen=True, slots=True)
+class Clock:
+    """``now`` returns the present moment, with its time zone."""
+
+    now: Callable[[], datetime]
+
+    def today(self) -> date:
+        """Return the date on a villager's calendar, wherever the machine is."""
+        return self.now().astimezone(CHINA).date()
