@@ -223,7 +223,7 @@ def _schedule_lines(plan: Upgrade) -> Iterator[str]:
 
 def _copy_lines(deletions: Sequence[UpgradeStep]) -> Iterator[str]:
     if deletions:
-        yield _("These unedited copies of built-in templates are no longer used, and are deleted:")
+        yield _("These unedited copies of built-in files are no longer used, and are deleted:")
     for step in deletions:
         yield "  " + step.path
 

@@ -64,6 +64,8 @@ class PageTransition:
     is_of_earlier_release: bool = False
     # The digests of the county's edited templates before and after the entry; "" if the log has none.
     templates: tuple[str, str] = ("", "")
+    # Whether the digest of the look before the entry may have counted unedited copies of templates.
+    had_counted_copies: bool = False
 
     @property
     def last(self) -> Aspects:
@@ -120,7 +122,7 @@ class PageTransition:
             names.remove("cells")
         if APART in names and self._only_explains_more():
             names.remove(APART)
-        if "look" in names and (self._is_template_retired() or self._has_same_templates()):
+        if "look" in names and self._has_look_from_upgrade():
             names.remove("look")
         yield from names
         if READ_ASPECTS.isdisjoint(names) and self._has_other_text() and self.is_reread([TEXT]):
@@ -154,6 +156,10 @@ class PageTransition:
         """Return whether a newer reader sets more money apart, which contradicts no published total."""
         is_more = apart_amount(self.after) > apart_amount(self.before)
         return self.had_neutral_sums and is_more and self.is_reread([APART])
+
+    def _has_look_from_upgrade(self) -> bool:
+        """Return whether the digest of the look can have changed without an edit by the county."""
+        return self.had_counted_copies or self._is_template_retired() or self._has_same_templates()
 
     def _is_template_retired(self) -> bool:
         """Return whether the page is the stock page after an upgrade, which may stop using an edited macro.

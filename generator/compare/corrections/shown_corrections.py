@@ -41,6 +41,7 @@ from generator.compare.corrections.correction_kinds import (
 from generator.compare.corrections.followers import line_of
 from generator.compare.corrections.page_transition import PageTransition
 from generator.compare.corrections.register_aspects import declared_in, lost_declarations
+from generator.compare.stored.counted_copies import stops_counting_copies, stops_counting_templates
 from generator.compare.versions.logged_lines import LoggedLine, is_held_back, logged_lines, served_versions
 from generator.compare.versions.public_versions import VILLAGE_FILE, PublicVersion, record_name, record_of
 from generator.compare.versions.unreached_lists import without_outages
@@ -299,9 +300,9 @@ class _VillageCorrections:
 
     def _add_village_changes(self, old: Aspects, new: Aspects, line: LoggedLine) -> None:
         """Add the corrections that affect all pages: changes to village.yaml, the settings or the theme."""
-        has_new_rules = has_other_rules(old, new)
+        compares_look = has_other_rules(old, new) and not stops_counting_copies(old, new)
         for name in ("village", "settings", "look"):
-            if old.get(name) != new.get(name) and (has_new_rules or name != "look"):
+            if old.get(name) != new.get(name) and (compares_look or name != "look"):
                 path = f"{self._folder}/{VILLAGE_FILE}" if name == "village" else SET_UP
                 subject = RecordPath(path, self._package.village.folder, "", "", None, TableSchema(()))
                 author = line.by.get(path.rpartition("/")[2], "")
@@ -392,6 +393,7 @@ class _VillageCorrections:
             had_neutral_sums=READER in old_village,
             is_of_earlier_release=OPTIONAL not in new_village,
             templates=(old_village.get(TEMPLATES, ""), new_village.get(TEMPLATES, "")),
+            had_counted_copies=stops_counting_templates(old_village, new_village),
             has_upgraded_schema=item is not None and has_upgraded_schema(item.name, old_village, new_village),
         )
         if is_away(after):

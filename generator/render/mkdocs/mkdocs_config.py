@@ -61,6 +61,7 @@ def load_configuration(root: Path, settings: Settings, own: MkDocsFile | None = 
     custom = CountyTheme(theme_folder(config, root))
     config.theme["has_templates"] = bool(CountyTheme(root / THEME).used or custom.used)
     config.extra["has_custom_main"] = own.has_custom_main and "main.html" in custom.used
+    config.theme["copies"] = custom.copies
     complete_configuration(config, settings, own)
     return config
 

@@ -125,11 +125,18 @@ def base_styles(theme: Theme) -> list[str]:
 
 
 def source_of(theme: Theme, name: str) -> Path | None:
-    """Return the file behind a name or a published name: the county's own, or else the theme's."""
+    """Return the file behind a name or a published name: the county's own, or else the theme's.
+
+    The current built-in file replaces the county's unedited copy.
+    """
     own: dict[str, Path] = theme.get("own_files", {})
     names = (name.removeprefix("./"), _DIGEST.sub("", name))
-    found = (own.get(one) or file_in(map(Path, theme.dirs), one) for one in names)
-    return next(filter(None, found), None)
+    for candidate in names:
+        if candidate in theme.get("copies", ()):
+            return file_in([PACKAGE_THEME], candidate)
+        if source := own.get(candidate) or file_in(map(Path, theme.dirs), candidate):
+            return source
+    return None
 
 
 def script_messages(theme: Theme) -> tuple[str, ...]:

@@ -1,8 +1,9 @@
 """Decides which files in a county's theme folder a build uses.
 
-An unedited copy of a built-in template is ignored, so that the county gets the current version. A template
-that fails is an error, unless it has been published. An upgrade or new records can break a published
-template, and that must stop neither publishing nor the expiry of lists, so the built-in one replaces it.
+An unedited copy of a built-in template, style sheet or script is ignored, so that the county gets the current
+version. A template that fails is an error, unless it has been published. An upgrade or new records can break
+a published template, and that must stop neither publishing nor the expiry of lists, so the built-in one
+replaces it.
 """
 
 from __future__ import annotations
@@ -18,10 +19,11 @@ from generator.core.language import _, for_user
 from generator.core.language.translate import lazy_messages
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import NAME as LOG
-from generator.render.templating.built_in_templates import is_unedited_copy
+from generator.render.templating.built_in_templates import built_in_file, is_unedited_copy
 from generator.render.templating.template_sandbox import template_error
 
 TEMPLATE_SUFFIXES = (".j2", ".html")
+_ASSET_SUFFIXES = (".css", ".js")
 # The logger that receives a warning for each published template that fails.
 FAILURE_LOGGER = "cunwu.templates"
 # Files that only make git keep an otherwise empty folder.
@@ -31,8 +33,8 @@ _PLACEHOLDER_FILES = frozenset({"README.md", ".gitkeep"})
 class CountyTheme:
     """The files in a county's theme ``folder``, by name; raises SetupError if the folder contains a link.
 
-    ``copies`` are the unedited copies of built-in templates, and ``used`` the other files, except those
-    that have ``failed``.
+    ``copies`` are the unedited copies of built-in files, and ``used`` the other files, except those that have
+    ``failed``.
     """
 
     def __init__(self, folder: Path, failed: frozenset[str] = frozenset()) -> None:
@@ -40,8 +42,7 @@ class CountyTheme:
         self._failed = failed
         self._remaining: dict[frozenset[str], CountyTheme] = {}
         files = _files_in(folder)
-        templates = (name for name in files if name.endswith(TEMPLATE_SUFFIXES))
-        self.copies = frozenset(name for name in templates if is_unedited_copy(name, files[name]))
+        self.copies = frozenset(name for name, path in files.items() if _is_ignored(name, path))
         self.used = frozenset(files) - self.copies - failed
 
     def loader(self) -> jinja2.BaseLoader:
@@ -106,6 +107,13 @@ class _FilteredLoader(jinja2.FileSystemLoader):
         if template in self._ignored:
             raise jinja2.TemplateNotFound(template)
         return super().get_source(environment, template)
+
+
+def _is_ignored(name: str, path: Path) -> bool:
+    if name.endswith(_ASSET_SUFFIXES):
+        # The county may still link to its copy of a style sheet or script that cunwu no longer has.
+        return built_in_file(name) is not None and is_unedited_copy(name, path)
+    return name.endswith(TEMPLATE_SUFFIXES) and is_unedited_copy(name, path)
 
 
 def _files_in(folder: Path) -> dict[str, Path]:

@@ -10,9 +10,12 @@ from generator.core.config.county_config import load_config
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import NAME as LOG
 from generator.render.mkdocs.page_renderer import PageRenderer
+from generator.render.mkdocs.theme_folder import content_of
 from generator.render.mkdocs.theme_template import sample_site
 from generator.render.renderer import Renderer
 from generator.render.templating.county_theme import CountyTheme
+from generator.render.templating.own_assets import PACKAGE_THEME
+from tests.support.counties import written
 from tests.support.git.plain_repository import Repository
 from tests.support.git.released_counties import unpack_county
 from tests.support.pages.drawing import SmallCounty, ledger, page_at
@@ -84,3 +87,17 @@ def test_an_unedited_copy_of_an_earlier_release_s_template_is_not_used(tmp_path:
 
     assert "layouts/ledger.html.j2" in theme.copies
     assert theme.used == {"items/water.html.j2", "main.html"}
+
+
+@pytest.mark.parametrize("name", ["assets/cunwu.css", "assets/cunwu.js", "styles/tokens.css"])
+@pytest.mark.parametrize(("edit", "is_built_in"), [("", True), ("/* Ours */", False)])
+def test_only_an_edited_copy_replaces_a_style_sheet_or_script(
+    county: SmallCounty, name: str, edit: str, is_built_in: bool
+):
+    settings = load_config(county.root).settings
+    built_in = content_of(PageRenderer(county.root, settings).config.theme, name)
+    written(county.root, f"{THEME}/{name}", (PACKAGE_THEME / name).read_text("utf-8") + edit)
+
+    published = content_of(PageRenderer(county.root, settings).config.theme, name)
+
+    assert (published == built_in) is is_built_in

@@ -13,6 +13,7 @@ import pytest
 from generator.core.git.remote.push_outcome import Outcome
 from generator.core.values.publication_log import NAME as LOG
 from tests.support.git.repositories import left_alone
+from tests.support.git.upgraded_counties import corrections
 from tests.support.publish.office import LISTED, MONTH, Office, append, commit, git
 from tests.support.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER
 
@@ -145,3 +146,23 @@ def test_a_later_release_s_server_publishes_before_and_after_it_is_installed_aga
     assert Outcome.PUBLISHED.line in before and Outcome.PUBLISHED.line in after
     assert "又又又维修水渠" in office.page(MONTH) and office.lines() == 4
     office.shell(f"git pull --rebase; cunwu verify {office.www}/current --all")
+
+
+def test_unedited_copies_of_a_still_older_release_s_theme_are_deleted_without_a_correction(tmp_path: Path):
+    office = ReleasedOffice(tmp_path, "0f269dcc")
+    office.shell("git pull --rebase")
+    theme = office.root / "site_config/theme"
+    names = ("partials/footer.html", "assets/cunwu.css", "assets/cunwu.js")
+    for name in names:
+        append(theme / name, git(ROOT, "show", f"88cd3edd:generator/_internal/site/mkdocs/theme/{name}"))
+    commit(office.root)
+    office.shell("git push; git pull --rebase")
+    office.replace_program()
+    before = corrections(office.root)
+
+    office.shell(
+        "cunwu upgrade --apply; git add --all; git commit --message 升级; git push; git pull --rebase"
+    )
+
+    assert [name for name in names if (theme / name).exists()] == []
+    assert corrections(office.root) == before

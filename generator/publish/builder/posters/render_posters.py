@@ -136,6 +136,21 @@ def posters_of(villages: Iterable[VillageData], root: Path, guard: PrivacyGate) 
         yield Posters(village_data, tuple(map(finding_of, leaks)), renderer, guard, log_head)
 
 
+def try_poster_templates(root: Path, as_of: date) -> None:
+    """Render and discard the poster of each item's last record in every village; raises SetupError."""
+    renderer = Renderer(root / "site_config" / "theme")
+    if renderer.is_stock:
+        return
+    config = load_config(root)
+    reader = PackageReader(config)
+    for village in walk_county(config).villages:
+        records = read_with_receipts(reader, village, config)
+        village_data = load_village(records, config, as_of, read_history(village, config))
+        for resources in village_data.items.values():
+            for resource in resources[-1:]:
+                poster_html(poster_view(village_data, resource), renderer, "a4")
+
+
 def _log_head(root: Path) -> str:
     """Return the SHA-256 of the newest log entry, or "" if the publication log is missing or invalid."""
     try:

@@ -1,0 +1,1 @@
+"""Compares the log entries that earlier releases wrote with those of today."""
