@@ -47,9 +47,11 @@ def test_every_code_has_exactly_one_home():
     of_shown = ["shown-doubt", "shown-error", "shown-withdrawn"]
     of_shown += ["list-waiting"]  # tests/check/test_merged_lists.py
     # tests/check/test_big_mistakes.py, tests/publish/test_shown_mistakes.py
-    of_mistakes = ["period-dates", "period-early", "period-split", "unit-doubt", "row-no-money"]
+    of_mistakes = ["period-dates", "period-early", "unit-doubt", "row-no-money"]
     of_mistakes += ["account-no-money", "sub-account-cut", "sub-account-name"]  # tests/check/test_chart.py
     of_mistakes += ["book-doubt"]  # tests/check/arithmetic/test_shortened_groups.py
+    of_mistakes += ["period-split"]  # tests/check/test_split_books.py
+    of_mistakes += ["book-numbered"]  # tests/check/arithmetic/test_numbered_books.py
     of_mistakes += ["row-swallowed", "amount-split"]
     of_mistakes += ["candidate-or-margin"]  # tests/read/test_tallies.py
     # tests/check/reports/test_named_books.py

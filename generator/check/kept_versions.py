@@ -53,7 +53,7 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
     reader = PackageReader(config)
 
     def check(versions: Mapping[str, Resource]) -> dict[str, Resource]:
-        resources = tuple(told_apart(with_books(list(versions.values()))))
+        resources = tuple(told_apart(with_books(reader.with_stored_books(list(versions.values())))))
         found = check_tables(replace(package, resources=resources), config, as_of)
         # The published version may have another path than today's file, if the file format has changed.
         files_of = {one.path: path for path, one in versions.items()}

@@ -59,5 +59,6 @@ def _is_money_ledger(resource: Resource) -> bool:
 def _marked(ledger: Resource, mistakes: Sequence[Finding], shown: Container[Resource]) -> Resource:
     """Return a ledger with its ``mistakes``, which are only notes if the same file is already published."""
     if ledger in shown:
-        return replace(ledger, findings=(*ledger.findings, *map(as_note, mistakes)))
+        notes = (as_note(mistake) if mistake.is_error else mistake for mistake in mistakes)
+        return replace(ledger, findings=(*ledger.findings, *notes))
     return replace(ledger, findings=tuple(with_mistakes(ledger.findings, mistakes)))

@@ -27,9 +27,10 @@ from generator.check.arithmetic import (
     balances,
     copied_entries,
     cross_table,
-    doubtful_parts,
+    doubled_books,
     ledger_transfers,
     number_rules,
+    numbered_books,
     own_words,
     repeated_balances,
     repeated_totals,
@@ -107,7 +108,6 @@ BALANCE_UNAFFECTED = ("transfer-doubt",)
 LEDGER_CHECKS: Checks[[Resource, Sequence[Resource]]] = (
     wrong_periods.dated_in_another_period,
     wrong_periods.continues_a_later_period,
-    wrong_periods.continues_the_same_period,
     wrong_scale.implausible_scale,
     shortened_groups.unproved_whole_name,
     repeated_balances.receipt_is_first_balance,
@@ -115,7 +115,10 @@ LEDGER_CHECKS: Checks[[Resource, Sequence[Resource]]] = (
 )
 # These are like LEDGER_CHECKS, but run once for all ledgers of an item, and also get the published ones. They
 # find a mistake between two files, and choose the file that the error stops.
-LEDGER_FILES_CHECKS: Checks[[Sequence[Resource], Container[Resource]]] = (doubtful_parts.doubtful_parts,)
+LEDGER_FILES_CHECKS: Checks[[Sequence[Resource], Container[Resource]]] = (
+    numbered_books.mixed_up_numbers,
+    doubled_books.doubled_books,
+)
 
 # These run on each table once its cells are filled in, even if it is already held back and so may have
 # unreadable cells. An error holds the table back.

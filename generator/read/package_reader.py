@@ -127,7 +127,7 @@ class PackageReader:
             )
         )
         path = listing.publications.display_path if listing.publications else ""
-        apart = tuple(told_apart(with_books(resources)))
+        apart = tuple(told_apart(with_books(self.with_stored_books(resources))))
         parties = tuple(map(_party_file, listing.parties))
         marks = b""
         for file in (file for file in listing.bank if not file.is_private):
@@ -152,6 +152,18 @@ class PackageReader:
             words,
             self._skipped(listing, resources) if findings and self._reads_tables else (),
         )
+
+    def with_stored_books(self, resources: list[Resource]) -> list[Resource]:
+        """Return the sorted ``resources``, with a mark on each that was published as a second book."""
+        if not any(resource.book_set and resource.item.schema.book_fields for resource in resources):
+            return resources
+        # Imported late, because most villages have no ledger with a slug of its own.
+        from generator.read.books.stored.separate_books import with_separate_books
+
+        return with_separate_books(resources, self._shown, self._read_stored_version)
+
+    def _read_stored_version(self, ledger: Resource, content: bytes) -> Resource:
+        return self.read_version(ledger, content, ledger.mappings)
 
     def _precedence(self, file: SourceFile) -> tuple[bool, bool]:
         return precedence(file.name, is_online=bool(self._shown.online(file.display_path)))

@@ -226,15 +226,13 @@ def test_at_most_one_honest_ledger_in_200_meets_one_of_these_errors(tmp_path: Pa
     assert len(refused) <= 2
 
 
-@pytest.mark.parametrize(
-    ("opening", "day", "codes"), [(5800, "20", ["period-split"]), (900, "20", []), (5800, "03", [])]
-)
-def test_files_that_continue_only_some_books_count_nothing_twice(tmp_path: Path, opening, day, codes):
+@pytest.mark.parametrize(("opening", "count"), [(5800, 1), (900, 2)])
+def test_files_that_continue_only_some_books_count_nothing_twice(tmp_path: Path, opening, count):
     head = "日期,账户,摘要,收入,支出,余额\n"
     first = "03-01,银行,上月结转,,,5000\n03-01,现金,上月结转,,,300\n03-08,银行,收租金,800,,\n"
-    second = f"03-01,银行,上月结转,,,{opening}\n03-01,现金,上月结转,,,40\n03-{day},银行,收利息,70,,\n"
+    second = f"03-01,银行,上月结转,,,{opening}\n03-01,现金,上月结转,,,40\n03-20,银行,收利息,70,,\n"
 
     ledgers = checked(tmp_path, {"2026-03": head + first, "2026-03--2": head + second})
 
-    assert [error.code for error in ledgers["2026-03--2"].errors] == codes
+    assert [error.code for error in ledgers["2026-03--2"].errors] == ["continuity"] * count
     assert not ledgers["2026-03"].errors

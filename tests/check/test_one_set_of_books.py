@@ -44,6 +44,10 @@ def village_of(root: Path, files: dict[str, str]) -> VillageData:
     return county.book(TODAY)
 
 
+def two_books(cash_rows: str, bank_rows: str) -> dict[str, str]:
+    return {"2026-11": f"现金日记账\n{CASH}{cash_rows}", "2026-11--2": f"银行存款日记账\n{BANK}{bank_rows}"}
+
+
 def codes_of(village: VillageData) -> list[str]:
     return [finding.code for one in village.checked_village.package.resources for finding in one.findings]
 
@@ -76,7 +80,7 @@ def statement(opening: int, came: int, went: int) -> str:
     ],
 )
 def test_a_withdrawal_between_two_files_is_in_no_sum(tmp_path, came: str, went: str, counted: int):
-    files = {"2026-11": f"{CASH}2026-11-{came},300,,\n", "2026-11--2": f"{BANK}2026-11-{went},,300,\n"}
+    files = two_books(f"2026-11-{came},300,,\n", f"2026-11-{went},,300,\n")
 
     village = village_of(tmp_path, files)
 
@@ -86,22 +90,19 @@ def test_a_withdrawal_between_two_files_is_in_no_sum(tmp_path, came: str, went: 
 
 @pytest.mark.parametrize(("came", "went"), [("周转", "划出"), ("收场地款（现金）", "银行付挖机款")])
 def test_equal_amounts_alone_are_asked_about_in_both_files(tmp_path, came: str, went: str):
-    files = {"2026-11": f"{CASH}2026-11-06,{came},300,,\n", "2026-11--2": f"{BANK}2026-11-06,{went},,300,\n"}
+    files = two_books(f"2026-11-06,{came},300,,\n", f"2026-11-06,{went},,300,\n")
 
     village = village_of(tmp_path, files)
 
     assert codes_of(village) == ["transfer-doubt", "transfer-doubt"]
-    assert "「2026-11--2.csv」第 3 行" in village.items["finance"][0].findings[0].hint
+    assert "「2026-11--2.csv」第 4 行" in village.items["finance"][0].findings[0].hint
 
 
 @pytest.mark.parametrize(
     ("came", "codes"), [("摊位费送存信用社", []), ("承包户送存租金", ["transfer-doubt", "transfer-doubt"])]
 )
 def test_a_deposit_that_names_its_source_is_paired_only_with_its_copy(tmp_path, came: str, codes: list[str]):
-    files = {
-        "2026-11": f"{CASH}2026-11-06,摊位费送存信用社,,300,\n",
-        "2026-11--2": f"{BANK}2026-11-06,{came},300,,\n",
-    }
+    files = two_books("2026-11-06,摊位费送存信用社,,300,\n", f"2026-11-06,{came},300,,\n")
 
     assert codes_of(village_of(tmp_path, files)) == codes
 
@@ -131,15 +132,14 @@ REGROUPED = {
         "2026-12": NAMED + "2026-12-01,上月结转,村集体,银行,,,49000\n",
     },
     "two files become one": {
-        "2026-11": CASH,
-        "2026-11--2": BANK,
+        "2026-11": f"银行存款日记账\n{BANK}",
+        "2026-11--2": f"现金日记账\n{CASH}",
         "2026-12": HEAD + "2026-12-01,上月结转,,,49000\n",
     },
     "the files exchange their names": {
-        "2026-11": CASH,
-        "2026-11--2": BANK,
-        "2026-12": BANK.replace("-11", "-12"),
-        "2026-12--2": CASH.replace("-11", "-12"),
+        **two_books("", ""),
+        "2026-12": "银行存款日记账\n" + BANK.replace("-11", "-12"),
+        "2026-12--2": "现金日记账\n" + CASH.replace("-11", "-12"),
     },
 }
 
@@ -264,7 +264,10 @@ def month_files(layout: str, month: str, cash: int, bank: int, entries: list[Ent
     cash_rows = journal(month, cash, entries, 0)
     bank_rows = journal(month, bank, entries, 1)
     if layout == "two files":
-        return {month: head + "".join(cash_rows), f"{month}--2": head + "".join(bank_rows)}
+        return {
+            month: f"现金日记账\n{head}" + "".join(cash_rows),
+            f"{month}--2": f"银行存款日记账\n{head}" + "".join(bank_rows),
+        }
     if layout == "two openings":
         return {month: head + "".join(sorted(cash_rows + bank_rows))}
     head = f"日期,摘要,类别,现金收入,现金支出,银行收入,银行支出\n{month}-01,上月结转,,{cash},,{bank},\n"
@@ -303,7 +306,6 @@ def random_years(seed: int) -> Years:
         of_year = []
         for month in months:
             entries = random_entries(chance, is_classified=month not in unclassified)
-            # A village that has named its accounts must go on naming them, so the two files come first.
             layout = "two files" if month < joined_in else chance.choice(("two openings", "columns"))
             years.files |= month_files(layout, month, cash, bank, entries)
             cash += sum(entry.cash for entry in entries)
@@ -311,7 +313,7 @@ def random_years(seed: int) -> Years:
             of_year += entries
             if layout != "two files":
                 years.balance_by_url[f"finance/{month}/"] = cash + bank
-                years.bank_by_month[month] = bank
+            years.bank_by_month[month] = bank
         earnings = [entry for entry in of_year if abs(entry.bank) < PASSING]
         years.sums_by_year[year] = both_sums(earnings if set(months).isdisjoint(unclassified) else of_year)
         years.balance_by_url[f"year/{year}/"] = cash + bank

@@ -97,6 +97,20 @@ OTHER_DIVISIONS = {
         "2026-10--2": plain(POWER, PAPER),
         "2026-11": plain(PENS),
     },
+    "unnamed parts whose dates overlap": {
+        "2026-10": plain(OPENING, RENT, PAPER),
+        "2026-10--2": plain(POWER),
+        "2026-11": plain(PENS),
+    },
+    "the opening in the file with the later entries": {
+        "2026-10": plain(RENT),
+        "2026-10--2": plain(OPENING, POWER, PAPER),
+        "2026-11": plain(PENS),
+    },
+    "an unnamed book that changes its slug": {
+        "2026-10--east": plain(OPENING, RENT, POWER, PAPER),
+        "2026-11--west": plain(PENS),
+    },
     "a numbered file alone": {"2026-10--2": bank(OPENING, RENT, POWER, PAPER), "2026-11": bank(PENS)},
 }
 
@@ -125,14 +139,45 @@ def test_groups_keep_their_balances_through_a_month_in_one_file(tmp_path: Path):
     assert codes(village) == []
 
 
-def test_a_new_book_with_its_own_opening_stays_apart(tmp_path: Path):
-    files = {
-        "2026-09": plain("9-1,上月结转,,,9000"),
-        "2026-10": plain(POWER),
-        "2026-10--2": plain("10-1,期初余额,,,500", RENT),
-    }
+def errors(village: VillageData) -> list[tuple[str, str]]:
+    findings = (finding for finding in village.checked_village.findings if finding.is_error)
+    return [(Path(finding.place.file).stem, finding.code) for finding in findings]
 
-    assert balances(village_with(tmp_path, files))[-1] == (9500, 9800)
+
+@pytest.mark.parametrize("earlier", [{}, {"2026-09": plain("9-1,上月结转,,,9000")}], ids=["first", "later"])
+@pytest.mark.parametrize("name", ["2026-10--2", "2026-10--east"])
+@pytest.mark.parametrize("opening", [9000, 500, 0])
+@pytest.mark.parametrize("entry", ["10-2,买纸,,50,", "10-8,买纸,,50,", PAPER])
+def test_a_second_opening_that_does_not_connect_is_an_error(tmp_path: Path, earlier, name, opening, entry):
+    files = {"2026-10": plain(OPENING, RENT, POWER), name: plain(f"10-1,期初余额,,,{opening}", entry)}
+
+    village = village_with(tmp_path, earlier | files)
+
+    assert errors(village) == [(name, "continuity")]
+    assert balances(village)[-1] == (9000, 9300)
+
+
+def test_another_slug_in_the_next_month_does_not_start_a_new_book(tmp_path: Path):
+    files = {"2026-10": plain(OPENING, RENT), "2026-11--west": plain("11-1,上月结转,,,500", PENS)}
+
+    assert errors(village_with(tmp_path, files)) == [("2026-11--west", "continuity")]
+
+
+@pytest.mark.parametrize(
+    ("opening", "codes"), [(9000, ["period-split"]), (9700, ["period-split"]), (500, [])]
+)
+def test_an_unnamed_file_may_not_open_with_the_money_of_a_named_one(tmp_path: Path, opening, codes):
+    files = {"2026-10": bank(OPENING, RENT), "2026-10--2": plain(f"10-1,期初余额,,,{opening}", POWER)}
+
+    assert codes == [code for _name, code in errors(village_with(tmp_path, files))]
+
+
+def test_named_books_may_open_with_the_same_amount(tmp_path: Path):
+    files = {"2026-10 bank": plain(OPENING, RENT), "2026-10 cash": plain(OPENING, POWER)}
+
+    village = village_with(tmp_path, files)
+
+    assert (balances(village), errors(village)) == ([(18000, 18300)], [])
 
 
 def test_a_part_that_opens_with_another_amount_is_an_error(tmp_path: Path):
@@ -162,13 +207,13 @@ STALE_PARTS = {
 
 @pytest.mark.parametrize("names", [("2026-10", "2026-10--2"), ("2026-10--early", "2026-10--late")])
 @pytest.mark.parametrize("later", STALE_PARTS.values(), ids=STALE_PARTS)
-def test_a_later_part_that_may_be_another_book_is_not_added_up(tmp_path: Path, later, names):
+def test_a_later_part_that_does_not_follow_a_correction_is_not_added_up(tmp_path: Path, later, names):
     parts = dict(zip(names, (plain(*CORRECTED), plain(*later)), strict=True))
 
     village = village_with(tmp_path, {"2026-09": plain("9-1,上月结转,,,9000"), **parts})
 
     assert balances(village)[-1] == (9000, 9800)
-    assert codes(village) == ["book-doubt"]
+    assert codes(village) == ["continuity"]
 
 
 def test_only_the_part_that_does_not_follow_is_asked_about(tmp_path: Path):
@@ -184,31 +229,11 @@ def test_only_the_part_that_does_not_follow_is_asked_about(tmp_path: Path):
     assert (finding.facts["opening"], finding.facts["closing"]) == ("9,300.00", "9,400.00")
 
 
-def test_a_second_book_that_the_next_month_continues_is_not_asked_about(tmp_path: Path):
-    files = {
-        "2026-10": plain(OPENING, RENT),
-        "2026-10--2": plain("10-1,期初余额,,,500", POWER),
-        "2026-11": plain("11-1,上月结转,,,9700", PENS),
-        "2026-11--2": plain("11-1,上月结转,,,100", "11-8,收租金,5,,"),
-    }
+@pytest.mark.parametrize("rows", [("10-12,付电费,,4OO,", PAPER), ("10-1,期初余额,,,500", POWER)])
+def test_no_balance_is_computed_from_one_part_alone(tmp_path: Path, rows: tuple[str, ...]):
+    files = {"2026-10": bank(OPENING, RENT), "2026-10--2": bank(*rows), "2026-11": bank(PENS)}
 
-    village = village_with(tmp_path, files)
-
-    assert balances(village) == [(9500, 9800), (9800, 9785)]
-    assert codes(village) == []
-
-
-UNSURE = {
-    "an unreadable part": (bank(OPENING, RENT), bank("10-12,付电费,,4OO,", PAPER), bank(PENS)),
-    "a part or another book": (plain(OPENING, RENT, PAPER), plain(POWER), plain(PENS)),
-}
-
-
-@pytest.mark.parametrize("tables", UNSURE.values(), ids=UNSURE)
-def test_no_balance_is_computed_from_one_part_alone(tmp_path: Path, tables):
-    village = village_with(tmp_path, dict(zip(("2026-10", "2026-10--2", "2026-11"), tables, strict=True)))
-
-    assert balances(village)[-1] == (None, None)
+    assert balances(village_with(tmp_path, files))[-1] == (None, None)
 
 
 def test_the_bank_is_compared_with_the_whole_month(tmp_path: Path):

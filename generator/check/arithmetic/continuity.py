@@ -146,6 +146,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
     balances = cache(lambda: _ledger_balances(resources, nil))
     for period, group in groupby(in_order_of_parts(resources), key=lambda resource: resource.period):
         tables = list(group)
+        _move_taken_over(tables, closings)
         balances_known = is_period_valid and (before is None or reaches(before, period, nil))
         if not balances_known and _check_of(tables[0]).opening:
             # Each row is an account here, such as a debt, and may have been settled in the unknown period.
@@ -179,6 +180,11 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
                 if not follows and (hint := _skipped_period_hint(last_closing.table, table, nil)):
                     facts["own_hint"] = hint
                     facts[_SKIPS_A_PERIOD] = "yes"
+                elif not follows and _may_be_another_book(table, flow, last_closing):
+                    facts["own_hint"] = _(
+                        "Files that name the same book, or none, are one book. Correct or delete this "
+                        "opening balance. If this is another book, name its account or entity"
+                    )
                 yield _opening_finding(code, table, flow, last_closing, is_short=difference > 0, **facts)
             if table.split:
                 _record_closings([table], latest, behind)
@@ -218,6 +224,20 @@ def opens_as_closed(resource: Resource) -> bool:
     """Return whether this check has found no wrong, renamed or unexplained opening in a checked table."""
     unexplained = ("balance-renamed", "balance-unknown", "opening-undeclared")
     return not left_behind(resource) and not any(one.code in unexplained for one in resource.findings)
+
+
+def _move_taken_over(tables: Sequence[Resource], closings: _Closings) -> None:
+    """Move the closing of each account that continues in a file with another slug to that file's set."""
+    for table in tables:
+        for series, former_set in table.taken_over.items():
+            if closing := closings.pop((former_set, series), None):
+                closings[table.book_set, series] = closing
+
+
+def _may_be_another_book(table: Resource, flow: Flow, last: _Closing) -> bool:
+    """Return whether the clerk may have meant a further file, or another slug, to start a new book."""
+    is_further_file = table.split and (table.slug or last.table.period == table.period)
+    return bool(is_further_file) or flow.series in table.taken_over
 
 
 def _is_refiled(tables: Sequence[Resource], closings: _Closings) -> bool:

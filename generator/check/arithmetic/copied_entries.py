@@ -54,8 +54,8 @@ def _copied_within_period(derived: DerivedTable, names: list[str]) -> Iterator[F
 
 
 def _has_own_slug(ledger: Resource) -> bool:
-    """Return whether a slug describes its ledger. Two such ledgers may have equal entries."""
-    return bool(ledger.slug) and not ledger.slug.isdecimal()
+    """Return whether a slug describes a whole book. Two such ledgers may have equal entries."""
+    return bool(ledger.slug) and not ledger.slug.isdecimal() and not ledger.split
 
 
 def _without_own_slug(files: Sequence[Resource]) -> list[Resource]:

@@ -1,4 +1,4 @@
-"""Finds ledgers that were saved under the name of another period, or that split one period by date."""
+"""Finds ledgers that were saved under the name of another period."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from generator.core.values.finding import Finding, Place
 from generator.core.values.period import Period, stem_of
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO
-from generator.subjects.finance.balances import Flow, unit_of
+from generator.subjects.finance.balances import unit_of
 
 # A month's ledger may include a few vouchers of the month before, so its dates can span this many days.
 _LONGEST_MONTH = 45
@@ -32,7 +32,7 @@ def dated_in_another_period(ledger: Resource, ledgers: Sequence[Resource]) -> It
     if any(finding.code == "row-copied" for finding in ledger.findings):
         return
     # A month without entries may consist of an opening balance that is dated in the month before.
-    dates = entry_dates(ledger)
+    dates = _entry_dates(ledger)
     if dates:
         meant = _period_of(dates, ledger)
         facts = {"period": period.title, "meant": meant.title, "command": _rename(ledger, meant, ledgers)}
@@ -54,7 +54,7 @@ def continues_a_later_period(ledger: Resource, ledgers: Sequence[Resource]) -> I
     if not opening or _balances(later[0])[0] in (opening, closing):
         return
     # An idle book has the same balance in every period.
-    if not entry_dates(ledger):
+    if not _entry_dates(ledger):
         return
     for other in later:
         is_continued = any(other.period.leads_to(one.period) for one in later)
@@ -72,42 +72,7 @@ def continues_a_later_period(ledger: Resource, ledgers: Sequence[Resource]) -> I
             return
 
 
-def continues_the_same_period(ledger: Resource, ledgers: Sequence[Resource]) -> Iterator[Finding]:
-    """Yield an error if an account opens with its closing balance in an earlier file of the same period.
-
-    This concerns files that could not be read as parts of one book, because they also have separate books of
-    one name. Their balances are added, so the money would count twice.
-    """
-    # ``repeated_files`` reports a book that is twice among the files that are named after books.
-    if ledger.split or ledger.book_set != ledger.slug:
-        return
-    others = [one for one in ledgers if one.slug != ledger.slug and one.period == ledger.period]
-    if not others or ledger.is_held_back:
-        return
-    previous = [one for one in ledgers if one.slug == ledger.slug and one.period.leads_to(ledger.period)]
-    for flow in known_flows(ledger):
-        # Two separate books may have equal balances by chance.
-        if not flow.opening or any(ends_at_opening(one, flow) for one in previous):
-            continue
-        if any(ends_at_opening(one, flow) and precedes(one, ledger) for one in others):
-            unit = translate_term(unit_of(ledger))
-            yield Finding.of("period-split", Place(ledger.path), opening=money(flow.opening), unit=unit)
-
-
-def ends_at_opening(ledger: Resource, later: Flow) -> bool:
-    """Return whether ``ledger`` closes the book of ``later`` with that book's opening balance."""
-    flows = () if ledger.is_held_back else known_flows(ledger)
-    return any((flow.series, flow.closing) == (later.series, later.opening) for flow in flows)
-
-
-def precedes(first: Resource, second: Resource) -> bool:
-    """Return whether both ledgers have entries, and those of ``first`` all come first."""
-    earlier = entry_dates(first)
-    later = entry_dates(second)
-    return bool(earlier and later) and max(earlier) <= min(later)
-
-
-def entry_dates(ledger: Resource) -> list[date]:
+def _entry_dates(ledger: Resource) -> list[date]:
     """Return the sorted dates of the rows that have an amount."""
     table = ledger.table
     dates = table.values.get(table.schema.name_of("date") or "", ())

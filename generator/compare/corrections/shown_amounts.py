@@ -6,7 +6,9 @@ A derived cell, such as an opening balance, may be left empty and is then comput
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
 from functools import cached_property, partial
 from math import inf
 
@@ -30,7 +32,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period, read_stem
-from generator.core.values.resource import Package, Resource
+from generator.core.values.resource import BOOK_SLUG, Package, Resource
 from generator.core.values.shown_records import NIL
 from generator.core.values.table import Table
 from generator.read.books.unnamed_books import with_books
@@ -38,6 +40,7 @@ from generator.read.mapping_versions import (
     as_published,
     mappings_of,
 )
+from generator.read.package_reader import PackageReader
 from generator.read.record_path import shown_subject
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.row_doubts import PUNCTUATION
@@ -174,7 +177,9 @@ class ShownAmounts:
             )
             self._completed[key] = {
                 one.path: (one.table, amounts)
-                for one, amounts in complete_as_shown(with_books(ordered), partial(self._nil, owner, line))
+                for one, amounts in complete_as_shown(
+                    self._with_books(ordered), partial(self._nil, owner, line)
+                )
             }
         return self._completed[key].get(record, (Table.empty(item.schema), {}))
 
@@ -201,7 +206,21 @@ class ShownAmounts:
                 # A table that was published with a stray comma or quotation mark counts as it was read.
                 findings = [one for one in findings if one.code not in PUNCTUATION]
                 where = (self._package.village, subject.item, subject.period, subject.slug, record)
-                yield Resource(*where, "", table, findings=tuple(findings))
+                digest = hashlib.sha256(content or b"").hexdigest()
+                yield Resource(*where, digest, table, findings=tuple(findings))
+
+    def _with_books(self, resources: list[Resource]) -> list[Resource]:
+        """Return the sorted ``resources`` with their books followed from file to file."""
+        if any(resource.slug and resource.item.schema.book_fields for resource in resources):
+            folder = self._config.display_path(self._config.settings.content / self._package.village.folder)
+            placed = [replace(resource, path=f"{folder}/{resource.path}") for resource in resources]
+            marked = PackageReader(self._config).with_stored_books(placed)
+            # The log keeps only the slug of a file that is named after its book, and not the book's name.
+            resources = [
+                replace(resource, is_kept_apart=stored.is_kept_apart or resource.slug.startswith(BOOK_SLUG))
+                for resource, stored in zip(resources, marked, strict=True)
+            ]
+        return with_books(resources)
 
     def _files(self, items: set[str], line: int) -> Iterator[tuple[str, bytes | None]]:
         present = self._present

@@ -105,6 +105,8 @@ class Resource:
     split: SplitPart | None = None
     # For each book that the earlier periods kept in a file with another slug, the ``book_set`` of that file.
     taken_over: Mapping[tuple[object, ...], str] = field(default_factory=dict)
+    # Set for a further book that has the name of another, and was published before such books were one.
+    is_kept_apart: bool = False
     # The village's saved mapping for this file's headings, with the answers that all its ledgers share.
     mappings: tuple[ColumnMapping, ...] = ()
     # Set for a budget or another body's ledger that was published before such files were refused. Its own

@@ -45,6 +45,18 @@ class WrittenAccount(NamedTuple):
         return f"{self.text}-{self.detail}" if self.detail else self.text
 
 
+class BookNumber(NamedTuple):
+    """The number that the reader removed from the name of a row's owner or account. Never show ``digits``."""
+
+    row: int
+    column: str
+    # The name without the number.
+    stem: str
+    digits: str
+    # Whether the row states its balance.
+    has_balance: bool
+
+
 @dataclass(frozen=True, slots=True)
 class TableTitles:
     """What the titles and notes of a money table say. They may name a person: never show them."""
@@ -116,6 +128,7 @@ class Table:
     standard_posts: Mapping[str, str] = field(default_factory=dict, compare=False)
     # By row, the accounts of a ledger from which the reader made the categories.
     written_accounts: Mapping[int, WrittenAccount] = field(default_factory=dict, compare=False, repr=False)
+    book_numbers: Sequence[BookNumber] = field(default=(), compare=False, repr=False)
     signed_amount: SignedAmount | None = None
     titles: TableTitles = field(default=NO_TITLES, compare=False, repr=False)
     # Each row's category as stored digests have it, if the statutory chart gives another. Never show these.

@@ -44,6 +44,7 @@ from generator.read.folders.period_files import told_apart
 from generator.read.folders.stored_files import book_key, record_key
 from generator.read.formats.cells.grid import cell_name
 from generator.read.formats.cells.row_words import Role
+from generator.read.grids.accounts.account_numbers import book_numbers
 from generator.read.grids.cell_findings import CellFinding, answer_address
 from generator.read.grids.rows.report_summaries import doubt_facts
 from generator.read.package_reader import PackageReader
@@ -293,6 +294,7 @@ def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None
         )
     table, findings = reader.read(columns, lines, target.display_path)
     table = replace(table, unconfirmed_unit=_unconfirmed_unit(draft))
+    table = replace(table, book_numbers=book_numbers(draft.records, draft.item.schema))
     # Judge the table as it will be read: what its file leaves to the defaults is unstated.
     if any(table.has_default(field.name) for field in table.schema.fields):
         table = replace(table, unstated=read_csv(target.content, target.display_path, reader)[0].unstated)

@@ -1,279 +1,129 @@
 """Follows a book whose entries are in several files of one period, or move to a file with another slug.
 
-Files with different slugs may hold different books of the same name, such as two unnamed ones. Such books are
-told apart by their balances: each has its own opening, or continues the earlier files of its own slug.
+Only its owner and its account identify a book. Files that name the same book, or none, hold parts of that
+book, whatever their slugs and balances. The continuity check then reports an opening that does not connect.
 """
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import date
-from decimal import Decimal
 from itertools import groupby
-from typing import Any, NamedTuple
+from typing import Any
 
-from generator.core.values.book_kinds import OwnerKind
 from generator.core.values.resource import Resource, SplitPart
-from generator.core.values.table import ZERO
-from generator.read.books.closing_balances import opening_of, rows_by_key
+from generator.read.books.book_parts import BookEnd, BookFile, follow_books, in_book_order, read_books
 
 _Series = tuple[Any, ...]
-
-
-class _Stretch(NamedTuple):
-    """The rows of one book in one file. ``entries`` are the date and the net amount of each row with money.
-
-    ``opening`` is the balance that the rows state or imply, and ``start`` the date of the first row.
-    ``owner`` and ``account`` are "" if the book does not name them.
-    """
-
-    owner: str
-    account: str
-    opening: Decimal | None
-    has_opening_row: bool
-    start: date
-    entries: list[tuple[date, Decimal]]
-
-    @property
-    def days(self) -> list[date]:
-        return sorted(day for day, _amount in self.entries) or [self.start]
-
-
-class _File(NamedTuple):
-    ledger: Resource
-    books: dict[_Series, _Stretch]
-
-    @property
-    def span(self) -> tuple[date, date]:
-        days = [day for stretch in self.books.values() for day, _amount in stretch.entries]
-        days = days or [stretch.start for stretch in self.books.values()]
-        return min(days), max(days)
-
-    @property
-    def states_opening(self) -> bool:
-        return any(stretch.opening is not None for stretch in self.books.values())
+_Ends = Mapping[_Series, BookEnd]
 
 
 def with_split_books(ledgers: Sequence[Resource]) -> Iterator[Resource]:
     """Yield one item's ``ledgers``, oldest first, with their fields ``split`` and ``taken_over``."""
-    known = _KnownBooks()
-    for _period, group in groupby(ledgers, key=lambda one: one.period):
-        ordered = [replace(one, split=None, taken_over={}) for one in group]
-        files = [_read(one) for one in ordered if one.table.lines]
-        files = _with_takeovers(_with_splits(files, known), known)
-        known.add(files)
-        followed = {file.ledger.path: file.ledger for file in files}
-        yield from (followed.get(one.path, one) for one in ordered)
+    ends: dict[_Series, BookEnd] = {}
+    for _period, group in groupby(ledgers, key=lambda ledger: ledger.period):
+        ordered = [replace(ledger, split=None, taken_over={}) for ledger in group]
+        files = [read_books(ledger) for ledger in ordered if can_be_part(ledger)]
+        files = _with_common_names(files, ends)
+        apart = [read_books(ledger) for ledger in ordered if ledger.table.lines and not can_be_part(ledger)]
+        _forget_books_apart(apart, ends)
+        followed = {}
+        for parts in _files_by_book(files, apart):
+            for file in _with_split(in_book_order(parts, ends), apart):
+                ledger = replace(file.ledger, taken_over=_former_sets(file, ends))
+                follow_books([file._replace(ledger=ledger)], ends)
+                followed[ledger.path] = ledger
+        yield from (followed.get(ledger.path, ledger) for ledger in ordered)
 
 
-def _read(ledger: Resource) -> _File:
-    table = ledger.table
-    columns = table.schema.ledger_columns
-    incomes = table.amounts(columns.income)
-    expenses = table.amounts(columns.expense)
-    dates = table.values.get(table.schema.name_of("date") or "", [None] * len(table))
-    days = [day or ledger.period.start for day in dates]
-    books = {}
-    for series, rows in rows_by_key(table.keys(columns.book)).items():
-        entries = [(days[row], incomes[row] - expenses[row]) for row in rows if incomes[row] or expenses[row]]
-        first = rows[0]
-        cells = zip(map(table.schema.field_named, columns.book), series, strict=True)
-        names = {field.role: str(cell) for field, cell in cells if cell and cell != field.default}
-        books[series] = _Stretch(
-            owner=names.get("entity", ""),
-            account=names.get("account", ""),
-            opening=opening_of(table, rows),
-            has_opening_row=not (incomes[first] or expenses[first]),
-            start=days[first],
-            entries=entries,
-        )
-    return _File(ledger, books)
+def can_be_part(ledger: Resource) -> bool:
+    """Return whether a ledger's rows belong with those of the other files that have the same book."""
+    return bool(ledger.table.lines) and not ledger.is_uncounted and not ledger.is_kept_apart
 
 
-class _KnownBooks:
-    """The books of the earlier periods: for each name, the book sets that have it, with their balances."""
-
-    def __init__(self) -> None:
-        self._closings: dict[_Series, dict[str, Decimal | None]] = {}
-
-    def sets_of(self, series: _Series) -> list[str]:
-        return list(self._closings.get(series, ()))
-
-    def closing(self, book_set: str, series: _Series) -> Decimal | None:
-        return self._closings.get(series, {}).get(book_set)
-
-    def add(self, files: Sequence[_File]) -> None:
-        for ledger, books in sorted(files, key=lambda file: file.ledger.part_index):
-            for series, stretch in books.items():
-                closings = self._closings.setdefault(series, {})
-                if series in ledger.taken_over:
-                    closings[ledger.book_set] = closings.pop(ledger.taken_over[series])
-                closings[ledger.book_set] = _closing(stretch, closings.get(ledger.book_set))
-
-
-def _closing(stretch: _Stretch, carried: Decimal | None) -> Decimal | None:
-    opening = carried if stretch.opening is None else stretch.opening
-    return None if opening is None else opening + sum((amount for _day, amount in stretch.entries), ZERO)
-
-
-class _Split:
-    """The files that continue one another's books within a period, in order."""
-
-    def __init__(self, first: _File, known: _KnownBooks) -> None:
-        self.files: list[_File] = []
-        self._known = known
-        # For each book, the last file that has it, and the balance at the end of that file.
-        self._last: dict[_Series, _File] = {}
-        self._closings: dict[_Series, Decimal | None] = {}
-        self._first_openings: dict[_Series, Decimal | None] = {}
-        self.add(first)
-
-    def add(self, file: _File) -> None:
-        self.files.append(file)
-        for series, stretch in file.books.items():
-            if series not in self._last:
-                self._first_openings[series] = stretch.opening
-                sets = self._known.sets_of(series)
-                book_set = sets[0] if len(sets) == 1 else file.ledger.book_set
-                self._closings[series] = self._known.closing(book_set, series)
-            self._last[series] = file
-            self._closings[series] = _closing(stretch, self._closings[series])
-
-    def is_continued_by(self, file: _File) -> bool:
-        shared = [series for series in file.books if series in self._last]
-        return bool(shared) and all(self._continues(series, file) for series in shared)
-
-    def _continues(self, series: _Series, file: _File) -> bool:
-        before = self._last[series]
-        earlier = before.books[series]
-        later = file.books[series]
-        if len(self._known.sets_of(series)) > 1 or _is_copy(earlier, later):
-            return False
-        own_set = file.ledger.book_set
-        has_own_past = own_set != before.ledger.book_set and own_set in self._known.sets_of(series)
-        if has_own_past and self._first_openings[series] not in (None, self._known.closing(own_set, series)):
-            # The earlier file opens a new book beside the one that this file continues.
-            return False
-        is_in_order = earlier.days[-1] <= later.days[0]
-        is_named = bool(later.account or later.owner)
-        has_plain_names = _has_plain_name(before.ledger) and _has_plain_name(file.ledger)
-        if later.opening is None:
-            return is_in_order or (is_named and has_plain_names)
-        if later.opening and later.opening == self._closings[series]:
-            return is_in_order and bool(earlier.entries)
-        # A book that opens where the other file ends continues it. Its opening is then checked like any.
-        opens_afterwards = bool(earlier.entries) and earlier.days[-1] < later.start
-        return opens_afterwards and has_plain_names and (later.has_opening_row or is_named)
-
-
-def _has_plain_name(ledger: Resource) -> bool:
-    """Return whether a file's slug is at most a number. A word, such as "east", may stand for an owner."""
-    return not ledger.book_set or ledger.book_set.isdecimal()
-
-
-def _is_copy(first: _Stretch, other: _Stretch) -> bool:
-    shared = (Counter(first.entries) & Counter(other.entries)).total()
-    return 2 * shared > min(len(first.entries), len(other.entries))
-
-
-def _with_splits(files: Sequence[_File], known: _KnownBooks) -> list[_File]:
-    """Return one period's files, of which those that hold parts of the same book have a ``split``."""
-    by_date = sorted(files, key=lambda file: (file.span, not file.states_opening))
-    # If the files' dates overlap, the opening balance need not be in the file with the first entry.
-    opening_first = sorted(by_date, key=lambda file: not file.states_opening)
-    splits = min(_splits_in(by_date, known), _splits_in(opening_first, known), key=len)
-    marked = []
-    for split in splits:
-        if len(split.files) == 1:
-            marked += split.files
+def _forget_books_apart(files: Sequence[BookFile], ends: dict[_Series, BookEnd]) -> None:
+    """Remove from ``ends`` the books that are kept apart from now on, so that no file takes them over."""
+    for ledger, books in files:
+        if not (ledger.is_kept_apart and ledger.book_set):
             continue
-        others = [file for other in splits if other is not split for file in other.files]
-        book_set = _set_for(split.files, others)
-        for index, file in enumerate(split.files, 1):
-            marked.append(file._replace(ledger=replace(file.ledger, split=SplitPart(book_set, index))))
-    return marked
+        for series in books.keys() & ends.keys():
+            if ends[series].file.ledger.book_set == ledger.book_set:
+                del ends[series]
 
 
-def _splits_in(files: Sequence[_File], known: _KnownBooks) -> list[_Split]:
-    splits: list[_Split] = []
+def _with_common_names(files: Sequence[BookFile], ends: _Ends) -> list[BookFile]:
+    """Give all files that omit their book's names the names that one of them took from earlier periods."""
+    single = [file for file in files if len(file.books) == 1]
+    continued = [file for file in single if file.books.keys() <= ends.keys()]
+    named = []
     for file in files:
-        for split in splits:
-            first = split.files[0]
-            named_first = _named_like(first, file, known)
-            trial = split if named_first is first or split.files[1:] else _Split(named_first, known)
-            named = _named_like(file, first, known)
-            if trial.is_continued_by(named):
-                trial.add(named)
-                splits[splits.index(split)] = trial
-                break
+        if len(file.books) == 1 and not file.books.keys() <= ends.keys():
+            choices = {series for other in continued for series in other.books if _omits_same(file, other)}
+            named.append(_renamed(file, choices.pop()) if len(choices) == 1 else file)
         else:
-            splits.append(_Split(file, known))
-    return splits
+            named.append(file)
+    return named
 
 
-def _named_like(file: _File, other: _File, known: _KnownBooks) -> _File:
-    """Return ``file`` with the names that ``other`` took from earlier periods, if both files omit them."""
-    if len(file.books) != 1 or len(other.books) != 1:
-        return file
-    [own] = file.books
-    [series] = other.books
-    if known.sets_of(own) or not known.sets_of(series):
-        return file
+def _omits_same(file: BookFile, other: BookFile) -> bool:
+    """Return whether the only books of two files differ in no name that either file states."""
     table = file.ledger.table
     omitted = table.unstated & other.ledger.table.unstated
+    [own] = file.books
+    [series] = other.books
+    cells = zip(table.schema.ledger_columns.book, own, series, strict=True)
+    return all(column in omitted or name == other_name for column, name, other_name in cells)
+
+
+def _renamed(file: BookFile, series: _Series) -> BookFile:
+    table = file.ledger.table
     cells = zip(table.schema.ledger_columns.book, series, strict=True)
-    names = {column: [name] * len(table) for column, name in cells if column in omitted}
-    return _read(replace(file.ledger, table=table.with_words(names))) if names else file
+    names = {column: [name] * len(table) for column, name in cells}
+    return read_books(replace(file.ledger, table=table.with_words(names)))
 
 
-def _set_for(parts: Sequence[_File], others: Sequence[_File]) -> str:
-    """Return the book set of a split: that of the files without a slug, unless it has such a book already."""
-    books = {series for file in parts for series in file.books}
-    if any(not file.ledger.book_set and not books.isdisjoint(file.books) for file in others):
-        return max(file.ledger.book_set for file in parts)
-    return ""
+def _files_by_book(files: Sequence[BookFile], apart: list[BookFile]) -> list[list[BookFile]]:
+    """Return one period's files in groups that share no book, and add each copy of a file to ``apart``.
+
+    The checks refuse a copy. It is left out here, so that the original keeps its balances meanwhile.
+    """
+    groups: list[list[BookFile]] = []
+    for file in files:
+        sharing = [group for group in groups if any(_shared_books(file, part) for part in group)]
+        parts = [part for group in sharing for part in group]
+        if any(_is_copy(file, part) for part in parts):
+            apart.append(file)
+            continue
+        groups = [group for group in groups if group not in sharing]
+        groups.append(sorted([*parts, file], key=lambda part: part.ledger.slug))
+    return groups
 
 
-def _with_takeovers(files: Sequence[_File], known: _KnownBooks) -> list[_File]:
-    """Return one period's files, each with the books that it continues from another book set."""
-    holders: dict[_Series, set[str]] = {}
-    for ledger, books in files:
-        for series in books:
-            holders.setdefault(series, set()).add(ledger.book_set)
-    marked = []
-    seen: set[_Series] = set()
-    for file in sorted(files, key=lambda file: file.ledger.part_index):
-        taken_over = {}
-        for series, stretch in file.books.items():
-            if series in seen or len(holders[series]) > 1:
-                continue
-            if (former := _former_set(series, stretch, file.ledger, known)) is not None:
-                taken_over[series] = former
-        seen.update(file.books)
-        marked.append(file._replace(ledger=replace(file.ledger, taken_over=taken_over)))
-    return marked
+def _shared_books(file: BookFile, other: BookFile) -> set[_Series]:
+    return file.books.keys() & other.books.keys()
 
 
-def _former_set(series: _Series, book: _Stretch, ledger: Resource, known: _KnownBooks) -> str | None:
-    """Return the other book set from which a period's only book of this name takes its balance, if any."""
-    sets = known.sets_of(series)
-    others = [one for one in sets if one != ledger.book_set]
-    if len(others) != 1:
-        return None
-    [former] = others
-    if ledger.book_set not in sets:
-        return former if _is_same_book(book, ledger, former) else None
-    # A numbered file that had no balance and has stopped may have been a part of this book. So the book's
-    # balance is unknown until a file states it.
-    may_be_part = former.isdecimal() and _has_plain_name(ledger) and known.closing(former, series) is None
-    return former if may_be_part else None
+def _is_copy(file: BookFile, other: BookFile) -> bool:
+    return any(file.books[series].is_copy_of(other.books[series]) for series in _shared_books(file, other))
 
 
-def _is_same_book(book: _Stretch, ledger: Resource, former_set: str) -> bool:
-    """Return whether a book's name identifies it in a file with another slug."""
-    if book.owner not in ("", OwnerKind.GROUP.value):
-        return True
-    has_plain_names = _has_plain_name(ledger) and (not former_set or former_set.isdecimal())
-    return has_plain_names and bool(book.account)
+def _with_split(parts: list[BookFile], apart: Sequence[BookFile]) -> list[BookFile]:
+    """Return the ordered ``parts`` of a book, each with its ``split`` if there are several.
+
+    They join the book set of the files without a slug, unless a file that is ``apart`` has their book there.
+    """
+    if len(parts) == 1:
+        return parts
+    book_set = ""
+    if any(not file.ledger.book_set and _shared_books(file, part) for file in apart for part in parts):
+        book_set = max(part.ledger.book_set for part in parts)
+    return [
+        part._replace(ledger=replace(part.ledger, split=SplitPart(book_set, number)))
+        for number, part in enumerate(parts, 1)
+    ]
+
+
+def _former_sets(file: BookFile, ends: _Ends) -> dict[_Series, str]:
+    """Return the books that ``file`` continues from another book set, each with that set."""
+    sets = {series: ends[series].file.ledger.book_set for series in file.books if series in ends}
+    return {series: book_set for series, book_set in sets.items() if book_set != file.ledger.book_set}

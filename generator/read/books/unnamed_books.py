@@ -44,6 +44,10 @@ def _across_files(ledgers: list[Resource]) -> Iterable[Resource]:
     # Imported late, because most villages have no ledger with a slug of its own.
     from generator.read.books.split_books import with_split_books
 
+    if any(ledger.is_kept_apart for ledger in ledgers):
+        from generator.read.books.continued_apart import with_later_files_apart
+
+        ledgers = with_later_files_apart(ledgers)
     return with_split_books(ledgers)
 
 

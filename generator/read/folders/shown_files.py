@@ -43,8 +43,8 @@ class _Shown(NamedTuple):
     unsealed: set[str]
     # For each table that was ever read with a mapping: that mapping's digest, by log entry.
     mappings: dict[str, dict[int, str]]
-    # By a record's name, the editions of the readers that published a new version of it.
-    readers: dict[str, set[str]]
+    # By a record's name, the hash of each published version with its edition in ``ever``, oldest first.
+    versions: dict[str, dict[str, str]]
     # By village folder, the digest of the county's schemas with which it was last published.
     schemas: dict[str, str]
 
@@ -88,7 +88,11 @@ class ShownFiles:
 
     def readers(self, path: str) -> set[str]:
         """Return the editions of the readers that were the first to publish some version of a record."""
-        return self._read().readers.get(_name(path), set())
+        return set(self.versions(path).values())
+
+    def versions(self, path: str) -> dict[str, str]:
+        """Return the hash of each published version of a record with its ``first_reader``, oldest first."""
+        return self._read().versions.get(_name(path), {})
 
     def last(self, resource: Resource) -> str:
         """Return the SHA-256 of the record's last published version.
@@ -191,7 +195,7 @@ def _shown(log: Path, *_version: int) -> _Shown:
             else:
                 offline[path] = digest
     newest = {(_name(path), last[path]) for path in last if not offline.get(path)}
-    readers: dict[str, set[str]] = {}
-    for (name, _digest), edition in ever.items():
-        readers.setdefault(name, set()).add(edition)
-    return _Shown(ever, newest, last, offline, unsealed, mappings, readers, schemas)
+    versions: dict[str, dict[str, str]] = {}
+    for (name, digest), edition in ever.items():
+        versions.setdefault(name, {})[digest] = edition
+    return _Shown(ever, newest, last, offline, unsealed, mappings, versions, schemas)

@@ -15,7 +15,7 @@ from generator.read.formats.cells.cell_parser import ParseOptions
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.grids.accounts.account_numbers import without_account_numbers
+from generator.read.grids.accounts.account_numbers import keep_account_numbers, without_account_numbers
 from generator.read.grids.answers import Answers, TableTime
 from generator.read.grids.cell_findings import FindingFactory
 from generator.read.grids.columns.added_columns import widened
@@ -104,6 +104,7 @@ def read_table(
     )
     filled = with_label_values(widened(grid.with_cells(plan.cells), plan.added), plan)
     filled = without_ditto_marks(filled, table.rows, plan.blocks, keeps_text=answers.is_record)
+    numbered = filled
     filled = without_account_numbers(filled, table.rows, plan.blocks)
     reading = TableReading(
         grid, filled, table, titles, schema, time.period, span, plan, answers, reporter, options, unit, book
@@ -121,6 +122,8 @@ def read_table(
         reading.filled, table, plan, schema, options, constants, reporter, answers, unit.rows
     )
     clear_days(reading, months)
+    if filled is not numbered:
+        keep_account_numbers(numbered, reading.records, plan.blocks)
     reading.rows.findings += split_amounts(reading)
     _report_currency(reading, foreign)
     reading.rows.findings += notation_findings(reading, original)

@@ -21,9 +21,11 @@ class ReadingOptions:
     logs_file_names: bool = True
     # Only a few English phrases for a unit were understood; see ``earlier_units.py``.
     has_earlier_units: bool = False
+    # A file with a slug could hold a second book of the same name, if it had an opening balance of its own.
+    has_books_by_slug: bool = False
 
 
-_OF_0_7 = ReadingOptions(has_earlier_units=True)
+_OF_0_7 = ReadingOptions(has_earlier_units=True, has_books_by_slug=True)
 _OF_0_6 = replace(_OF_0_7, reads_books_in_titles=False, shortens_groups=True, logs_file_names=False)
 _UP_TO_0_5 = replace(_OF_0_6, has_exact_keys=True, has_standard_books=True, shortens_groups=False)
 # By the value of ``READER_EDITION``. The first releases logged no edition.

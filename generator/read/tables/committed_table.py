@@ -26,6 +26,7 @@ from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.quoting import is_long_number
 from generator.read.formats.cells.row_words import Role
 from generator.read.formats.cells.text_file import TextProblem, swallowing_lines
+from generator.read.grids.accounts.account_numbers import book_numbers
 from generator.read.grids.accounts.split_accounts import finish_account
 from generator.read.grids.answers import Answers, TableTime
 from generator.read.grids.cell_findings import FindingFactory
@@ -139,6 +140,7 @@ def read_committed(
         summed_rows=frozenset(row for row, record in enumerate(records) if record.is_summed),
         inferred=frozenset(readings[0].plan.inferred),
         undated_openings=_undated_openings(readings[0], records),
+        book_numbers=book_numbers(records, schema),
         written_accounts={row: record.account for row, record in enumerate(records) if record.account},
     )
     findings = [one for one in findings if one.code not in MISTAKES]

@@ -179,6 +179,7 @@ def _validated(
     table = replace(table, unconfirmed_unit=saved.unconfirmed_unit, undated_openings=saved.undated_openings)
     table = replace(table, has_scale_word=saved.has_scale_word, other_currency=saved.other_currency)
     table = replace(table, summed_rows=saved.summed_rows)
+    table = replace(table, book_numbers=saved.book_numbers)
     written = (saved.written or {}) if reader.hides_values else {}
     table = replace(
         table, written=written, states_opening=saved.states_opening, states_closing=saved.states_closing

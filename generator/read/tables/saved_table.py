@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from generator.core.values.finding import Finding
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.period import Period, read_stem
-from generator.core.values.table import NO_TITLES, SignedAmount, TableTitles, WrittenAccount
+from generator.core.values.table import NO_TITLES, BookNumber, SignedAmount, TableTitles, WrittenAccount
 from generator.read.folders.stored_files import record_stem
 from generator.read.formats.cells.amounts import is_money
 from generator.read.formats.cells.cell_parser import ParseOptions
@@ -56,6 +56,7 @@ class SavedTable:
     signed_amount: SignedAmount | None = None
     titles: TableTitles = NO_TITLES
     written_accounts: Mapping[int, WrittenAccount] = field(default_factory=dict)
+    book_numbers: Sequence[BookNumber] = field(default=(), repr=False)
     # Where the full reader found the tables and each row. Editing a file in place needs both.
     readings: Sequence[TableReading] = ()
     records: Sequence[Record] = ()

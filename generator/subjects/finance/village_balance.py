@@ -162,6 +162,10 @@ def follow_accounts(
         files = list(group)
         first_file, _accounts = files[0]
         listed = joined_parts(account for _file, accounts in files for account in accounts)
+        for file, _accounts in files:
+            for series, former_set in file.taken_over.items():
+                if former := earlier.pop((former_set, series), None):
+                    earlier[file.book_set, series] = former
         balance = _balance_after(earlier, listed, first_file.item.schema.unnamed_book)
         earlier = {account.key: account for account in balance.accounts}
         yield period, balance

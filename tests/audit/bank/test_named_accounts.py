@@ -11,6 +11,7 @@ from generator.importer.bank.take_statement import BroughtFile, take_statement
 from tests.support.bank import export, export_rows
 from tests.support.flags.bank_village import Village
 from tests.support.flags.books import AS_OF
+from tests.support.git.reminders import log_as_published
 
 
 def ledger(month: int, *accounts: tuple[str, int, int]) -> dict[str, str]:
@@ -97,7 +98,12 @@ def test_a_mark_of_version_0_5_stands_although_the_names_are_now_kept(village):
 
 def test_a_mark_of_version_0_5_for_two_files_stands(village):
     [second] = ledger(1, ("银行", 800, 50)).values()
-    village.files = ledger(1, ("银行", 5000, 300)) | {"finance/2026-01--2.csv": second}
+    village.files = ledger(1, ("银行", 5000, 300))
+    village.books()
+    # Only an earlier release could publish two books of one name.
+    (village.root / "content/dong/xi/finance/2026-01--2.csv").write_text(second, "utf-8")
+    log_as_published(village.root)
+    village.files["finance/2026-01--2.csv"] = second
     for opening, paid, number in ((5000, 300, "8" * 12), (800, 50, "9" * 12)):
         rows = export_rows(opening, [("2026-01-28", -paid, "转账")])
         village.bring(export(rows, number=number), Override.NEW_ACCOUNT, Override.WHOLE)

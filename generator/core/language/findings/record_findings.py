@@ -267,13 +267,11 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026-01.csv | opening=56,800.00 | later=2026年12月 | meant=2027年1月 | unit=元 | command=git mv ……",
     ),
     "period-split": Wording(
-        N_(
-            "The opening balance of {opening} {unit} is the closing balance of another table for this period. Adding their balances counts this money twice"
-        ),
+        N_("“{name}” and “{other}” may be the same book, so adding their balances may count money twice"),
         N_(
             "If they are one ledger, merge them into one table. If they are separate ledgers, give each its own account or entity"
         ),
-        example="finance/2026-02--2.csv | opening=29,300.00 | unit=元",
+        example="finance/2026-02--2.csv | name=2026-02--2 | other=2026-02",
     ),
     "unit-doubt": Wording(
         N_(
@@ -567,6 +565,15 @@ RECORDS: dict[str, Wording] = {
             "If it is the same group, correct the balance, or write “{name}” as the entity in the earlier ledgers. If it is another group, submit this period's ledger of “{earlier}” with it; an “Opening balance” row is enough"
         ),
         example="finance/2026-02.csv 第 2 行 | closing=250.00 | earlier=三组 | name=东三组 | opening=900.00 | period=2026年1月",
+    ),
+    "book-numbered": Wording(
+        N_(
+            "Only a number tells this book from an earlier one ({books}). Numbers are not published, so the two could be mixed up"
+        ),
+        N_(
+            "In this column, replace the name and its number with the name of the earlier book that you mean. For a new book, use a new name without a number"
+        ),
+        example="finance/2026-02.csv 第 2 行「账户」 | books=农商行、农商行(2)",
     ),
     "book-unnamed": Wording(
         N_(

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from generator.core.values.book_kinds import AccountKind
-from generator.core.values.item import Field
+from generator.core.values.item import Field, TableSchema
+from generator.core.values.table import BookNumber
 from generator.read.formats.cells.book_names import without_number
 from generator.read.formats.cells.grid import Cell, Grid, text_cell
 from generator.read.grids.columns.column_contents import figure_in
 from generator.read.grids.heading.header_rows import TableBlock
+from generator.read.grids.row_data.row_records import Record
 
 
 def without_account_numbers(grid: Grid, rows: Sequence[int], blocks: Iterable[TableBlock]) -> Grid:
@@ -26,6 +28,27 @@ def without_account_numbers(grid: Grid, rows: Sequence[int], blocks: Iterable[Ta
     return grid.with_cells(changed) if changed else grid
 
 
+def keep_account_numbers(numbered: Grid, records: Iterable[Record], blocks: Sequence[TableBlock]) -> None:
+    """Give each record the cells of its book that have a number in the grid ``numbered``."""
+    for record in records:
+        for column in blocks[record.block].columns:
+            if not column.field.names_books:
+                continue
+            text = numbered.rows[record.row][column.index].text.strip()
+            if without_number(text) != text:
+                record.numbered_names[column.field.name] = text
+
+
+def book_numbers(records: Sequence[Record], schema: TableSchema) -> list[BookNumber]:
+    """Return the numbers that were removed from the books of a table's ``records``."""
+    numbers = []
+    for row, record in enumerate(records):
+        for column, text in record.numbered_names.items():
+            stem = _stem(text, schema.field_named(column))
+            numbers.append(BookNumber(row, column, stem, _digits(text), record.has_balance))
+    return numbers
+
+
 def _is_note(cells: Sequence[Cell], block: TableBlock) -> bool:
     """Return whether a row has neither an amount nor a date, like the dates of a display below the table."""
     for column in block.columns:
@@ -39,12 +62,20 @@ def _is_note(cells: Sequence[Cell], block: TableBlock) -> bool:
 
 def _names(texts: Iterable[str], field: Field) -> dict[str, str]:
     """Return a name for each text with a number. Accounts that only their numbers tell apart are counted."""
-    unnamed = AccountKind.BANK.value if field.role == "account" else field.default
     numbers: dict[str, dict[str, int]] = {}
     names = {}
     for text in sorted(texts):
-        name = without_number(text) or unnamed
+        name = _stem(text, field)
         positions = numbers.setdefault(name, {})
-        position = positions.setdefault("".join(filter(str.isdigit, text)), len(positions) + 1)
+        position = positions.setdefault(_digits(text), len(positions) + 1)
         names[text] = name if position == 1 else f"{name}({position})"
     return names
+
+
+def _stem(text: str, field: Field) -> str:
+    """Return a book's name without its number, or the usual name if ``text`` is only a number."""
+    return without_number(text) or (AccountKind.BANK.value if field.role == "account" else field.default)
+
+
+def _digits(text: str) -> str:
+    return "".join(filter(str.isdigit, text))

@@ -63,6 +63,8 @@ class Record:
     standards: dict[str, str] = field(default_factory=dict)
     # The account from which the reader made a ledger row's category.
     account: WrittenAccount | None = None
+    # By column, the name of the row's owner or account as written, if a number was removed from it.
+    numbered_names: dict[str, str] = field(default_factory=dict, repr=False)
     # The clerk has answered that the row is an entry.
     is_confirmed: bool = False
     # The row is the last of its book, and another row or a trial balance states its balance as the closing.

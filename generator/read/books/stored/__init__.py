@@ -1,0 +1,1 @@
+"""The books that earlier releases published, where they were read differently."""
