@@ -1,13 +1,15 @@
-"""Gives each imported record the reading that a commit of its file would print."""
+"""Says what each imported record holds and whether it was checked, so that the two never disagree."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import date
 
 from generator.check.check_village import check_village
+from generator.check.reports.reading_text import reading_lines
 from generator.core.config.county_config import CountyConfig
+from generator.core.language import _
 from generator.core.values.reading import Reading
 from generator.core.values.resource import Package
 from generator.core.values.village import Village
@@ -35,6 +37,25 @@ def add_readings(report: ImportReport, config: CountyConfig, as_of: date) -> Non
         for reading in Readings(tables, config).of_village(checked):
             table = tables[reading.path]
             table.reading = _for_report(reading, table)
+
+
+def read_back_lines(table: ImportedTable) -> Iterator[str]:
+    """Yield a table's reading and whether it is proved; nothing for a document or a table held back."""
+    if table.state == ImportState.HELD or table.draft.item.is_document:
+        return
+    if table.verdict.is_proved and not table.is_proved:
+        return
+    if table.reading:
+        yield from reading_lines(table.reading)
+    if not table.verdict.tallies and table.reading and table.reading.is_closing_written:
+        # A ledger that is not in yuan has no tallies, but its reading reports the comparison of its balance.
+        return
+    yield from table.verdict.lines()
+    if table.verdict.wants_figure and not any(t.witnesses or t.given for t in table.verdict.tallies):
+        yield _(
+            "Compare it with the passbook or the payment order, "
+            "or add --against AMOUNT to have cunwu compare them"
+        )
 
 
 def _with_encodings(package: Package, encodings: Mapping[str, str]) -> Package:

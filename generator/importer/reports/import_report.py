@@ -18,7 +18,6 @@ from typing import Any
 
 from generator.check.reports.finding_json import finding_as_dict
 from generator.check.reports.finding_text import SHOWN_ALIKE, finding_lines
-from generator.check.reports.reading_text import reading_lines
 from generator.core.language import (
     N_,
     NP_,
@@ -38,7 +37,7 @@ from generator.importer.reports.document_report import (
     document_lines,
     identity_facts,
 )
-from generator.importer.staging.import_target import ImportState
+from generator.importer.reports.import_readings import read_back_lines
 from generator.importer.staging.register_entry import proposed_line
 from generator.importer.staging.table_csv import Row
 from generator.importer.staging.verdict import TableSums
@@ -437,22 +436,3 @@ def account_lines(report: ImportReport, file: str) -> Iterator[str]:
             by_disposition.total(),
         )
         yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=_("; ").join(phrases))
-
-
-def read_back_lines(table: ImportedTable) -> Iterator[str]:
-    """Yield a table's reading and whether it is proved; nothing for a document or a table held back."""
-    if table.state == ImportState.HELD or table.draft.item.is_document:
-        return
-    if table.verdict.is_proved and not table.is_proved:
-        return
-    if table.reading:
-        yield from reading_lines(table.reading)
-    if not table.verdict.tallies and table.reading and table.reading.is_closing_written:
-        # A ledger that is not in yuan has no tallies, but its reading reports the comparison of its balance.
-        return
-    yield from table.verdict.lines()
-    if table.verdict.wants_figure and not any(t.witnesses or t.given for t in table.verdict.tallies):
-        yield _(
-            "Compare it with the passbook or the payment order, "
-            "or add --against AMOUNT to have cunwu compare them"
-        )

@@ -706,14 +706,14 @@ PROOFS: dict[str, Wording] = {
     "sheet-units-differ": Wording(
         N_("The unit here is {unit}, but the other amounts are read in {other}"),
         N_(
-            "Write the unit into each column's heading, as in “金额（万元）”, and delete it elsewhere; if only this row has that unit, convert it"
+            "Write the unit into each column's heading, as in “Amount (10,000 yuan)”, and delete it elsewhere; if only this row has that unit, convert it"
         ),
         example="表.xlsx Sheet1 A9 | unit=万元 | other=元",
     ),
     "sheet-unit-open": Wording(
         N_("Another column is in {unit}, but “{column}” has no unit"),
         N_(
-            "Add “（元）” or “（{unit}）” to this heading; if the whole table is in {unit}, write “单位：{unit}” in its title"
+            "Add “(yuan)” or “({unit})” to this heading; if the whole table is in {unit}, write “Unit: {unit}” in its title"
         ),
         example="表.xlsx Sheet1 D2 | column=合同价 | unit=万元",
     ),

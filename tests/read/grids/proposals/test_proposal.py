@@ -30,7 +30,7 @@ Beginning Balance,,,,,,"5,000.00"
 ,10/02/2026,Deposit,,Pond rent,"1,200.00","6,200.00"
 ,10/14/2026,Check,101,Pump electricity,-300.00,"5,900.00"
 ,10/23/2026,Expense,,Road patching,-410.00,"5,490.00"
-TOTAL,,,,,490.00,
+Total for Checking,,,,,490.00,
 """
 HLEDGER = """txnidx,date,description,account,amount,total
 1,2026-10-02,Pond rent,assets:bank,5000.00,5000.00

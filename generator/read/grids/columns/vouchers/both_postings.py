@@ -81,10 +81,10 @@ def keep_money_postings(
             skip_row(draft, row, _("the other posting of a cash or bank entry"))
     skip_totals(draft)
     schema = draft.vocabulary.schema
-    name = schema.name_of("account")
+    account = schema.name_of("account")
     is_left_out = draft.vocabulary.is_left_out(accounts.upper, accounts.lower)
-    if name and draft.in_role("account") is None and not is_left_out:
-        draft.take(accounts, schema.field_named(name))
+    if account and draft.in_role("account") is None and not is_left_out:
+        draft.take(accounts, schema.field_named(account))
     # On a money account, a debit or a positive amount is always money in.
     sides = draft.vocabulary.sides
     if len(register.amount_columns) == 1:
