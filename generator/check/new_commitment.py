@@ -1,4 +1,8 @@
-"""Makes the commitment to a list of persons, with the doubts about its totals that must outlast its rows."""
+"""Makes the commitment to a list of persons, with the doubts about its totals that must outlast its rows.
+
+A summary never reads the rows of a sealed list, so that it is the same without the private folder. The
+commitment therefore keeps the codes of the warnings that put its total in doubt.
+"""
 
 from __future__ import annotations
 

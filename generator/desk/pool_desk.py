@@ -3,6 +3,11 @@
 A pool process runs the same routes as the request process, with caches of its own. It reads records and git
 itself. Drafts, deletions and all writes to git stay with the request process, so killing a pool process
 leaves none of them half done.
+
+A route does not know where it runs. A pool process reaches the request process's objects through a pipe, so
+it can call their methods but not read their attributes. Mark a method of ``SubmissionService`` that writes
+with ``@_by_writer``. After an erasure or the end of a display, the processes are replaced, so that no list
+stays in their memory.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""What a server's standby loads: the code that checks and publishes an ordinary push."""
+"""What a server's standby loads: the code that checks and publishes an ordinary push.
+
+While the desk runs, every hook runs in a fork of this process, so importing a module must not read a county
+or start a thread. The process belongs to the server's user, so the desk never has the key that signs the log.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Says what changed between two states of a village."""
+"""Says what changed between two states of a village.
+
+It compares each file (``rows``), pairs rows and books across files (``books``), compares the schemas, asks
+the subjects' models what the changes mean, counts the amount, and masks what no report may quote
+(``disclosure``). A record that does not differ is read only if a change depends on it.
+"""
 
 from __future__ import annotations
 

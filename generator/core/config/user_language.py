@@ -2,6 +2,9 @@
 
 Inside a county the default is Chinese, in every locale. Outside, and in a checkout of this program, it is
 English unless the system is set to Chinese.
+
+That default changes only text on the screen. It is not exported as CUNWU_LANG, and a command that writes a
+file or a format other than text ignores it.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""The pages for a request that is waiting, that found the queue full, or whose process died."""
+"""The pages for a request that is waiting, that found the queue full, or whose process died.
+
+If a process dies, a GET is tried once more. A form gets status 503, because it is never repeated unasked.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Decides which requests go to the pool, and how urgent each is."""
+"""Decides which requests go to the pool, and how urgent each is.
+
+A new route goes to the pool unless it is listed here.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Decides which waiting job each process of the pool takes next."""
+"""Decides which waiting job each process of the pool takes next.
+
+A village's requests go to the process that has its caches, unless that process is held up. Pages overtake
+forms, and both overtake imports and previews, for a minute at most.
+"""
 
 from __future__ import annotations
 

@@ -3,6 +3,9 @@
 Each round takes in what the server has, sends lists, receipts and the main branch, and then one submission.
 The server publishes while the main branch is pushed; while approvals keep coming, submissions stay here. The
 desk's write lock is held only while refs and files move here, never while the server is spoken to.
+
+A commit's signature covers its parents. So if the server rejects a commit, that commit and all later ones go
+back for review, and the old tip is kept under refs/cunwu-set-aside/.
 """
 
 from __future__ import annotations

@@ -2,6 +2,8 @@
 
 Every request computes with lazy messages, which are Chinese text that keeps its template. Caches, drafts and
 commits are therefore the same for all readers. A text is translated only on its way to the browser.
+
+Code that runs under ``in_user_language`` must therefore not store or cache its result.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""Hashes the data that a village's pages are rendered from."""
+"""Hashes the data that a village's pages are rendered from.
+
+A server builds twice: first the public pages, and after the log entry is written, the red flags. The second
+build renders a village again only if this hash differs, so pages must read the log only through
+``VillageData``.
+"""
 
 from __future__ import annotations
 

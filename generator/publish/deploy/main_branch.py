@@ -1,4 +1,8 @@
-"""The main branch, which is the only one that is published: its name, and whether a clone is on it."""
+"""The main branch, which is the only one that is published: its name, and whether a clone is on it.
+
+A run on another branch is a refusal like any other. If it removes an expired list, it commits that log entry
+to the main branch from a temporary work tree.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Decides whether a bucket may be published to, and which of its files are ours when its index cannot say."""
+"""Decides whether a bucket may be published to, and which of its files are ours when its index cannot say.
+
+A bucket with other files is refused only at the first publication, because a later refusal would keep expired
+lists online.
+"""
 
 from __future__ import annotations
 

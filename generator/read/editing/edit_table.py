@@ -1,4 +1,9 @@
-"""The one writer of stored tables: it gives a CSV or YAML file new rows, and keeps all else that it says."""
+"""The one writer of stored tables: it gives a CSV or YAML file new rows, and keeps all else that it says.
+
+It asks the reader where each entry and total is, pairs the old rows with the new, changes the cells that
+differ, and updates the totals. It then reads the result back, and writes out any cell that the reader
+inferred wrongly. If the file still does not read as the new rows, it raises ``EditError``.
+"""
 
 from __future__ import annotations
 

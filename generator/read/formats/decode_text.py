@@ -1,6 +1,10 @@
 """Turns a file's bytes into text, for the reader, the importer and every guard.
 
 UTF-8 is the format. The encoding of any other file is a guess, which charset-normalizer makes.
+
+A guard searches all of the ``searchable_texts``. Code that rewrites a file calls ``encoded_like``, which
+falls back to UTF-8 rather than write bytes with two readings. A new version of the library may guess
+differently, so the tests score it on a seeded corpus.
 """
 
 from __future__ import annotations

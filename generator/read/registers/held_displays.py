@@ -1,6 +1,8 @@
 """Applies a pipeline's decisions about lists (``display_holds``) to the rows of publications.csv.
 
 A hold lasts only while the run's note has it. A moved last day is permanent, so it is also read from the log.
+
+Use a row's ``online_until``, and not its ``posted_to``, to decide whether names may be online.
 """
 
 from __future__ import annotations

@@ -1,6 +1,8 @@
 """A statement: a fact with its scope, date and doubts, worded as the answer to a villager's question.
 
 It is a tuple, since a village makes and copies hundreds.
+
+Code that prints any form of the fact must also print its ``remarks``.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""A village's validated data, with the lookups that its pages share."""
+"""A village's validated data, with the lookups that its pages share.
+
+To compare a date with today's, use ``has_come`` or ``is_past``, which note when the page must next be
+rebuilt.
+"""
 
 from __future__ import annotations
 

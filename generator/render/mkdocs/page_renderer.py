@@ -1,4 +1,8 @@
-"""Wraps finished content in Material's layout; one page frame is rendered once for many pages."""
+"""Wraps finished content in Material's layout; one page frame is rendered once for many pages.
+
+Pages share a frame if they show the same part of the menu, so the built-in theme must list only the items of
+a page's own category. With custom templates, pages share a frame only if their whole menu is the same.
+"""
 
 from __future__ import annotations
 

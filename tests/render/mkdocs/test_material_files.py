@@ -17,7 +17,8 @@ pytestmark = pytest.mark.slow
 
 MATERIAL = distribution("mkdocs-material")
 TEMPLATES = Path(str(MATERIAL.locate_file("material/templates"))).resolve()
-SECTION = source_of("architecture").read_text("utf-8").partition("\n## MkDocs and Material\n")[2]
+GUIDE = source_of("developers").read_text("utf-8")
+SECTION = GUIDE.partition("\n## MkDocs and Material\n")[2].partition("\n## ")[0]
 WITHOUT_PLUGIN = {"assets/stylesheets/palette.*.min.css", "assets/images/favicon.png"}
 SETTINGS = """site_name: Example
 site_dir: build/mkdocs
