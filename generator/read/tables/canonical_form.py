@@ -14,6 +14,7 @@ from itertools import compress, islice, pairwise
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.conflict_markers import marker_line
+from generator.core.values.entry_mark import REMARKS
 from generator.core.values.finding import Finding
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.table import Table
@@ -21,6 +22,7 @@ from generator.read.formats.cells.amounts import may_be_split, number_form
 from generator.read.formats.cells.damaged_text import CELL_LIMIT
 from generator.read.formats.cells.swallowed_rows import swallows_rows
 from generator.read.formats.cells.text_file import ROW_LIMIT
+from generator.read.formats.money.currencies import may_name_currency
 from generator.read.tables.summed_rows import may_hold_split_entry, may_hold_unlabelled_total
 from generator.read.tables.table_reader import TableReader
 
@@ -53,6 +55,8 @@ def plain_columns(text: str, reader: TableReader) -> dict[str, list[str]] | None
     for field in schema.fields:
         if field.is_waived and "" in texts[field.name]:
             return None
+    if _may_name_currency(texts, schema):
+        return None
     # A book's own name may hold an account's number, which the full reader removes.
     has_own_books = any(not all(map(f.is_standard, set(texts[f.name]) - {""})) for f in schema.book_fields)
     if has_own_books or _may_have_split_amount(texts, schema) or _has_private_labels(texts, schema):
@@ -73,6 +77,14 @@ def read_canonical(
     if any(field.default in texts.get(field.name, ()) for field in schema.fields if field.default):
         return None
     return reader.read_plain(texts, range(2, len(next(iter(texts.values()))) + 2), file)
+
+
+def _may_name_currency(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> bool:
+    """Return whether a description or a remark may say that its row's amount is in another currency."""
+    if not any(field.holds_money for field in schema.fields):
+        return False
+    columns = (texts.get(name, ()) for name in (schema.name_of("lead") or "", REMARKS))
+    return may_name_currency({text for column in columns for text in column})
 
 
 def _has_private_labels(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> bool:

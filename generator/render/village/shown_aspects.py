@@ -12,6 +12,7 @@ from decimal import Decimal
 
 from markupsafe import escape
 
+from generator.check.arithmetic.balances import balance_check
 from generator.check.arithmetic.own_words import words_set_apart
 from generator.check.calendar.obligations import Obligation, legal_basis_of
 from generator.check.stored.digested_categories import lines_read_by_chart
@@ -143,7 +144,7 @@ class ShownAspects:
             held = aspects_text(state=ShownState.HELD, carries=_carried_forward(resource), newly=newly)
             return ",".join(filter(None, (held, register)))
         summary = village_data.summaries.get(resource.path)
-        if resource.is_uncounted:
+        if _is_uncounted_account(resource):
             # The table's own figures are still on its page, so they are not a correction.
             summary = summarise(resource)
         look, omits_content = self._template_effect(village_data, resource)
@@ -242,7 +243,7 @@ def _page_rules(village_data: VillageData, resource: Resource, hidden: set[str])
     scheme = "" if name and slug_of(name, {}) == resource.slug else name
     titles = (item.title, scheme, item.layout, item.category)
     # A ledger's page states its numbers of entries in place of the question.
-    has_counts = resource.path in village_data.summaries or resource.is_uncounted
+    has_counts = resource.path in village_data.summaries or _is_uncounted_account(resource)
     question = "" if has_counts else item.question
     names = (item.names_during, item.names_after) if item.is_private else ()
     # As written in YAML: the publication log holds this digest, whatever becomes of the classes.
@@ -324,6 +325,11 @@ def money_aspect(
     if not any(totals.values()):
         return ""
     return "/".join(f"{total:.2f}" if total else "0" for total in totals.values())
+
+
+def _is_uncounted_account(resource: Resource) -> bool:
+    """Return whether a record would have a summary of its accounts, if it were counted."""
+    return resource.is_uncounted and balance_check(resource.item) is not None
 
 
 def _money_columns(table: Table) -> list[Field]:

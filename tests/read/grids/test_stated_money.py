@@ -7,7 +7,9 @@ from decimal import Decimal
 import pytest
 
 from generator.core.values.column_mapping import ColumnMapping
-from generator.read.tables.csv_file import read_as_shown, read_csv
+from generator.read.tables.canonical_form import plain_columns
+from generator.read.tables.csv_file import canonical_csv, read_as_shown, read_csv
+from generator.read.tables.stated_currency import in_stated_currency
 from generator.read.tables.table_reader import TableReader
 from tests.support.counties import sample_config
 from tests.support.importer.reading import asked_for, read
@@ -108,6 +110,27 @@ def test_a_published_table_keeps_the_unit_in_which_it_was_read(note: str, income
 )
 def test_a_currency_in_a_heading_or_a_cell_is_one_error(text: str, path: str):
     assert codes_of(text, path) == ["currency-other"]
+
+
+@pytest.mark.parametrize(("remark", "codes"), [("美元", ["currency-other"]), ("兑换美元所得", [])])
+def test_a_remark_in_the_canonical_form_is_read_too(remark: str, codes: list[str]):
+    text = f"{HEAD.strip()},category,note\n2026-10-07,Gift,500,,其他收入,REMARK\n"
+    reader = reader_of("finance")
+    canonical = canonical_csv(text.encode(), reader.schema, "2026-10.csv")
+    assert plain_columns(canonical.decode(), reader)
+
+    findings = read_csv(canonical.replace(b"REMARK", remark.encode()), "2026-10.csv", reader)[1]
+
+    assert [finding.code for finding in findings] == codes
+
+
+def test_a_published_ledger_in_dollars_is_shown_in_dollars():
+    content = f"All amounts in US dollars\n{HEAD}{ENTRIES}".encode()
+
+    table, findings = read_as_shown(content, "2026-10.csv", reader_of("finance"), None)
+
+    assert [finding.code for finding in findings] == ["shown-error"]
+    assert in_stated_currency(table).schema.currency == "USD"
 
 
 @pytest.mark.parametrize(

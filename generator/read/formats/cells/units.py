@@ -5,6 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 from functools import lru_cache
 
+from generator.core.language import stored_word
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
 
@@ -12,13 +13,19 @@ _FACTORS = {
     "元": 1,
     "十元": 10,
     "百元": 100,
-    "千元": 1_000,
-    "万元": 10_000,
-    "百万元": 1_000_000,
+    stored_word("千元", "thousands of yuan"): 1_000,
+    stored_word("万元", "10,000 yuan"): 10_000,
+    stored_word("百万元", "millions of yuan"): 1_000_000,
     "亿元": 10**8,
 }
-# Units that only a sheet has. A field's 分 counts points, and not money.
-_RARE_UNITS = {"分": Decimal("0.01"), "角": Decimal("0.1"), "十万元": 10**5, "千万元": 10**7, "十亿元": 10**9}
+# Units that only a sheet has, and no field.
+_RARE_UNITS = {
+    stored_word("人民币分", "fen"): Decimal("0.01"),
+    stored_word("人民币角", "jiao"): Decimal("0.1"),
+    "十万元": 10**5,
+    "千万元": 10**7,
+    "十亿元": 10**9,
+}
 # Units that clerks write beside a number: none of them changes what the number is.
 MEASURES = (
     *("亩", "公顷", "平方米", "平方公里", "人", "户", "小时", "分", "吨", "公斤", "株", "头", "工日"),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import unicodedata
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from functools import lru_cache
 
 from generator.core.system.lazy_regex import lazy_regex
@@ -39,6 +39,12 @@ def currencies_in(heading: str) -> list[str]:
     names = [words for _before, words, _after in CURRENCY.split(heading)]
     signs = filter(_is_sign, CURRENCY.removed_from(heading))
     return [*filter(_is_currency, codes), *names, *signs]
+
+
+def may_name_currency(texts: Iterable[str]) -> bool:
+    """Return whether a column may have the name or sign of another currency. This is a quick first test."""
+    column = "\n".join(texts)
+    return bool(CURRENCY.candidates([column])) or any(map(_is_sign, set(column) - YUAN_SIGNS))
 
 
 def split_at_currencies(text: str, *, any_code: bool = False) -> Iterator[tuple[str, str, str]]:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.grid import Cell, Kind
-from generator.read.formats.money.currencies import YUAN_SIGNS, split_currency
+from generator.read.formats.money.currencies import is_foreign_currency, split_currency
 
 _SWAPPED_MARKS = str.maketrans(".,", ",.")
 _EMPHASIS = lazy_regex(r"(\*\*|__)([^*_]+)\1")
@@ -30,7 +30,7 @@ def standard_amount(cell: Cell, *, has_decimal_comma: bool) -> Cell:
         return replace(cell, text=figure, exact=split_currency(cell.exact)[0]) if sign else cell
     if has_decimal_comma and read_amount(swapped := figure.translate(_SWAPPED_MARKS)):
         return replace(cell, text=swapped.replace(",", ""))
-    return replace(cell, text=figure) if sign and sign not in YUAN_SIGNS else cell
+    return replace(cell, text=figure) if is_foreign_currency(sign) else cell
 
 
 def count_decimal_commas(cells: Iterable[Cell]) -> int:
