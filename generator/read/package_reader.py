@@ -8,7 +8,8 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from typing import cast
+from functools import cached_property
+from typing import TYPE_CHECKING, cast
 
 from generator.core.config.county_config import CountyConfig, mask_digits
 from generator.core.language import _, translate_message
@@ -30,10 +31,10 @@ from generator.core.values.resource import (
 )
 from generator.core.values.table import Table
 from generator.core.values.village import Village
-from generator.read.books.other_ledgers import without_other_ledger
 from generator.read.books.stated_books import was_published_without_titles, with_stated_books
 from generator.read.books.unnamed_books import with_books
 from generator.read.documents.document_file import read_document, read_published_document
+from generator.read.documents.document_keys import has_checked_titles
 from generator.read.folders.find_files import VillageFiles, list_files, placed
 from generator.read.folders.overlapping_ledgers import without_overlaps
 from generator.read.folders.oversized_files import read_or_published
@@ -54,6 +55,9 @@ from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
 from generator.read.tables.table_reader import TableReader
 from generator.read.tables.tied_files import without_new_tie
 from generator.read.tables.unpaid_rows import with_unpaid_questions
+
+if TYPE_CHECKING:
+    from generator.read.books.misfiled_records import TitleCheck
 
 
 class PackageReader:
@@ -112,7 +116,7 @@ class PackageReader:
         resources, overlaps = without_overlaps(resources, self._shown.online)
         findings += overlaps
         resources = self._without_new_ties(self._as_shown(resources, listing.files), listing.files)
-        resources = [self._with_meaning(one) for one in resources]
+        resources = [self._with_meaning(one, listing) for one in resources]
         resources = [self._with_questions(one, resources, mapping_errors) for one in resources]
         publications, wrong, register = self._read_register(listing)
         findings.extend(wrong)
@@ -226,9 +230,8 @@ class PackageReader:
         files = self._records(village, (file for file in listing.files if file.is_private), [])
         found = [self._read_resource(village, file) for file in files]
         lists = [resource for resource in found if isinstance(resource, Resource)]
-        return self._as_shown(
-            self._with_commitments(village, lists, listing.commitments, []) if lists else [], listing.files
-        )
+        lists = self._with_commitments(village, lists, listing.commitments, []) if lists else []
+        return [self.with_checked_titles(one, listing) for one in self._as_shown(lists, listing.files)]
 
     def read_version(
         self, resource: Resource, content: bytes, mappings: Sequence[ColumnMapping] = ()
@@ -251,10 +254,25 @@ class PackageReader:
         version = replace(version, commitment=resource.commitment, salt=resource.salt)
         return self._with_meaning(self._as_shown([version], [file])[0])
 
-    def _with_meaning(self, resource: Resource) -> Resource:
+    def _with_meaning(self, resource: Resource, listing: VillageFiles | None = None) -> Resource:
         """Return a record with the names of its books, and the findings about what its words mean."""
         resource = with_unpaid_questions(resource, self._shown)
-        return without_other_ledger(with_stated_books(resource, self._shown), self._shown)
+        resource = with_stated_books(resource, self._shown)
+        if resource.table.other_currency and not resource.errors and not resource.item.is_private:
+            # Only a published file has no error for its currency. It keeps its page, and leaves the totals.
+            return replace(resource, is_uncounted=True)
+        return self.with_checked_titles(resource, listing)
+
+    def with_checked_titles(self, resource: Resource, listing: VillageFiles | None = None) -> Resource:
+        """Return a record with a finding if a title, a note or its name says that it is misfiled."""
+        return self._title_check.checked(resource, listing) if _has_own_words(resource) else resource
+
+    @cached_property
+    def _title_check(self) -> TitleCheck:
+        # Imported late, because most records have neither a title nor words in their name.
+        from generator.read.books.misfiled_records import TitleCheck
+
+        return TitleCheck(self._config, self._shown)
 
     def _as_shown(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:
         """Return ``resources``, after leniently rereading held-back tables that were already published.
@@ -494,6 +512,19 @@ class PackageReader:
             }
             readers = self._readers[id(item)] = (head, parts)
         return readers
+
+
+def _has_own_words(resource: Resource) -> bool:
+    """Return whether a record has a title, a note or a name that may say what it is."""
+    item = resource.item
+    table = resource.table
+    if not item.is_document:
+        has_name = bool(resource.slug) or not resource.path.isascii()
+        return bool(table.titles.texts) or (has_name and not item.is_private)
+    if not has_checked_titles(item):
+        return False
+    names = (table.schema.name_of(role) or "" for role in ("lead", "text"))
+    return bool(table.titles.texts) or any(any(table.texts.get(name, ())) for name in names)
 
 
 def _without_personal_slugs(resources: Iterable[Resource], findings: list[Finding]) -> Iterator[Resource]:

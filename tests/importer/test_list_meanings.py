@@ -63,7 +63,7 @@ def test_other_money_does_not_excuse_a_wrong_product(sheet: str):
 def test_a_list_that_is_titled_as_proposed_is_refused(words: str):
     report = imported(f"石桥村2026年第四季度高龄津贴{words}", "姓名,金额;田某甲,150;李某乙,300")
 
-    assert stops(report) == [":sheet-other-list"]
+    assert stops(report) == ["A1:sheet-other-list"]
 
 
 def test_amounts_that_are_headed_as_proposed_wait_for_an_answer():

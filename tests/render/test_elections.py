@@ -232,7 +232,7 @@ def test_the_electors_of_another_body_are_not_called_registered_voters(county: S
 
 
 @pytest.mark.parametrize(
-    "title", ["选举结果", "清溪镇柳树村2026年第十二届换届选举计票单", "东片会场村委会选举"]
+    "title", ["选举结果", "清溪镇柳河村2026年第十二届换届选举计票单", "东片会场村委会选举"]
 )
 def test_a_title_that_names_no_other_body_is_the_committee_s(county: SmallCounty, title: str):
     titled_vote(county, title, "主任")

@@ -13,7 +13,9 @@ from generator.commands.terminal import warn
 from generator.core.config.county_config import mask_digits, printable
 from generator.core.language import _, ngettext
 from generator.importer.folders.sort_files import FolderFile
-from generator.read.grids.titles.other_books import VOID
+from generator.read.formats.meanings.matcher import MeaningWords
+
+_VOID = MeaningWords("void")
 
 # Photographs and PDFs among the ledgers are mostly receipts, so they are read only when they are named.
 _IMPORTED_SUFFIXES = frozenset(
@@ -108,7 +110,7 @@ def _walk(folder: Path) -> Iterator[tuple[Path, str]]:
 def _reason_to_skip(path: Path) -> str:
     if path.name.startswith("."):
         return _("hidden: its name begins with a dot")
-    if VOID in path.name:
+    if _VOID.find(path.name):
         return _("its name marks it as void; to include it, import it separately")
     if path.is_dir():
         # A link may lead in a circle, or to far more than was meant.

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from generator.core.language import stored_word
 from generator.core.values.item import TableSchema
+from generator.core.values.record_text import RecordText
 from generator.core.values.text_layout import Layouts
 
 ZERO = Decimal(0)
@@ -59,11 +60,9 @@ class BookNumber(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class TableTitles:
-    """What the titles and notes of a money table say. They may name a person: never show them."""
+    """What the titles and notes of a record say. They may name a person: never show them."""
 
-    texts: tuple[str, ...] = ()
-    # Those whom a label or a seal names as the table's owner.
-    signers: tuple[str, ...] = ()
+    texts: tuple[RecordText, ...] = ()
     # By column, the owner and the account that the reader has taken from the titles.
     book: Mapping[str, str] = field(default_factory=dict)
     # The owner in ``book``, if the earlier ledgers may overrule that owner.

@@ -197,6 +197,12 @@ def _check_findings(
 ) -> Iterator[CellFinding]:
     staged = StagedTable(table.item, table.period, table.slug, _as_yaml(target), document.content)
     package = package_with(table.village, (staged,), (), config)
+    reader = PackageReader(config)
+    resources = list(package.resources)
+    for position, resource in enumerate(resources):
+        if resource.path == staged.display_path:
+            resources[position] = reader.with_checked_titles(resource)
+    package = replace(package, resources=tuple(resources))
     for resource in check_village(package, config, as_of).package.resources:
         if resource.path == staged.display_path:
             for finding in sorted(resource.findings, key=lambda finding: finding.place.sort_key):

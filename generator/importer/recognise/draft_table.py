@@ -10,17 +10,16 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from generator.core.language import _
-from generator.core.values.finding import Place
 from generator.core.values.item import DisclosureItem
 from generator.core.values.mapped_item import mapped_item
 from generator.core.values.period import Period
+from generator.core.values.record_text import TextRole
 from generator.core.values.village import Village
 from generator.importer.account.cell_dispositions import (
     CellSpan,
     classify_cells,
     without_disposition,
 )
-from generator.importer.recognise.batch_words import RECOVERY, batch_words, without_added_kinds
 from generator.importer.recognise.columns.column_adviser import ColumnAdviser
 from generator.importer.recognise.columns.party_columns import party_columns, with_parties
 from generator.importer.recognise.filling.fill_categories import CategorySources
@@ -30,6 +29,7 @@ from generator.importer.recognise.filling.fill_gaps import (
 )
 from generator.importer.recognise.filling.list_groups import settle_groups
 from generator.importer.recognise.filling.row_rates import settle_row_rates
+from generator.importer.recognise.identity.misfiled_sheets import meaning_finding, village_finding
 from generator.importer.recognise.identity.stated_scheme import titled_slug
 from generator.importer.recognise.identity.table_period import (
     first_period,
@@ -83,12 +83,8 @@ from generator.read.grids.read_table import read_table
 from generator.read.grids.row_data.row_answers import RowAnswers
 from generator.read.grids.row_data.row_records import Record, TableRows
 from generator.read.grids.rows.stated_figures import opening_in
-from generator.read.grids.titles.other_books import (
-    VOID,
-    other_ledger,
-    other_list,
-)
-from generator.read.grids.titles.title_conflicts import title_findings, title_texts
+from generator.read.grids.titles.table_texts import table_texts
+from generator.read.grids.titles.title_conflicts import period_findings, title_texts
 from generator.read.tables.saved_table import period_of
 
 # Each takes an ItemReading, may change its records, and yields its findings.
@@ -130,8 +126,15 @@ def draft_table(
     first = table if table.heading.row == tables[0].heading.row else tables[0]
     _refuse_other_titles(sheet, first, grid, name)
     item, time, titles = _identify(sheet, table, first, grid, name)
-    _refuse_other_tables(item, titles, labels, grid, sheet)
     village, village_error = _village_of_table(sheet, table, first, grid)
+    # A title above the first table speaks for all tables of the sheet.
+    above = [text for text in table_texts(grid, first) if text.role is not TextRole.NOTE]
+    texts = [*above, *table_texts(grid, table)]
+    if misfiled := meaning_finding(texts, grid, item, slug, village, sheet):
+        if misfiled not in result.findings:
+            result.findings.append(misfiled)
+        result.dispositions += classify_cells(grid, rows_of(table), {}, ())
+        return
     if item.is_ledger:
         saved = sheet.context.headed(village, name) if village else ()
         item = mapped_item(item, [*saved, sheet.mapping])
@@ -270,36 +273,16 @@ def _refuse_other_titles(sheet: SheetContext, first: SheetTable, grid: Grid, nam
     item = sheet.context.directory.items[name][-1]
     if not item.is_ledger:
         return
+    village = sheet.asked.village
+    titles = [text for text in table_texts(grid, first) if text.role in (TextRole.TITLE, TextRole.SUBTITLE)]
+    if village and (misfiled := village_finding(titles, item, village, sheet)):
+        raise UnidentifiedTableError(misfiled.finding.code, **misfiled.finding.facts)
     # A given period replaces the file's name, and a file of a longer period is split by its dates.
     period = None if sheet.asked.period else period_of(sheet.file)
     if period is not None and period.kind != item.period_kind:
         period = None
-    titles = title_texts(grid, [first])
-    for finding in title_findings(titles, sheet.file, sheet.asked.village, period, must_reach_end=False):
+    for finding in period_findings(title_texts(grid, [first]), sheet.file, period, must_reach_end=False):
         raise UnidentifiedTableError(finding.code, **finding.facts)
-
-
-def _refuse_other_tables(
-    item: DisclosureItem, titles: Sequence[str], labels: Sequence[str], grid: Grid, sheet: SheetContext
-) -> None:
-    """Raise UnidentifiedTableError for a table that is void, or only looks like a village's record."""
-    if VOID in grid.name and not (sheet.asked.sheet or grid.is_text_file):
-        raise UnidentifiedTableError("sheet-other-book", book=VOID)
-    if other := other_ledger(item.schema, Place(sheet.file), titles, labels):
-        raise UnidentifiedTableError(other.code, **other.facts)
-    if item.pays_in_batches:
-        titles = [_without_batches(text, grid) for text in titles]
-        labels = [_without_batches(text, grid) for text in labels]
-    if word := other_list(item, titles, labels):
-        raise UnidentifiedTableError("sheet-other-list", word=word)
-
-
-def _without_batches(text: str, grid: Grid) -> str:
-    """Return a title without the kinds of batch that it gives all rows, or that the rows mark themselves."""
-    rest = batch_words(text).rest
-    if RECOVERY.search(rest) and any(RECOVERY.fullmatch(cell.text) for row in grid.rows for cell in row):
-        return without_added_kinds(rest)
-    return rest
 
 
 def _category_sources(

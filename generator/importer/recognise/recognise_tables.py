@@ -13,11 +13,13 @@ from typing import Any
 from generator.core.language import _, translate_term
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem
+from generator.core.values.record_text import RecordText, TextRole
 from generator.core.values.village import Village
 from generator.importer.account.cell_dispositions import Disposition, classify_cells, whole_sheet
 from generator.importer.recognise.draft_accounts import draft_accounts
 from generator.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
 from generator.importer.recognise.identity.english_titles import english_item
+from generator.importer.recognise.identity.misfiled_sheets import meaning_finding
 from generator.importer.recognise.identity.mixed_tables import mixed_columns, unsplit_accounts
 from generator.importer.recognise.identity.people_lists import item_of_people
 from generator.importer.recognise.identity.recognise_item import (
@@ -214,6 +216,9 @@ def _draft_tables(
         return
     if not headings and (row := row_of_nothing(grid)) is not None:
         try:
+            texts = [RecordText(text, TextRole.TITLE) for text in title_texts(grid)]
+            if misfiled := meaning_finding(texts, grid, latest, slug, village, sheet):
+                raise UnidentifiedTableError(misfiled.finding.code, **misfiled.finding.facts)
             empty = _empty_period(grid, row, (name, slug), village, sheet)
             result.drafts += with_checked_evidence([empty], grid, (), sheet)
             result.dispositions += classify_cells(grid, range(len(grid.rows)), {}, result.drafts[-1].skipped)

@@ -25,7 +25,7 @@ from generator.core.values.size_limits import (
     in_megabytes,
     size_limit,
 )
-from generator.core.values.table import Table
+from generator.core.values.table import NO_TITLES, Table, TableTitles
 from generator.core.values.village import Village
 from generator.read.documents.document_keys import KeyedRow, main_list
 from generator.read.folders.stored_files import format_of
@@ -239,10 +239,12 @@ def _read_tables(
         return Table.empty(head.schema), {}, findings
     record = document.value
     schemas = {name: reader.schema for name, reader in parts.items()}
+    titles = NO_TITLES
     if has_others := _has_other_keys(record, head.schema, schemas):
-        from generator.read.documents.extra_keys import key_findings
+        from generator.read.documents.extra_keys import key_findings, unknown_key_texts
 
         findings += key_findings(document, file, head, schemas)
+        titles = TableTitles(unknown_key_texts(document, keys))
     lines = {name: document.line_of(name) for name in names}
     findings += _non_scalar_findings(record, lines, file)
     cells = ((field, _scalar(record.get(field.name))) for field in head.schema.fields)
@@ -258,6 +260,7 @@ def _read_tables(
     findings = _without_unstated(findings, document, head.schema, schemas)
     table = replace(
         table,
+        titles=titles,
         layouts=document.layouts,
         has_unnumbered_prose=document.has_unnumbered_prose,
         newly_read=document.newly_read,

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from generator.core.values.english_names import english_name
-from generator.core.values.item import Field, TableSchema
+from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.read.documents.document_values import canonical_value
 from generator.read.formats.cells.normalise_label import folded, listed_word
 from generator.read.formats.cells.simplified import simplified
@@ -94,6 +94,11 @@ def names_list(key: str, name: str, head: TableSchema) -> bool:
     aliases = (name, *head.short.keys.get(name, ()))
     spellings = {folded(key), folded(in_schema_script(key, head))}
     return is_english_name(key, name, head) or not spellings.isdisjoint(map(folded, aliases))
+
+
+def has_checked_titles(item: DisclosureItem) -> bool:
+    """Return whether a document is an election or rules. The title of a notice may say anything."""
+    return item.layout == "election" or any(schema.is_rule_book for schema in item.parts.values())
 
 
 def main_list(parts: Mapping[str, TableSchema]) -> str:

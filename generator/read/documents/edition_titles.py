@@ -4,19 +4,20 @@ from __future__ import annotations
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.simplified import simplified
+from generator.read.formats.meanings.matcher import MeaningWords
 
-_DRAFT_WORDS = ("草案", "草稿", "初稿", "意见稿", "讨论稿", "送审稿", "审议稿", "draft")
+_DRAFT = MeaningWords("draft")
 _GENERAL_NAME = lazy_regex(r"[村乡]规(?:民约)?|(?:[村居]民)?公约|[村居]民委员会|rules")
 _PLACE = lazy_regex(r"^.*(?:村|社区|village)")
 _EDITION = lazy_regex(
     r"第?[\d〇零一二三四五六七八九十]+ ?(?:年度?|[月日次版])|\d{4}|修[订正改][稿本]?|新|版|试行|征求|"
-    + "|".join(("revised", "revision", "amended", "edition", "version", *_DRAFT_WORDS))
+    "revised|revision|amended|edition|version"
 )
 
 
 def says_draft(title: str) -> bool:
     """Return whether a title calls its text a draft."""
-    return any(word in title.lower() for word in _DRAFT_WORDS)
+    return bool(_DRAFT.find(title))
 
 
 def mentions_rules(title: str) -> bool:
@@ -28,7 +29,7 @@ def subject_in(title: str, village_name: str) -> str:
     """Return a title without its place and edition; "" for the village's general rules."""
     village = simplified(village_name).lower()
     # In 柳河村规民约, the name of the village and the name of the rules share the character 村.
-    rest = simplified(title).lower().replace(village, "村")
+    rest = _DRAFT.removed_from(title).lower().replace(village, "村")
     rest = _PLACE.sub("", _GENERAL_NAME.sub("", rest))
     rest = rest.replace(village.removesuffix("村"), "")
     return "".join(filter(str.isalnum, _EDITION.sub("", rest)))

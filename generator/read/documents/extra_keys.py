@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -12,9 +12,12 @@ from generator.core.config.strict_yaml.yaml_result import YamlText
 from generator.core.language import _, translate_message
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import Field, TableSchema
+from generator.core.values.record_text import RecordText
 from generator.read.documents.document_keys import field_for, leaves, main_list
 from generator.read.formats.cells.compounds import keys_of
+from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.grids.columns.extra_columns import Extra, extra_findings
+from generator.read.grids.titles.table_texts import line_text
 from generator.read.tables.table_reader import TableReader
 
 _NAMED = re.compile(r"(?:^|；)[^\d第一二三四五六七八九十]{2,}(?:：\d{1,5}(?:；|$)|\d+ ?(?:票|votes))")
@@ -65,6 +68,12 @@ def key_findings(
             yield from _judged(strays, wide, common, document, file, head)
     wide = TableSchema(tuple(fields), unshown=head.schema.unshown, has_exact_keys=head.schema.has_exact_keys)
     yield from _judged([((), others)], wide, present, document, file, head)
+
+
+def unknown_key_texts(document: YamlText, known: Container[str]) -> tuple[RecordText, ...]:
+    """Return the values of unknown top-level keys as notes, such as "village: Willow" or "status: draft"."""
+    texts = {key: text for key, text in document.value.items() if key not in known and isinstance(text, str)}
+    return tuple(line_text(readable_label(f"{key}: {texts[key]}"), document.line_of(key)) for key in texts)
 
 
 def _with_keys(schema: TableSchema) -> tuple[Field, ...]:

@@ -26,6 +26,19 @@ def names_a_place(text: str) -> bool:
     return bool(_places(text))
 
 
+def names_village(text: str, village: Village) -> bool:
+    """Return whether a text with its spaces names ``village``, in Chinese, in pinyin or in English."""
+    names = (village.name, *village.former_names)
+    if any(_has_name(normalise_label(text), name) for name in names):
+        return True
+    latin = "".join(_LATIN_WORD.findall(text)).lower()
+    for name in (*map(_without_kind, names), village.slug):
+        letters = "".join(filter(str.isalpha, name)).lower()
+        if latin and letters and (letters in latin if letters.isascii() else is_spelt_in(letters, latin)):
+            return True
+    return False
+
+
 def names_other_village(texts: Sequence[str], village: Village) -> bool:
     """Return whether normalised ``texts`` that name some village are known not to name ``village``.
 

@@ -10,6 +10,7 @@ from generator.core.values.english_names import choice_in_english, english_name
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import WordLine
 from generator.read.formats.csv_text import format_csv, named_cells
+from generator.read.grids.titles.title_answers import is_acceptance
 
 HEADER = ("项目", "列", "写法", "算作")
 ENGLISH_HEADER = ("item", "column", "word", "standard")
@@ -59,9 +60,10 @@ def is_usable(line: WordLine, catalogue: Catalogue) -> bool:
 def word_findings(content: bytes, file: str, catalogue: Catalogue) -> Iterator[Finding]:
     """Yield a warning for each line that cannot be used, or one for the whole file."""
     rows = _rows(content)
-    wrong = [
-        line for line, cells in rows or () if not is_usable(_resolved(WordLine(*cells), catalogue), catalogue)
+    mappings = [
+        (line, WordLine(*cells)) for line, cells in rows or () if not is_acceptance(cells[1], cells[3])
     ]
+    wrong = [line for line, words in mappings if not is_usable(_resolved(words, catalogue), catalogue)]
     for line in [1] if rows is None else wrong:
         yield Finding.of("words-unread", Place(file, line), columns=",".join(HEADER))
 

@@ -18,7 +18,7 @@ from generator.core.values.conflict_markers import MARKERS
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.size_limits import LIMITS, ReadLimits
-from generator.core.values.table import NO_TITLES, TableTitles
+from generator.core.values.table import TableTitles
 from generator.core.values.village import Village
 from generator.read.formats.cells.amounts import written
 from generator.read.formats.cells.grid import Grid, parse_cell_name
@@ -44,8 +44,9 @@ from generator.read.grids.row_data.row_records import Record
 from generator.read.grids.schema_roles import is_ledger, ledger_sides, reports_accounts
 from generator.read.grids.sums.ledger_claims import LedgerClaims
 from generator.read.grids.table_reading import TableReading
-from generator.read.grids.titles.sheet_texts import signers_of
-from generator.read.grids.titles.title_conflicts import title_findings, title_texts
+from generator.read.grids.titles.sheet_book import SheetBook
+from generator.read.grids.titles.table_texts import table_texts
+from generator.read.grids.titles.title_conflicts import period_findings, title_texts
 from generator.read.tables.committed_findings import are_accounts, file_findings, heading_findings
 from generator.read.tables.committed_grid import (
     account_sheets,
@@ -106,9 +107,9 @@ def read_committed(
         )
         for sheet in sheets
     ]
-    titles = _table_titles(grid, tables, readings) if reports_accounts(schema) else NO_TITLES
+    titles = _table_titles(grid, tables, readings)
     findings = [
-        *title_findings(title_texts(grid, tables), file, village, period, must_reach_end=is_ledger(schema)),
+        *period_findings(title_texts(grid, tables), file, period, must_reach_end=is_ledger(schema)),
         *(Finding.of("row-unmerged", Place(file, row + 1)) for row in unmerged),
     ]
     if wrong := heading_findings(readings):
@@ -186,15 +187,14 @@ def _book_titles(tables: Sequence[SheetTable]) -> Sequence[str]:
 
 
 def _table_titles(grid: Grid, tables: Sequence[SheetTable], readings: Sequence[TableReading]) -> TableTitles:
-    """Return what the titles and notes of a ledger or a statement say."""
+    """Return what the titles and notes of a file say."""
     entries = {record.row for reading in readings for record in reading.records}
-    book = readings[0].book
+    book = readings[0].book if reports_accounts(readings[0].schema) else SheetBook()
     names = dict(book.by_titles)
     if book.likely_owner:
         names[readings[0].schema.name_of("entity") or ""] = book.likely_owner
     return TableTitles(
-        texts=tuple(title for table in tables for title in table.titles),
-        signers=tuple(signer for table in tables for signer in signers_of(grid, table, entries)),
+        texts=tuple(text for table in tables for text in table_texts(grid, table, entries)),
         book=names,
         likely_owner=book.likely_owner,
     )

@@ -329,15 +329,9 @@ def _is_title_idle(source: YamlTable, file: str, reader: TableReader, village: V
         codes = [finding.code for finding in (*saved.findings, *saved.mistakes)]
         # Only a table with a title has its amounts padded to their full decimal places.
         values = _read_columns(saved.columns, saved.lines, file, reader)[0].values if saved.lines else {}
-        return values, codes, saved.unconfirmed_unit, saved.states_opening, _is_other_ledger(saved, reader)
+        return values, codes, saved.unconfirmed_unit, saved.states_opening
 
     return meaning(source) == meaning(source._replace(has_title_row=False))
-
-
-def _is_other_ledger(saved: SavedTable, reader: TableReader) -> bool:
-    from generator.read.grids.titles.other_books import other_ledger
-
-    return other_ledger(reader.schema, Place(""), saved.titles.texts, (), saved.titles.signers) is not None
 
 
 def _decode(content: bytes, file: str) -> tuple[str, bool] | Finding:

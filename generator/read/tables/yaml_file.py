@@ -7,7 +7,9 @@ from dataclasses import replace
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.values.finding import Finding, Place
+from generator.core.values.record_text import RecordText, TextRole
 from generator.core.values.table import Table
+from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.formats.yaml_table import YamlTable, read_yaml_table
 from generator.read.tables.table_reader import TableReader
 
@@ -28,6 +30,11 @@ def at_yaml_lines(
 ) -> tuple[Table, list[Finding]]:
     """Return what was read from the CSV text of ``source``, with the lines of the YAML file."""
     table = replace(table, lines=[source.line_of(row) for row in table.lines])
+    if source.title:
+        title = RecordText(
+            readable_label(source.title), TextRole.TITLE, source.document.line_of(source.title)
+        )
+        table = replace(table, titles=replace(table.titles, texts=(title,)))
     if signed := table.signed_amount:
         line = source.line_of(signed.line, signed.heading)
         table = replace(table, signed_amount=replace(signed, line=line))

@@ -149,7 +149,6 @@ def test_an_entry_that_is_worded_like_a_total_or_a_balance_and_is_neither_stays(
         (HEAD + ROWS + ",本月结余,5000,\n", (5, "total-wrong")),
         ("2026-10-02,买纸,,5\n" + HEAD + ROWS, (1, "row-unread")),
         ("2026年10月1日至10月20日收支\n" + HEAD + ROWS, (1, "title-period")),
-        ("柳河镇桃园村收支\n" + HEAD + ROWS, (1, "title-village")),
         ("收入项目,金额,支出项目,金额\n承包费,800,修水渠,320\n", (1, "header-missing")),
     ],
 )

@@ -10,13 +10,15 @@ from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import Village
 from generator.read.documents.document_file import read_document
-from generator.read.documents.document_keys import names_list
+from generator.read.documents.document_keys import has_checked_titles, names_list
 from generator.read.documents.document_yaml import fields_of
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.csv_text import format_csv
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.office.text_blocks import Block, DocumentTable, Paragraph
 from generator.read.formats.yaml_table import size_problem, yaml_table
+from generator.read.grids.titles.title_meaning import meaning_objections
+from generator.read.grids.titles.titled_villages import village_objections
 from generator.read.tables.table_reader import TableReader
 
 
@@ -92,4 +94,13 @@ def read_tally(item: DisclosureItem, blocks: Sequence[Block], village: Village |
 
 def _findings(item: DisclosureItem, content: bytes, file: str, village: Village | None) -> list[Finding]:
     parts = {name: TableReader(schema) for name, schema in item.parts.items()}
-    return read_document(content, file, TableReader(item.schema), parts, village=village)[2]
+    head, _tables, findings = read_document(content, file, TableReader(item.schema), parts, village=village)
+    # The draft is checked too, but it no longer has keys such as "village" or "status".
+    texts = head.titles.texts
+    objections = list(meaning_objections(texts, item, "", village)) if has_checked_titles(item) else []
+    if village is not None and has_checked_titles(item):
+        objections += village_objections(texts, village, tuple, is_document=True)
+    return [
+        *(Finding.of(code, Place(file, text.line), **facts) for code, facts, text in objections),
+        *findings,
+    ]

@@ -16,6 +16,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.village import Village
 from generator.importer.recognise.batch_words import BatchWords, batch_words, without_added_kinds
 from generator.importer.recognise.identity.batch_address import with_summary_slug
+from generator.importer.recognise.identity.misfiled_sheets import village_finding
 from generator.importer.recognise.identity.path_parts import PathPart, read_part
 from generator.importer.recognise.identity.sheet_wording import with_checked_wording
 from generator.importer.recognise.identity.split_batches import by_batch
@@ -38,14 +39,13 @@ from generator.read.formats.cells.scheme_titles import OF_A_LIST, PAYMENT
 from generator.read.formats.cells.title_dates import as_quoted, longest_names, written_time
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.heading.split_tables import SheetTable
-from generator.read.grids.titles.other_books import VOID, other_body
 from generator.read.grids.titles.sheet_texts import SheetText, Where
+from generator.read.grids.titles.table_texts import table_texts
 
 _SIGNER = lazy_regex(
     r"([\u4e00-\u9fff]{2,9}?(?:村|社区))(?:[村居]?民?委员?会|(?:股份)?经济合作社)?(?:\(.*\))?"
 )
 _SEALED = lazy_regex("民委员会|村村委会|合作社|章")
-_NOT_FINAL = lazy_regex(rf"(?:^|[(,:]|[本此该]表)已?({VOID}|草稿|样表|征求意见稿)(?:$|[),。!0-9])")
 _SCHEME = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{PAYMENT})")
 _SUBJECT = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{PAYMENT}|{OF_A_LIST})")
 _PLACES = lazy_regex("^.*(?:县|镇|乡|街道|(?<!农)村|社区|组)")
@@ -115,7 +115,7 @@ def _without_scheme_lists(texts: Sequence[SheetText], sheet: _Sheet) -> list[She
 
 
 def _checked(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> ParsedTable:
-    checks = (_other_village, _other_owner, _other_time, _other_scheme, _not_final)
+    checks = (_other_village, _other_owner, _other_time, _other_scheme)
     firsts = (next(check(draft, texts, sheet), None) for check in checks)
     found = [*draft.findings, *filter(None, firsts)]
     codes = {finding.finding.code for finding in found}
@@ -177,6 +177,11 @@ def _other_village(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet
             continue
         if other := _foreign_place(text, texts, known, sheet):
             yield sheet.finding("sheet-village-conflict", text, one=village.name, other=as_quoted(other))
+    if len(known) == 1 and not any(record.village for record in draft.records):
+        around = [text for table in sheet.tables for text in table_texts(sheet.grid, table)]
+        unreported = [text for text in around if text.line not in reported]
+        if misfiled := village_finding(unreported, draft.item, village, sheet.context):
+            yield misfiled
 
 
 def _foreign_place(text: SheetText, texts: Sequence[SheetText], known: set[Village], sheet: _Sheet) -> str:
@@ -210,15 +215,14 @@ def _signer(text: SheetText) -> str:
 
 
 def _other_owner(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
-    """Yield an error where a ledger is signed by a group or a body that is not the village."""
+    """Yield an error where a ledger is signed by a group, but is not that group's."""
     if not draft.item.has_check(RunningBalance) or draft.item.schema.name_of("entity") is None:
         return
-    belongs_to_group = any(map(has_group_book, sheet.drafts))
+    if any(map(has_group_book, sheet.drafts)):
+        return
     for text in texts:
-        if text.is_signature:
-            group = None if belongs_to_group else GROUP.search(text.value)
-            if body := other_body(text.value) or (group and group[0]):
-                yield sheet.finding("sheet-other-body", text, body=body)
+        if text.is_signature and (group := GROUP.search(text.value)):
+            yield sheet.finding("sheet-other-body", text, body=group[0])
 
 
 def _other_time(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
@@ -342,13 +346,6 @@ def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet)
         if other := next((name for name in named if name not in scheme), "") or next(unknown, ""):
             other_name = quoted(schemes.get(other, other))
             yield sheet.finding("sheet-scheme-conflict", text, scheme=own_name, other=other_name)
-
-
-def _not_final(_draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
-    for text in texts:
-        is_chosen = text.is_name or (text.where is Where.TAB and sheet.context.asked.sheet)
-        if not is_chosen and (match := _NOT_FINAL.search(text.text)):
-            yield sheet.finding("sheet-not-final", text, word=match[1])
 
 
 def _column_conflicts(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:

@@ -13,6 +13,7 @@ from dataclasses import replace
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.resource import RegisterKind
 from generator.importer.recognise.identity.batch_address import stored_slug
+from generator.importer.recognise.identity.misfiled_sheets import is_accepted
 from generator.importer.recognise.identity.path_parts import read_part
 from generator.importer.recognise.identity.recognise_item import headings_identify
 from generator.importer.recognise.import_context import SheetContext
@@ -25,12 +26,11 @@ from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.quoting import is_long_number, share_words
 from generator.read.grids.cell_findings import HIDDEN, CellFinding
 from generator.read.grids.titles.sheet_texts import SheetText, Where
+from generator.read.grids.titles.title_answers import ACCEPT, TOPIC
 
 UNREAD = "sheet-words-unread"
 # A clerk answers with --map 标题:words=照收.
-_TOPIC = "标题"
-_TAKE = "照收"
-CONFIRMATION = (_TOPIC, _TAKE)
+CONFIRMATION = (TOPIC, ACCEPT)
 _OF_PAYMENTS = lazy_regex(
     "补[贴助]|津贴|资金|惠[农民]|一卡通|到户|分户|农户|人员|对象|老年?人|享受|领取|[兑实]付|实发"
 )
@@ -73,7 +73,7 @@ def with_checked_wording(
         if not _is_of_persons(draft) and (is_mere_name or _has_date_column(draft)):
             # The rows, columns or title already say what the table is.
             unknown = _years_and_regions(text, rest, unknown, index)
-        if unknown:
+        if unknown and not is_accepted(text.text, draft.item, draft.village, sheet):
             doubts.setdefault("、".join(unknown), text)
     findings = (*draft.findings, *_questions(doubts, draft, sheet))
     return replace(draft, findings=findings, subject=frozenset(subject))
@@ -213,9 +213,9 @@ def _questions(
                 person and record.cells[person] and record.cells[person] in words for record in draft.records
             )
         )
-        if answers.given.get((_TOPIC, words)) == _TAKE:
-            answers.learn(_TOPIC, words, _TAKE)
-        elif answers.answer(_TOPIC, words) != _TAKE:
+        if answers.given.get((TOPIC, words)) == ACCEPT:
+            answers.learn(TOPIC, words, ACCEPT)
+        elif answers.answer(TOPIC, words) != ACCEPT:
             item = draft.item.scheme_named(draft.slug) or draft.item.title
             message_args = {
                 "words": HIDDEN if is_personal else words,

@@ -14,4 +14,4 @@ en:
 zh:
   words: [村, 社区, 嘎查]
   # In these, 村 begins a word of its own, so what comes before it may not be a name.
-  except: [村民, 村委, 村两委, 村规, 村务, 村主任, 村长, 村监, 村党, 村支, 村干部, 村级, 乡村, 社区居民, 社区公约]
+  except: [村民, 村委, 村两委, 村规, 村务, 村主任, 村长, 村监, 村党, 村支, 村干部, 村级, 乡村, 村庄, 社区居, 社区公约]

@@ -90,13 +90,6 @@ class SheetText:
         return self.where is Where.COLUMN or SCHEME_LABEL.search(self.label) is not None
 
 
-def signers_of(grid: Grid, table: SheetTable, entries: Container[int]) -> list[str]:
-    """Return whom the titles and notes of a table name as its owner. ``entries`` are its rows of data."""
-    titles = texts_in(grid, table.title_rows, Where.TITLE)
-    notes = texts_in(grid, other_rows(grid, table, entries), Where.LINE)
-    return [text.value for text in (*titles, *notes) if text.is_signature]
-
-
 def other_rows(grid: Grid, table: SheetTable, entries: Container[int]) -> Iterator[int]:
     """Return the rows of a table that are notes, captions or signatures, and not among its ``entries``."""
     width = len(table.heading.labels)

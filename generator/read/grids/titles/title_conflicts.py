@@ -1,4 +1,4 @@
-"""Checks that the title of a table names the village and the period under which it is filed."""
+"""Checks that the title of a table names the period under which it is filed."""
 
 from __future__ import annotations
 
@@ -6,13 +6,11 @@ from collections.abc import Iterator, Sequence
 
 from generator.core.values.finding import Finding, Place
 from generator.core.values.period import Period
-from generator.core.values.village import Village
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.title_dates import find_dates, written_time
 from generator.read.grids.heading.split_tables import SheetTable, row_texts
 from generator.read.grids.titles.sheet_texts import Where, texts_in
-from generator.read.grids.village_names import names_a_place, names_other_village
 
 
 def title_texts(grid: Grid, tables: Sequence[SheetTable]) -> list[tuple[int, str]]:
@@ -34,33 +32,23 @@ def _is_remark(grid: Grid, row: int) -> bool:
     return bool(texts) and all(text.is_note for text in texts)
 
 
-def title_findings(
-    texts: Sequence[tuple[int, str]],
-    file: str,
-    village: Village | None,
-    period: Period | None,
-    *,
-    must_reach_end: bool,
+def period_findings(
+    texts: Sequence[tuple[int, str]], file: str, period: Period | None, *, must_reach_end: bool
 ) -> Iterator[Finding]:
-    """Yield an error if the title names villages or periods, but not those of the file.
+    """Yield an error if the title names periods, but not that of the file.
 
-    ``texts`` are the title's texts, each with its line number. Only the first text that names a period is
-    checked, and a period that overlaps the file's is accepted. With ``must_reach_end``, the period must
-    also include the file's last day.
+    ``texts`` are the title's texts, each with its line number. A period that overlaps the file's is accepted.
+    With ``must_reach_end``, the period must also include the file's last day.
     """
-    if village is not None and village.kind in ("village", "community"):
-        places = [line for line, text in texts if names_a_place(text)]
-        if places and names_other_village([text for _line, text in texts], village):
-            yield Finding.of("title-village", Place(file, places[0]), village=village.name)
-            return
-    if period is not None:
-        times = [(line, text, fits) for line, text in texts if (fits := _fits(text, period, must_reach_end))]
-        # Check only the first text that names a period. A later one may say when the table was prepared.
-        for line, text, fits in times[:1]:
-            if not any(fits):
-                yield Finding.of(
-                    "title-period", Place(file, line), stated=written_time(text), period=period.title
-                )
+    if period is None:
+        return
+    times = [(line, text, fits) for line, text in texts if (fits := _fits(text, period, must_reach_end))]
+    # Check only the first text that names a period. A later one may say when the table was prepared.
+    for line, text, fits in times[:1]:
+        if not any(fits):
+            yield Finding.of(
+                "title-period", Place(file, line), stated=written_time(text), period=period.title
+            )
 
 
 def _fits(text: str, period: Period, must_reach_end: bool) -> list[bool]:

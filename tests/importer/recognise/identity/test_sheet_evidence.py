@@ -193,10 +193,10 @@ def assets(title: str, **more: str) -> Sheet:
 OTHER, ASSETS = listed(name="冉某己"), "青石村/YEAR/资产"
 # The files by their paths, and the error with what it quotes; "" if they make one table.
 WORDINGS: list[tuple[dict[str, Sheet], str]] = [
-    ({FILE: titled("审核不通过")}, f"{WORDS} 审核不通过"),
+    ({FILE: titled("审核不通过")}, "sheet-other-list 不通过"),
     ({FILE: listed("高龄津贴发放名单", group="竹园一组")}, "sheet-village-conflict 竹园村"),
     ({FILE: listed("高龄津贴发放名单", group="青石一组")}, ""),
-    ({FILE: titled("申请")}, f"{WORDS} 「申请」"),
+    ({FILE: titled("申请")}, "sheet-other-list 「申请名单」"),
     ({FILE: titled("死亡人员")}, f"{WORDS} 「死亡」"),
     ({FILE: listed("青石村YEAR年截至第一季度累计高龄津贴发放名单")}, f"{WORDS} 「截至、累计」"),
     ({FILE: titled("拟发放")}, "sheet-other-list 拟发放"),
@@ -205,11 +205,11 @@ WORDINGS: list[tuple[dict[str, Sheet], str]] = [
     ({FILE: titled("未公示")}, f"{WORDS} 「未」"),
     ({FILE: listed(f"{LIST}（第二批）")}, ""),
     ({FILE: listed(f"{LIST}，暂缓")}, f"{WORDS} 暂缓"),
-    ({FILE: paid(LIST, above="状态：待批")}, f"{WORDS} 待批"),
-    ({FILE: paid(LIST, above="（摸底）")}, f"{WORDS} 摸底"),
+    ({FILE: paid(LIST, above="状态：待批")}, "sheet-not-final 待批"),
+    ({FILE: paid(LIST, above="（摸底）")}, "sheet-other-list 摸底"),
     ({FILE: paid(LIST, tab="迁出")}, f"{WORDS} 迁出"),
     ({f"{FILE}old": listed()}, f"{WORDS} old"),
-    ({"青石村/YEAR/测算/第一季度": listed()}, f"{WORDS} 测算"),
+    ({"青石村/YEAR/测算/第一季度": listed()}, "sheet-other-list 测算"),
     ({f"申报/{FILE}": listed()}, f"{WORDS} 申报"),
     ({FILE: listed(), f"{FILE}（更正）": OTHER}, f"{DIFFER} 「更正」"),
     ({FILE: listed(), f"{FILE}最终版": OTHER}, f"{DIFFER} 「最终版」"),

@@ -1,0 +1,120 @@
+"""Stops a committed record whose title or note says that it is not what its path says."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from functools import cached_property
+
+from generator.core.config.config_reader import load_section
+from generator.core.config.county_config import CountyConfig
+from generator.core.language import _
+from generator.core.values.finding import Finding, Place, SetupError
+from generator.core.values.record_text import RecordText, TextRole
+from generator.core.values.resource import Resource
+from generator.read.documents.document_texts import document_texts, shows_own_status
+from generator.read.folders.find_files import ANSWERS, VillageFiles, list_files
+from generator.read.folders.shown_files import ShownFiles
+from generator.read.grids.schema_roles import reports_accounts
+from generator.read.grids.titles.title_answers import accepted_in, is_acceptance, wording_of
+from generator.read.grids.titles.title_meaning import (
+    OTHER_BODY,
+    OTHER_BOOK,
+    TitleObjection,
+    meaning_objections,
+)
+from generator.read.grids.titles.titled_villages import OTHER_VILLAGE, village_objections
+from generator.read.registers.village_words import read_words
+from generator.read.tables.row_doubts import as_note
+
+# With these findings, a ledger's money is not the village's at all.
+_NOT_THE_VILLAGES = (OTHER_BOOK, OTHER_BODY, OTHER_VILLAGE)
+
+
+class TitleCheck:
+    """Compares the titles and notes of a county's records with their paths."""
+
+    def __init__(self, config: CountyConfig, shown: ShownFiles) -> None:
+        self._config = config
+        self._shown = shown
+
+    def checked(self, resource: Resource, listing: VillageFiles | None = None) -> Resource:
+        """Return ``resource`` with an error if a text objects to it, unless the clerk accepted that text.
+
+        A file that is already published keeps its page, and shows the error as a note. If it is a plan or
+        another body's ledger, it is also left out of the village's figures.
+        """
+        objections = list(self._objections(resource))
+        accepted = self._accepted(resource, listing) if objections else ()
+        unanswered = [asked for asked in objections if wording_of(asked.text.text) not in accepted]
+        if not unanswered:
+            return resource
+        code, facts, text = unanswered[0]
+        finding = Finding.of(code, Place(resource.path, text.line), option_hint=_answer(resource), **facts)
+        if resource.errors or not self._is_published(resource):
+            # The file's other mistakes are not worth fixing.
+            return replace(resource, findings=(finding,))
+        noted = replace(resource, findings=(*resource.findings, as_note(finding)))
+        if code in _NOT_THE_VILLAGES and reports_accounts(resource.item.schema):
+            return replace(noted, is_uncounted=True)
+        return noted
+
+    def _objections(self, resource: Resource) -> Iterator[TitleObjection]:
+        item = resource.item
+        texts = document_texts(resource) if item.is_document else list(resource.table.titles.texts)
+        if reports_accounts(item.schema):
+            name = resource.path.rpartition("/")[2].rpartition(".")[0]
+            texts.append(RecordText(name, TextRole.NAME))
+        yield from village_objections(
+            texts, resource.village, lambda: self._slugs, is_document=item.is_document
+        )
+        if not shows_own_status(resource):
+            yield from meaning_objections(texts, item, resource.slug, resource.village)
+
+    @cached_property
+    def _slugs(self) -> list[str]:
+        return [path.parent.name for path in self._config.settings.content.glob("*/*/village.yaml")]
+
+    def _is_published(self, resource: Resource) -> bool:
+        commitment = resource.commitment
+        if commitment is None:
+            return resource in self._shown
+        # The publication log identifies a list of persons by its commitment (salted hash).
+        return bool(resource.salt and commitment.binds(resource.table, resource.salt))
+
+    def _accepted(self, resource: Resource, listing: VillageFiles | None) -> set[str]:
+        """Return the wordings that the village has accepted for the resource's item."""
+        if resource.item.is_private:
+            return set(self._accepted_in_private(resource))
+        # A public record must read the same where the private repository cannot be reached.
+        file = (listing or list_files(resource.village, self._config)).words
+        content = file.read() if file else None
+        return accepted_in(read_words(content), resource.item.name) if isinstance(content, bytes) else set()
+
+    def _accepted_in_private(self, resource: Resource) -> Iterator[str]:
+        root = self._config.settings.private_content
+        path = root / resource.village.folder / ANSWERS if root else None
+        if path is None or path.is_symlink() or not path.is_file():
+            return
+        # A broken file answers nothing here, so that the other villages go on. An import reports it.
+        with suppress(SetupError):
+            topics = dict(load_section(path, self._config.root).entries()).get(resource.item.name)
+            for topic, answers in topics.entries() if topics is not None else ():
+                texts = (text for text in answers.names() if is_acceptance(topic, answers.text(text, "")))
+                yield from map(wording_of, texts)
+
+
+def _answer(resource: Resource) -> str:
+    """Return how to accept a text. The text is not quoted, because it may name a person."""
+    if resource.item.is_private:
+        answer = _(
+            "Only if the text does not mean this, add “{item}: {{title: {{TEXT: accept}}}}” to the village's "
+            "private answers.yaml, with the whole text for TEXT"
+        )
+    else:
+        answer = _(
+            "Only if the text does not mean this, add the line {item},title,TEXT,accept to the village's "
+            "words.csv (header: item,column,word,standard), with the whole text for TEXT"
+        )
+    return answer.format(item=resource.item.name)

@@ -1,0 +1,92 @@
+"""How a question about a title is answered, and what it does to a record that is already published."""
+
+from __future__ import annotations
+
+import hashlib
+from datetime import UTC, date, datetime
+
+import pytest
+
+from generator.core.values.publication_log import NAME, START, LogEntry, LogKind
+from generator.read.tables.row_doubts import NOTE
+from tests.support.pages.drawing import SmallCounty
+
+FOLDER = "content/yunxi/liuhe"
+LEDGER = "date,description,income,expense\n2026-10-01,Opening balance,5000,\n2026-10-08,Rent,800,\n"
+ENTRIES = "\n  - {date: 2026-10-01, description: Opening balance, income: 5000}\n"
+ELECTION = "candidates:\n  - {name: Zhou Jia, post: Chair, votes: 421, result: elected}\n"
+
+
+def record_of(county):
+    (record,) = county.book(date(2027, 1, 15)).checked_village.package.resources
+    return record
+
+
+def codes(findings):
+    return [finding.code for finding in findings]
+
+
+def publish(county, path, text):
+    county.put(path, text)
+    changes = {f"{FOLDER}/{path}": hashlib.sha256(text.encode()).hexdigest()}
+    shown = {FOLDER: {".": "reader=4", path: "rules=a"}}
+    moment = datetime(2026, 12, 5, tzinfo=UTC)
+    entry = LogEntry(
+        1, START, LogKind.PUBLICATION, moment, moment.date(), "0.7.0", START, changes, shown=shown
+    )
+    county.write(NAME, entry.line() + b"\n")
+
+
+@pytest.mark.parametrize(("key", "errors"), [("proposed_budget", ["sheet-other-book"]), ("entries", [])])
+def test_the_key_above_a_yaml_list_is_a_title(tmp_path, key, errors):
+    county = SmallCounty(tmp_path)
+    county.put("finance/2026-10.yaml", f"{key}:{ENTRIES}")
+
+    assert codes(record_of(county).errors) == errors
+
+
+@pytest.mark.parametrize(
+    ("accepted", "errors"),
+    [("Temple fair accounts September 2026", []), ("Temple accounts", ["sheet-other-body"])],
+)
+def test_an_answer_in_words_csv_serves_its_wording_in_any_period(tmp_path, accepted, errors):
+    county = SmallCounty(tmp_path)
+    county.put("finance/2026-10.csv", "Temple fair accounts October 2026\n" + LEDGER)
+    county.put("words.csv", f"item,column,word,standard\nfinance,title,{accepted},accept\n")
+
+    package = county.book(date(2027, 1, 15)).checked_village.package
+
+    assert codes(package.resources[0].errors) == errors
+    assert "words-unread" not in codes(package.findings)
+
+
+def test_the_answer_for_a_list_of_people_is_private(tmp_path):
+    county = SmallCounty(tmp_path)
+    county.put_private("subsidy/2026Q4--farmland.csv", "Applications\nname,amount\nZhang Jia,500\n")
+    asked = codes(record_of(county).errors)
+
+    county.put_private("answers.yaml", "subsidy: {title: {Applications: accept}}\n")
+
+    assert asked == ["sheet-other-list"]
+    assert not record_of(county).errors
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "is_uncounted"),
+    [
+        ("finance/2026-10.csv", "Proposed budget\n" + LEDGER, True),
+        ("finance/2026-10.csv", "Baiyang Village cash book\n" + LEDGER, True),
+        ("finance/2026-10.csv", "Cash book (draft)\n" + LEDGER, False),
+        ("election/2026-04-18.yaml", "title: Baiyang Village election\n" + ELECTION, False),
+    ],
+    ids=["plan", "another village", "draft", "election"],
+)
+def test_a_published_record_stays_online_with_a_doubt(tmp_path, path, text, is_uncounted):
+    county = SmallCounty(tmp_path)
+    publish(county, path, text)
+
+    record = record_of(county)
+
+    assert not record.is_withheld
+    assert NOTE in codes(record.findings)
+    assert record.is_uncounted is is_uncounted
