@@ -90,3 +90,27 @@ def test_a_published_record_stays_online_with_a_doubt(tmp_path, path, text, is_u
     assert not record.is_withheld
     assert NOTE in codes(record.findings)
     assert record.is_uncounted is is_uncounted
+
+
+def test_a_published_ledger_in_dollars_leaves_the_totals_and_is_shown_in_dollars(tmp_path):
+    county = SmallCounty(tmp_path)
+    publish(county, "finance/2026-10.csv", "All amounts in US dollars\n" + LEDGER)
+
+    record = record_of(county)
+
+    assert (record.is_uncounted, record.is_withheld) == (True, False)
+    assert county.book(date(2027, 1, 15)).page_table(record).schema.currency == "USD"
+
+
+@pytest.mark.parametrize(
+    ("note", "rent", "doubts"),
+    [("All amounts are in units of 10000 yuan", 800, 1), ("Amounts in thousands", 800_000, 0)],
+)
+def test_a_published_ledger_keeps_the_unit_in_which_it_was_first_read(tmp_path, note, rent, doubts):
+    county = SmallCounty(tmp_path)
+    publish(county, "finance/2026-10.csv", f"{LEDGER}{note}\n")
+
+    record = record_of(county)
+
+    assert (codes(record.errors), record.table.amounts("收入")[-1]) == ([], rent)
+    assert codes(record.findings).count("shown-doubt") == doubts

@@ -33,7 +33,7 @@ _UNPLACED = ("sheet-row-unplaced", "sheet-table-above", "sheet-total-unread")
 
 def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
     """Return the findings about headers that prevent the rows from being read, such as a missing column."""
-    found = []
+    found: list[Finding] = []
     for reading in readings[:1] if are_accounts(readings) else readings:
         schema = reading.schema
         place = Place(reading.reporter.file, reading.table.heading.row + 1)

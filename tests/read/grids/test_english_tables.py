@@ -94,8 +94,8 @@ def test_a_scale_holds_in_a_heading_and_is_never_passed_over_in_a_title(unit: st
         "Accounts of Qingshui Wan",
         "Unit: Wan'an",
         "Unit: Kangle",
-        "Budget 2 million yuan",
-        "Budget 10000 yuan",
+        "Turnover 2 million yuan",
+        "Turnover 10000 yuan",
     ],
 )
 def test_a_name_or_a_sum_is_no_scale(title: str):

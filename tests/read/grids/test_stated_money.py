@@ -8,8 +8,7 @@ import pytest
 
 from generator.core.values.column_mapping import ColumnMapping
 from generator.read.tables.canonical_form import plain_columns
-from generator.read.tables.csv_file import canonical_csv, read_as_shown, read_csv
-from generator.read.tables.stated_currency import in_stated_currency
+from generator.read.tables.csv_file import canonical_csv, read_csv
 from generator.read.tables.table_reader import TableReader
 from tests.support.counties import sample_config
 from tests.support.importer.reading import asked_for, read
@@ -64,6 +63,7 @@ def test_a_quoted_key_above_a_yaml_list_states_the_unit():
     "text",
     [
         f"{HEAD}{ENTRIES}Amounts in thousands except for the lease\n",
+        f"{HEAD}{ENTRIES}Income is in thousands of yuan\n",
         f"{HEAD.strip()},note\n2026-10-07,Lease,8,,in thousands\n",
     ],
 )
@@ -83,23 +83,10 @@ def test_no_table_of_money_is_published_under_another_currency(item: str, form: 
 
 
 @pytest.mark.parametrize(
-    ("note", "income", "doubts"),
-    [("All amounts are in units of 10000 yuan", 8, 1), ("Amounts in thousands", 8_000, 0)],
-)
-def test_a_published_table_keeps_the_unit_in_which_it_was_read(note: str, income: int, doubts: int):
-    content = f"{HEAD}{ENTRIES}{note}\n".encode()
-    arguments = (content, "2026-10.csv", reader_of("finance").with_earlier_units(), None)
-
-    table, findings = read_as_shown(*arguments) or read_csv(*arguments)
-
-    assert sum(table.amounts("收入")) == income
-    assert [finding.code for finding in findings].count("shown-doubt") == doubts
-
-
-@pytest.mark.parametrize(
     ("text", "path"),
     [
         (f"date,description,income (euros),expense (euros)\n{ENTRIES}", LEDGER),
+        (f"{HEAD}{ENTRIES}注：收入和支出都是美元\n", LEDGER),
         (f"{HEAD}2026-10-07,Gift,500 dollars,\n", LEDGER),
         (f"{HEAD}2026-10-07,Gift of US$500,500,\n", LEDGER),
         (f"{HEAD.strip()},note\n2026-10-07,Gift,500,,美元\n", LEDGER),
@@ -122,15 +109,6 @@ def test_a_remark_in_the_canonical_form_is_read_too(remark: str, codes: list[str
     findings = read_csv(canonical.replace(b"REMARK", remark.encode()), "2026-10.csv", reader)[1]
 
     assert [finding.code for finding in findings] == codes
-
-
-def test_a_published_ledger_in_dollars_is_shown_in_dollars():
-    content = f"All amounts in US dollars\n{HEAD}{ENTRIES}".encode()
-
-    table, findings = read_as_shown(content, "2026-10.csv", reader_of("finance"), None)
-
-    assert [finding.code for finding in findings] == ["shown-error"]
-    assert in_stated_currency(table).schema.currency == "USD"
 
 
 @pytest.mark.parametrize(

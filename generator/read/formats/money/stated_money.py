@@ -21,6 +21,7 @@ from generator.read.formats.money.currencies import CURRENCY, YUAN, split_at_cur
 _SCALE = MeaningWords("unit")
 _LEAD = MeaningWords("unit_lead")
 _ALL_AMOUNTS = MeaningWords("all_amounts")
+_SIDE = MeaningWords("money_side")
 _EXCHANGE = MeaningWords("exchange")
 _CLAUSE_ENDS = str.maketrans(dict.fromkeys("，；。、！？（）【】!?()[]|/—–\n", ";") | {"_": " "})
 _FIGURE_CHARACTERS = "0123456789.,-"
@@ -148,6 +149,8 @@ def _is_word_a_unit(before: str, words: str, after: str, lead: str, *, is_title:
     if is_alone or (is_last and (lead == "label" or (is_title and (has_yuan or not is_short)))):
         return True
     is_about_all = bool(_ALL_AMOUNTS.find(before)) or (is_title and lead != "words_only")
+    if is_last and not is_short and (has_yuan or _SIDE.find(before)):
+        return False
     return False if is_about_all and (has_yuan or not is_short) else None
 
 
@@ -198,7 +201,8 @@ def _currency_in(clause: str, *, is_title: bool, is_changed: bool) -> str:
         is_explained = _EXCHANGE.find(clause) and not (_ALL_AMOUNTS.find(before) and _is_bare(before))
         if is_explained or (_figure_beside(before, after) and not is_scaled):
             continue
-        if is_about_all or ((is_alone or is_title) and not is_changed):
+        is_about_side = _SIDE.find(before) and _is_bare(after)
+        if is_about_all or ((is_alone or is_title or is_about_side) and not is_changed):
             return currency
     return ""
 
