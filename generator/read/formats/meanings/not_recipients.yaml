@@ -6,8 +6,9 @@ en:
     not been paid, not yet been paid, unclaimed,
     uncollected, failed, bounced, returned payments, suspended, stopped, on hold, withheld, discontinued,
     terminated, removed, struck off, arrears, overdue, dues, fees collected, contributions collected,
-    overpayments]
-  except: [unpaid carer, unpaid carers, unpaid care]
+    overpayments, not qualify, not qualified, none of these households has been paid, none of them has been paid,
+    nobody has been paid, bank returned]
+  except: [unpaid carer, unpaid carers, unpaid care, approved applications, approved applicants]
 zh:
   words: [取消, 停发, 停保, 缓发, 退出, 退保, 退回, 清退, 核减, 追回, 追缴, 不符合, 不合格, 不予, 未发, 未领, 未到账,
     欠发, 发放失败, 打卡失败, 收缴, 缴费明细, 缴费名单, 缴费情况, 缴费登记, 缴费表, 缴款, 缴纳, 待审核, 待审批, 待发, 待发放, 待付, 待领,

@@ -1,6 +1,6 @@
 # Names and votes that come before an election, and elect nobody.
 en:
-  words: [candidate list, list of candidates, nominees, nomination, nominations, shortlist, straw poll,
+  words: [candidate list, list of candidates, nominees, nominated, voting intentions, nomination, nominations, shortlist, straw poll,
     straw vote, opinion poll, exit poll, survey, primary, preselection, pre-selection]
   except: [candidate list and, candidate list with, list of candidates and, list of candidates with,
     primary school]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator.core.values.record_text import RecordText, TextRole
+from generator.read.formats.cells.date_parser import MONTHS
 from generator.read.formats.cells.title_dates import without_times
 from generator.read.formats.meanings.matcher import MeaningWords, clauses_of
 
@@ -23,7 +24,8 @@ def title_clauses(text: RecordText) -> list[str]:
     if text.role is TextRole.NOTE:
         return []
     if text.role is TextRole.SUBTITLE:
-        has_figure = any(map(str.isdigit, without_times(text.text)))
+        has_date = any(word in MONTHS for word in text.text.lower().split())
+        has_figure = not has_date and any(map(str.isdigit, without_times(text.text)))
         if has_figure or ":" in text.text:
             return []
     return clauses_of(text.text.replace("_", " "))
@@ -53,7 +55,7 @@ def is_named_in(clause: str, words: MeaningWords) -> bool:
 
 
 def note_clauses(note: RecordText, kind: MeaningWords) -> Iterator[str]:
-    """Yield the name of a ``kind`` of owner, if that is all that a note says apart from naming the table.
+    """Yield the name of a ``kind`` of owner, if a note says it of the whole table, or says nothing else.
 
     "This is the ledger of Willow Village" and a signature count. "The canal serves Willow Village" does not.
     """
@@ -62,7 +64,8 @@ def note_clauses(note: RecordText, kind: MeaningWords) -> Iterator[str]:
         if not named:
             continue
         name, words, rest = kind.partition(named)
-        if words and _is_one_name(name) and not WHOLE_TABLE.without_start(rest):
+        ends_clause = rest.startswith(" of ") or not WHOLE_TABLE.without_start(rest)
+        if words and ends_clause and (_is_one_name(name) or WHOLE_TABLE.find_at_start(clause)):
             yield named
         # A later clause speaks of this one, as in "Paid to: Willow Village".
         return

@@ -128,7 +128,7 @@ def _meanings_of(item: DisclosureItem, slug: str) -> Sequence[_Meaning]:
 
 def _words_in(text: RecordText, meaning: _Meaning, own_names: Sequence[str]) -> str:
     """Return the words by which ``text`` gives the whole record the ``meaning``, or ""."""
-    if not meaning.words.find(text.text):
+    if not meaning.words.candidates([text.text]):
         return ""
     written = text.text
     for name in own_names:
@@ -163,10 +163,15 @@ def _said_of_whole(text: RecordText, words: MeaningWords) -> str:
     "These figures are estimates" and "Draft" count. "The budget is in the office" and "3 rejected" do not.
     """
     for clause in clauses_of(without_times(text.text)):
-        before, said, _after = words.partition(clause)
-        if said and WHOLE_TABLE.is_all_of(before):
+        before, said, after = words.partition(clause)
+        is_subject = WHOLE_TABLE.is_all_of(before) or WHOLE_TABLE.find_at_start(before)
+        is_object = WHOLE_TABLE.is_all_of(after)
+        rest = f"{WHOLE_TABLE.without_start(before)} {said}{after}"
+        if (is_subject or is_object) and is_named_in(rest, words):
             return said
     for clause in standing_clauses(text):
+        if words.is_all_of(clause):
+            return words.find_clause(clause)
         if words.find(clause) and not WHOLE_TABLE.without_start(words.removed_from(clause)):
             return words.find(clause)
     return ""
