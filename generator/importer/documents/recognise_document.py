@@ -5,7 +5,7 @@ A line's *disposition* is what the import did with it: see document_account.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from generator.core.language import _
@@ -69,6 +69,8 @@ def recognise_document(
     item: DisclosureItem, blocks: Sequence[Block], village: Village | None = None
 ) -> RecognisedDocument:
     """Return the fields of ``item`` that ``blocks`` state; what had to be inferred is among the notes."""
+    if "csv" in item.other_formats:
+        blocks = list(_with_whole_tables(blocks))
     lines: list[Block] = []
     tables: dict[int, DocumentTable] = {}
     for block in blocks:
@@ -101,6 +103,21 @@ def recognise_document(
     if not errors and not has_rows and any(resembles_tally(item, table) for table in tables.values()):
         errors = [Finding.of("tally-layout", Place(""))]
     return RecognisedDocument(fields, source_lines, tuple(reading.notes), period, tuple(errors))
+
+
+def _with_whole_tables(blocks: Sequence[Block]) -> Iterator[Block]:
+    """Yield ``blocks`` with the rows of each Markdown table joined, so that it can be read as a tally."""
+    rows: list[tuple[str, ...]] = []
+    for block in blocks:
+        if isinstance(block, Paragraph) and block.cells:
+            rows.append(block.cells)
+            continue
+        if rows:
+            yield DocumentTable(tuple(rows))
+            rows = []
+        yield block
+    if rows:
+        yield DocumentTable(tuple(rows))
 
 
 def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) -> None:

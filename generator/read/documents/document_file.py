@@ -320,7 +320,7 @@ def _without_unstated(
     explained = {
         "candidate-or-count": asks_about_columns,
         "candidate-or-margin": asks_about_columns,
-        "total-wrong": asks_about_columns,
+        "total-wrong": asks_about_columns or any(one.code == "candidate-or-count" for one in findings),
         "extra-unshown": is_absent,
         "winner-unmatched": lacks_results,
         "key-duplicate": has_namesakes,

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from generator.importer.account.source_lines import OPEN
-from generator.importer.documents.reading.text_source import DocumentTable, Paragraph
+from generator.importer.documents.reading.text_source import DocumentTable, Paragraph, read_source
 from generator.importer.documents.recognise_document import recognise_document
 from generator.read.documents.document_yaml import rows_of, with_round_of_file
 from tests.support.counties import sample_config
@@ -78,6 +78,26 @@ def test_a_notice_may_name_winners_without_votes(lines: tuple[str | DocumentTabl
         ("委员", "丙某秋", "当选"),
     ]
     assert [line.text for line in found.lines if line.disposition == OPEN] == []
+
+
+MARKDOWN_TALLY = "| Name | Votes |\n|---|---|\n| Ann Lee | 400 |\n| Tom Reed | 30 |\n"
+
+
+def test_a_markdown_table_is_read_as_a_tally():
+    fields = notice(*read_source("a.md", MARKDOWN_TALLY.encode())).fields
+
+    assert [(row["姓名"], row["得票"]) for row in rows_of(fields, "候选人")] == [
+        ("Ann Lee", "400"),
+        ("Tom Reed", "30"),
+    ]
+
+
+@pytest.mark.parametrize(("row", "fix"), [("| Stayed home | 70 |", "未当选"), ("| Mara Lind | |", "得票")])
+def test_a_question_about_a_row_of_a_notice_names_its_fix(row: str, fix: str):
+    lines = notice(*read_source("a.md", f"{MARKDOWN_TALLY}{row}\n".encode()), "特此公告。").lines
+
+    (question,) = [line.why for line in lines if line.disposition == OPEN]
+    assert fix in question
 
 
 @pytest.mark.parametrize(

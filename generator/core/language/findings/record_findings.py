@@ -945,7 +945,7 @@ RECORDS: dict[str, Wording] = {
         N_(
             "If it is a candidate, check the votes, and write elected or not elected under “result”. Otherwise, give it a label such as total, registered voters or unused ballots"
         ),
-        example="election/2026-02-09.csv 第 4 行 | label=到场群众",
+        example="election/2026-02-09.csv 第 4 行 | label=相加",
     ),
     "candidate-column": Wording(
         N_(

@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 from generator.read.documents.elections.summary_rows import resembles_voters
 from generator.read.documents.elections.tally_labels import (
-    Likeness,
+    LabelKind,
     is_mere_words,
-    likeness_of,
+    label_kind,
     may_name_person,
 )
 
@@ -65,7 +65,7 @@ def _counts_by_figures(
     for column in unknown:
         # A minor candidate may well get one vote and then two, but is not listed first.
         is_numbering = _is_numbering(column.counts, stations) and (len(stations) > 3 or column is columns[0])
-        if is_numbering and likeness_of(column.heading) is not Likeness.NAME:
+        if is_numbering and label_kind(column.heading) is not LabelKind.NAME:
             return [column]
     people = [one for one in columns if one.kind in (HeadingKind.UNKNOWN, HeadingKind.CANDIDATE)]
     unused = [one for one in columns if one.kind is HeadingKind.UNUSED][:_MOST_UNUSED]

@@ -23,25 +23,26 @@ from generator.read.documents.document_keys import (
 )
 from generator.read.documents.document_values import canonical_value
 from generator.read.documents.elections.tally_labels import (
-    Likeness,
+    LabelKind,
     has_count_words,
     is_one_person,
     is_write_in,
-    likeness_of,
+    label_kind,
     may_name_person,
 )
 from generator.read.documents.list_entries import COUNT, caption_cell
 from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.grid import text_cell
-from generator.read.formats.cells.normalise_label import folded, without_brackets
+from generator.read.formats.cells.normalise_label import without_brackets
 from generator.read.formats.cells.simplified import simplified
+from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.grids.heading.row_kinds import total_word
 from generator.read.tables.posts import ELECTED
 
 _Parts = Mapping[str, TableSchema]
 # The roles of the counts that a total may include besides the votes for persons.
 _UNUSED_BALLOTS = ("abstained", "invalid")
-_ENGLISH_TOTALS = ("total", "subtotal", "grandtotal")
+_TOTAL = MeaningWords("total")
 # Each further kind of count doubles the number of possible totals.
 _MOST_KINDS = 8
 
@@ -89,9 +90,7 @@ def _is_count_label(text: str, head: TableSchema, parts: _Parts) -> bool:
 
 def is_total_label(label: str) -> bool:
     """Return whether a label is a word for a total or a subtotal."""
-    return (
-        bool(total_word([text_cell(simplified(label))])) or folded(label).removesuffix("s") in _ENGLISH_TOTALS
-    )
+    return bool(total_word([text_cell(simplified(label))])) or _TOTAL.is_all_of(label)
 
 
 def take_counts(
@@ -136,7 +135,7 @@ def _named_persons(
     remark = str(count.row.cells.get(REMARKS, ""))
     if _names_person(count.row, count.label):
         yield count_question(count.row, count.label)
-    elif remark and is_write_in(count.label) and likeness_of(remark) is Likeness.NAME:
+    elif remark and is_write_in(count.label) and label_kind(remark) is LabelKind.NAME:
         # The remark lists several people who share these votes.
         add_note(top, head, f"{count.label}：{remark}")
 
@@ -206,7 +205,7 @@ def _label_sums(
             if is_sum and race in decided:
                 entries[index] = entry._replace(label=name)
                 continue
-            if is_sum and entry is last[race] and likeness_of(name) is not Likeness.NAME:
+            if is_sum and entry is last[race] and label_kind(name) is not LabelKind.NAME:
                 yield count_question(entry.row, name)
         kind = _kind_in_total(entry.label, head, parts)
         for scope in scopes if kind else ():

@@ -15,7 +15,7 @@ from generator.read.documents.elections.count_rows import (
     describes_person,
     has_result,
 )
-from generator.read.documents.elections.tally_labels import Likeness, is_mere_words, likeness_of
+from generator.read.documents.elections.tally_labels import LabelKind, is_mere_words, label_kind
 from generator.read.documents.list_entries import COUNT
 from generator.read.tables.posts import ELECTED
 
@@ -55,7 +55,7 @@ def summary_doubts(top: KeyedRow, lists: _Lists, parts: _Parts) -> Iterator[Yaml
                 continue
             is_bare = not describes_person(row, schema)
             codes = {code for position, code in summaries if position == index and is_bare}
-            if codes and likeness_of(name) is Likeness.NAME:
+            if codes and label_kind(name) is LabelKind.NAME:
                 # The equation holds by chance.
                 codes = set()
             if "candidate-or-margin" in codes:
@@ -88,7 +88,7 @@ def _stands_out(index: int, race: _Race) -> bool:
     others = [*race.votes[:index], *race.votes[index + 1 :]]
     if not race.has_winner or not 0 < max(others) < figure:
         return False
-    return index == len(others) or likeness_of(race.names[index]) is not Likeness.NAME
+    return index == len(others) or label_kind(race.names[index]) is not LabelKind.NAME
 
 
 def resembles_voters(index: int, names: Sequence[str], votes: Sequence[int]) -> bool:
@@ -101,7 +101,7 @@ def resembles_voters(index: int, names: Sequence[str], votes: Sequence[int]) -> 
     cast = sum(votes[:index])
     if not 0 < cast <= votes[index] <= 2 * cast:
         return False
-    are_names = [likeness_of(name) is Likeness.NAME for name in names]
+    are_names = [label_kind(name) is LabelKind.NAME for name in names]
     return all(are_names[:index]) and not are_names[index]
 
 

@@ -17,14 +17,14 @@ _COUNT = MeaningWords("count")
 _COUNT_LABEL = MeaningWords("count_label")
 _SPOILT = MeaningWords("spoilt")
 _WRITE_IN = MeaningWords("write_in")
-# A longer text with only one capital is a phrase, such as "Writing on the paper".
+# Few names have more English words or Chinese characters. "Writing on the paper" and 无法辨认 are phrases.
 _MOST_NAMES = 3
 _FIRST_CHINESE_CHARACTER = "\u3400"
 _OF_NAMES = (Usage.SURNAME, Usage.UNKNOWN)
 _OF_WORDS = (Usage.ORDINARY, Usage.EITHER)
 
 
-class Likeness(Enum):
+class LabelKind(Enum):
     """What a label looks like. An unusual name is ``UNSURE``, and so is a rare word."""
 
     NAME = auto()
@@ -41,6 +41,8 @@ def has_count_words(label: str) -> bool:
     if _COUNT.find(subject):
         # A given name may end like a count, as in 王有数.
         return subject.isascii() or find_names(subject) != [(0, len(subject))]
+    if _is_chinese(subject):
+        return len(subject) > _MOST_NAMES and _characters_in_words(subject) == len(subject)
     words = _words(subject)
     return len(words) > _MOST_NAMES and words[0].istitle() and all(map(str.islower, words[1:]))
 
@@ -56,7 +58,7 @@ def is_one_person(label: str) -> bool:
         return False
     words = _words(_without_counts(label))
     most = 1 if _is_chinese(label) else _MOST_NAMES
-    return 0 < len(words) <= most and _likeness(words) is Likeness.NAME
+    return 0 < len(words) <= most and _kind_of(words) is LabelKind.NAME
 
 
 def may_name_person(label: str) -> bool:
@@ -65,17 +67,17 @@ def may_name_person(label: str) -> bool:
     if not words or (_SPOILT.find(label) and "," not in label):
         return False
     if _leads_to_name(label):
-        return _likeness(words) is not Likeness.WORDS
+        return _kind_of(words) is not LabelKind.WORDS
     return _has_name(words)
 
 
-def likeness_of(label: str) -> Likeness:
+def label_kind(label: str) -> LabelKind:
     """Return what the label of a candidate looks like, apart from a remark in brackets."""
     words = _words(_WRITE_IN.removed_from(label))
     if _has_name(words):
-        return Likeness.NAME
+        return LabelKind.NAME
     before_remark = _words(_WRITE_IN.removed_from(label).partition("(")[0])
-    return _likeness(before_remark or words)
+    return _kind_of(before_remark or words)
 
 
 def is_bare_name(text: str) -> bool:
@@ -92,9 +94,9 @@ def is_bare_name(text: str) -> bool:
 def is_mere_words(label: str, others: Sequence[str]) -> bool:
     """Return whether a label is ordinary words, unlike one of the ``others`` in the same tally."""
     # The first test spares most tallies the time that the dictionary takes to load.
-    if _is_written_as_name(label) or likeness_of(label) is not Likeness.WORDS:
+    if _is_written_as_name(label) or label_kind(label) is not LabelKind.WORDS:
         return False
-    names = [other for other in others if likeness_of(other) is not Likeness.WORDS]
+    names = [other for other in others if label_kind(other) is not LabelKind.WORDS]
     if _is_chinese(label) or len(_words(label)) > 1:
         return bool(names)
     # In a tally of surnames, one word such as "Church" is a name.
@@ -142,16 +144,16 @@ def _has_name(words: Sequence[str]) -> bool:
 
 
 @lru_cache(maxsize=1_024)
-def _likeness(words: tuple[str, ...]) -> Likeness:
+def _kind_of(words: tuple[str, ...]) -> LabelKind:
     if _has_name(words):
-        return Likeness.NAME
+        return LabelKind.NAME
     text = " ".join(words)
     if _is_chinese(text):
-        return Likeness.WORDS if _is_chinese_phrase("".join(words)) else Likeness.UNSURE
+        return LabelKind.WORDS if _is_chinese_phrase("".join(words)) else LabelKind.UNSURE
     if len(words) == 1 and words[0][0].isupper():
-        by_usage = {Usage.SURNAME: Likeness.NAME, Usage.ORDINARY: Likeness.WORDS}
-        return by_usage.get(_usage(text), Likeness.UNSURE)
-    return Likeness.WORDS if _is_english_phrase(words) else Likeness.UNSURE
+        by_usage = {Usage.SURNAME: LabelKind.NAME, Usage.ORDINARY: LabelKind.WORDS}
+        return by_usage.get(_usage(text), LabelKind.UNSURE)
+    return LabelKind.WORDS if _is_english_phrase(words) else LabelKind.UNSURE
 
 
 def _is_english_phrase(words: Sequence[str]) -> bool:
@@ -169,13 +171,16 @@ def _is_english_phrase(words: Sequence[str]) -> bool:
 
 def _is_chinese_phrase(text: str) -> bool:
     """Return whether everyday words make up most of a text. A transcribed name may have one by chance."""
-    if may_be_name(text):
-        return False
-    in_words = {index for index, character in enumerate(text) if _COUNT.has_only_fillers(character)}
+    return not may_be_name(text) and 2 * _characters_in_words(text) > len(text)
+
+
+def _characters_in_words(text: str) -> int:
+    """Return how many characters of a Chinese text belong to everyday words."""
+    positions = {index for index, character in enumerate(text) if _COUNT.has_only_fillers(character)}
     for index in range(len(text)):
         if is_common_word(text[index : index + 2]):
-            in_words |= {index, index + 1}
-    return 2 * len(in_words) > len(text)
+            positions |= {index, index + 1}
+    return len(positions)
 
 
 def _usage(word: str) -> Usage:

@@ -146,7 +146,9 @@ def may_be_name(text: str) -> bool:
         return False
     if given_name.startswith("某"):
         return True
-    if surname in _SURNAMES or len(surname) > 1:
+    # 方向 may be a name, but in 迟到 (late) a seldom surname only begins a word.
+    is_word = is_common_word(text) and surname not in _CLEAR_SURNAMES | _AMBIGUOUS_SURNAMES
+    if (surname in _SURNAMES or len(surname) > 1) and not is_word:
         return _NON_NAME_CHARS.isdisjoint(given_name)
     return _GIVEN_NAME_CHARS.issuperset(text)
 

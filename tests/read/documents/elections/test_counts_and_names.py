@@ -36,7 +36,9 @@ def questions(text: str, file: str = "2026.csv") -> list[tuple[int, str]]:
     return [(finding.place.line, finding.code) for finding in read(text, file)[2]]
 
 
-@pytest.mark.parametrize("label", ["On the roll", "Not returned", "Spoilt (Village Hall)", "在册", "张数"])
+@pytest.mark.parametrize(
+    "label", ["On the roll", "Not returned", "Spoilt (Village Hall)", "在册", "张数", "无法辨认"]
+)
 def test_a_known_count_is_not_a_candidate(label: str):
     assert names(in_rows(label, 829)) == list(rivals_of(label))
     assert names(in_columns(label, 437, 392)) == list(rivals_of(label))
@@ -48,8 +50,8 @@ def test_a_known_count_is_not_a_candidate(label: str):
         ("Stayed home", 5),
         ("Residents", 900),
         ("Names Listed", 400),
-        ("无法辨认", 5),
-        ("到场群众", 900),
+        ("迟到", 5),
+        ("群众", 900),
         ("拢共", 400),
         ("Votes for Ed Lake", 40),
         ("Write-in (Dlamini)", 40),
