@@ -59,5 +59,5 @@ class RowQuestions:
             column = min(columns.values(), default=0)
         reporter = FindingFactory(record.file, record.sheet, bool)
         cell = answer_address(record.sheet, record.row, column)
-        question = reporter.finding(code, record.row, column, cell=cell, **facts)
+        question = reporter.finding(code, record.row, column, under=None, cell=cell, **facts)
         return replace(question, file=record.file)
