@@ -246,7 +246,7 @@ def test_totals_are_imported_as_totals(county: NewCounty):
 
 
 def test_a_sum_that_sounds_like_a_scheme_is_not_counted_again(county: NewCounty):
-    county.write(f"{VILLAGE}/subsidy/2026Q3.csv", f"{TOTALS}全部补贴,23,1234\n")
+    county.write(f"{VILLAGE}/subsidy/2026Q3.csv", f"{TOTALS}惠农补贴,23,1234\n")
 
     assert "row-doubt" in county.run("check", code=1)
 
