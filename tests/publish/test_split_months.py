@@ -25,7 +25,7 @@ def county(tmp_path: Path) -> ShownCounty:
     return county
 
 
-def test_a_later_part_that_does_not_follow_a_correction_is_never_added_to_it(county: ShownCounty):
+def test_a_correction_waits_until_the_later_part_follows_it(county: ShownCounty):
     county.write(f"{FINANCE}/2026-03.csv", HEAD + EARLY)
     county.write(f"{FINANCE}/2026-03--2.csv", f"{HEAD}2026-03-01,期初余额,,,9700\n{LATE}")
     county.publish()
@@ -35,7 +35,7 @@ def test_a_later_part_that_does_not_follow_a_correction_is_never_added_to_it(cou
     county.publish()
 
     errors = [(one["code"], one["file"]) for one in findings if one["severity"] == "error"]
-    assert errors == [("continuity", f"{FINANCE}/2026-03--2.csv")]
+    assert errors == [("continuity", f"{FINANCE}/2026-03.csv")]
     page = county.served("finance/2026-03/index.html")
     assert "9,300" in page and "19,150" not in page
 

@@ -186,6 +186,9 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
                         "opening balance. If this is another book, name its account or entity"
                     )
                 yield _opening_finding(code, table, flow, last_closing, is_short=difference > 0, **facts)
+                if not follows and _breaks_published_part(last_closing.table, table):
+                    stopped.add(last_closing.table.path)
+                    yield _closing_finding(last_closing, table, flow)
             if table.split:
                 _record_closings([table], latest, behind)
         valid_tables = [table for table in readable if table.path not in stopped]
@@ -238,6 +241,24 @@ def _may_be_another_book(table: Resource, flow: Flow, last: _Closing) -> bool:
     """Return whether the clerk may have meant a further file, or another slug, to start a new book."""
     is_further_file = table.split and (table.slug or last.table.period == table.period)
     return bool(is_further_file) or flow.series in table.taken_over
+
+
+def _breaks_published_part(earlier: Resource, later: Resource) -> bool:
+    """Return whether an unpublished file would leave a published part of its period without a connection.
+
+    The period's figures would not add up, so the unpublished file has to wait for the other.
+    """
+    return earlier.period == later.period and later.was_shown and not earlier.was_shown
+
+
+def _closing_finding(last: _Closing, later: Resource, flow: Flow) -> Finding:
+    """Return the error at the closing balance ``last``, with which the part ``later`` does not open."""
+    hint = _(
+        "“{name}” continues this file, so correct or delete the opening balance there. If it is another "
+        "book, name its account or entity"
+    ).format(name=later.stem)
+    finding = _opening_finding("continuity", later, flow, last, own_hint=hint)
+    return replace(finding, place=Place(last.table.path, last.flow.line))
 
 
 def _is_refiled(tables: Sequence[Resource], closings: _Closings) -> bool:
