@@ -621,7 +621,7 @@ RECORDS: dict[str, Wording] = {
             "The dates in this column are ambiguous: either the order of year, month and day is unclear, or a date such as 9.3 could mean 9.30"
         ),
         N_("Write this column with the year first, such as 2026-03-04 or 2026/3/4"),
-        example="finance/2026-02.csv 第 4 行「日期」",
+        example="finance/2026-02.csv 第 4 行「日期」 | first_hint=是2026年3月5日的，写 2026-03-05；是2026年5月3日的，写 2026-05-03",
     ),
     "number-ambiguous": Wording(
         N_(

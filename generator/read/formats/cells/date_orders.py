@@ -46,5 +46,5 @@ def choice_of_dates(text: str) -> str:
     if len(days) != 2:
         return ""
     titles = [Period.holding(day, "day").title for day in days]
-    hint = _("Write {first} for {first_title}, or {second} for {second_title}, and other dates likewise")
+    hint = _("Write {first} for {first_title}, or {second} for {second_title}")
     return hint.format(first=days[0], first_title=titles[0], second=days[1], second_title=titles[1])

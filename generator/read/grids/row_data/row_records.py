@@ -327,5 +327,5 @@ def problem_finding(
     }
     is_shown = message_args["value"] == problem.value
     if field_.type == "date" and is_shown and (hint := choice_of_dates(problem.value)):
-        message_args["own_hint"] = hint
+        message_args["first_hint"] = hint
     return reporter.finding(problem.code, row, index, under=field_.name, **message_args)
