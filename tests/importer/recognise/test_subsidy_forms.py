@@ -214,13 +214,13 @@ def test_an_unknown_name_does_not_make_a_total(rows: str):
 @pytest.mark.parametrize(
     ("sheet", "cell"),
     [
-        ("姓名,金额;田某甲,100;李某乙,120;全部,220", "B5"),
+        ("姓名,金额;田某甲,100;李某乙,120;拢总,220", "B5"),
         ("姓名,金额;田某甲,100;李某乙,120;归齐,1220", "B5"),
         ("姓名,金额;通算,430;田某甲,110;李某乙,220", "B3"),
-        ("name,amount;Zhang Jia,100;Li Yi,120;Altogether,220", "B5"),
+        ("name,amount;Zhang Jia,100;Li Yi,120;Disbursed,220", "B5"),
         ("name,amount;Zhang Jia,100;Li Yi,100;Amount Paid,200", "B5"),
-        ("name,amount;Whole Village,220;Zhang Jia,100;Li Yi,120", "B3"),
-        ("name,amount;Zhang Jia,100;Li Yi,120;Everyone,220;Wu Bing,50", "B5"),
+        ("name,amount;Amount Paid,220;Zhang Jia,100;Li Yi,120", "B3"),
+        ("name,amount;Zhang Jia,100;Li Yi,120;Disbursed,220;Wu Bing,50", "B5"),
         ("no,name,amount;1,Zhang Jia,100;2,Li Yi,120;3,Net Payable,220", "C5"),
         ("name,area,rate,amount;Zhang Jia,1,100,100;Li Yi,2,100,200;Net Payable,3,100,300", "D5"),
     ],
@@ -228,6 +228,11 @@ def test_an_unknown_name_does_not_make_a_total(rows: str):
 def test_a_row_is_questioned_for_its_sum(sheet: str, cell: str):
     assert stops(imported(LAND, sheet)) == [f"{cell}:sheet-row-doubt"]
     assert [finding.code for finding in committed(LAND, sheet).findings] == ["row-doubt"]
+
+
+@pytest.mark.parametrize("label", ["全部", "Altogether", "Whole Village", "Total of Grants Paid"])
+def test_a_sum_with_a_word_for_a_total_is_left_out(label: str):
+    assert len(both(f"name,amount;Zhang Jia,100;Li Yi,120;{label},220", "金额")) == 2
 
 
 def test_a_total_proves_that_a_sum_above_it_is_a_payment():

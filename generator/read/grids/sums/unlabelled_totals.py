@@ -15,7 +15,7 @@ from generator.read.grids.sums.line_search import LineSearch
 from generator.read.grids.sums.odd_lines import is_near_sum
 from generator.read.grids.sums.payment_sums import is_sum_of_others, outweighs_others
 
-# A row that may have a name needs this many rows above it to stand out.
+# Among fewer other rows, a large payment is no surprise.
 _MIN_OTHERS = 3
 
 
@@ -57,9 +57,8 @@ def _stands_out(last: FigureLine, amounts: Sequence[Decimal]) -> bool:
     """
     if last.naming is Naming.KNOWN or last.is_only_row_of_group or not outweighs_others(amounts):
         return False
-    if last.naming is Naming.UNLIKE:
-        return True
     *others, figure = amounts
-    if len(others) < _MIN_OTHERS or figure <= 2 * max(others):
-        return False
-    return is_near_sum(figure, sum(others, Decimal(0)))
+    is_near = is_near_sum(figure, sum(others, Decimal(0)))
+    if last.naming is Naming.UNLIKE:
+        return is_near or len(others) >= _MIN_OTHERS
+    return is_near and len(others) >= _MIN_OTHERS and figure > 2 * max(others)
