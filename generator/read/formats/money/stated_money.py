@@ -66,10 +66,14 @@ def stated_money(text: str, *, is_title: bool = False) -> StatedMoney:
         factors.append(Decimal(1))
     is_changed = is_in_yuan or bool(_EXCHANGE.find(text))
     currencies = (_currency_in(clause, is_title=is_title, is_changed=is_changed) for clause in clauses)
+    currency = next(filter(None, currencies), "")
+    if currency and factors == [1] and not is_in_yuan:
+        # The 元 in 单位：美元 (in US dollars) is not the yuan.
+        factors = []
     return StatedMoney(
         tuple(dict.fromkeys(factors)),
         tuple(factor for factor in dict.fromkeys(doubtful) if factor not in factors),
-        next(filter(None, currencies), ""),
+        currency,
         names_currency,
     )
 

@@ -23,6 +23,7 @@ from generator.read.formats.cells.normalise_label import normalise_label, word_l
 from generator.read.formats.cells.row_words import (
     Role,
     balance_role,
+    may_name_an_opening,
     names_a_scheme,
     names_only_a_balance,
     names_only_a_sum,
@@ -299,7 +300,8 @@ class LineMaker:
         stems = Counter(label.rstrip(_NUMBERING) for label in {line.label for line in lines})
         for line in unknown:
             stem = line.label.rstrip(_NUMBERING)
-            if stems[stem] > 2:
+            may_open = bool(self._sides) and line is lines[0] and may_name_an_opening(line.label)
+            if stems[stem] > 2 and not may_open:
                 line.likeness = Likeness.WORDS
                 line.is_label_unknown = not stem and not line.label[-1].isdigit()
 
