@@ -74,8 +74,8 @@ def test_a_bad_example_shows_what_it_promises_and_nothing_else_in_whole_words(co
     assert code in {line.rpartition(":")[2] for line in verdict.lines}
     message, hint = shown_in_the_manual(code)
     hints = [finding.hint for finding in verdict.findings if finding.message == message]
-    # The manual breaks off a long list of words.
-    assert hints and ("……" in hint or hint in hints)
+    # The manual breaks off a long list of words, and omits a first sentence that depends on the file.
+    assert hints and ("……" in hint or any(own.endswith(hint) for own in hints))
     words = "".join(finding.message + finding.hint for finding in verdict.findings)
     assert not [blank for blank in ("None", "（）", "例如 。") if blank in words]
 

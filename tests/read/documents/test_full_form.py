@@ -136,6 +136,7 @@ def test_an_inserted_article_is_one_change():
 def test_a_new_short_form_filled_with_its_examples_has_no_error(tmp_path: Path, path: str):
     item = sample_config().catalogue.versions[subject(path).name][-1]
     form = re.sub(r'""  # .*(?:例如|只能写) ([^、\n]+).*', r"\1", short_form(item))
+    form = form.replace("青石村", "溪口村")
     content = re.sub(r"20\d\d-\d\d-\d\d", "2026-02-08", form).replace("应选总数: 5", "应选总数:").encode()
 
     assert len(form.splitlines()) <= 12
