@@ -43,7 +43,7 @@ def _other_period(month: Month, ledger: Ledger) -> Refiling:
 
 
 def _other_suffix(month: Month, ledger: Ledger) -> Refiling:
-    return Refiling("other suffix", {month.file: None, _part(month, 2): _lowered(ledger).saved(month)})
+    return Refiling("other suffix", {month.file: None, _part(month, 2): _continuing(ledger).saved(month)})
 
 
 def _other_village(month: Month, ledger: Ledger) -> Refiling:
@@ -67,14 +67,14 @@ def _fund_rows(month: Month, entries: tuple[Entry, ...]) -> Iterator[str]:
 
 def _split(month: Month, ledger: Ledger) -> Refiling:
     entries = _lowered(ledger).entries
-    first = Ledger(ledger.opening, entries[:2]).saved(month)
+    first = Ledger(None, entries[:2]).saved(month)
     second = Ledger(None, entries[2:]).saved(month)
     return Refiling("split", {month.file: None, _part(month, 3): first, _part(month, 4): second})
 
 
 def _join(ledgers: Mapping[Month, Ledger]) -> Refiling:
     first, *later = sorted(ledgers, key=lambda month: month.start)
-    joined = _lowered(ledgers[first]).saved(first)
+    joined = _continuing(ledgers[first]).saved(first)
     for month in later:
         joined += Ledger(None, ledgers[month].entries).saved(month).partition(b"\n")[2]
     path = first.file.replace(first.stem, _quarter(first))
@@ -87,13 +87,18 @@ def _quarter(month: Month) -> str:
 
 def _mask(month: Month, ledger: Ledger) -> Refiling:
     *others, named = _lowered(ledger).entries
-    masked = replace(ledger, entries=(*others, named._replace(payee=MASK)))
+    masked = Ledger(None, (*others, named._replace(payee=MASK)))
     files = {month.file: None, _part(month, 5): masked.saved(month)}
     return Refiling("mask while refiling", files, frozenset({named.payee} - {MASK}))
 
 
 def _part(month: Month, number: int) -> str:
     return month.file.replace(".csv", f"--{number}.csv")
+
+
+def _continuing(ledger: Ledger) -> Ledger:
+    """Return a changed ledger without its opening, which a change of the month before would make wrong."""
+    return Ledger(None, _lowered(ledger).entries)
 
 
 def _lowered(ledger: Ledger) -> Ledger:
