@@ -9,8 +9,7 @@ from generator.read.documents.edition_titles import says_draft
 from generator.read.documents.prose.rules_dates import mentions_adoption
 from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.grids.titles.table_texts import line_text
-
-_ELECTED = "当选"
+from generator.read.tables.posts import ELECTED
 
 
 def document_texts(resource: Resource) -> list[RecordText]:
@@ -44,5 +43,5 @@ def _elects_nobody(resource: Resource) -> bool:
     for table in resource.parts.values():
         outcomes = table.texts.get(table.schema.name_of("outcome") or "", ())
         if table.schema.name_of("votes") and len(table):
-            return all(outcomes) and bool(outcomes) and _ELECTED not in outcomes
+            return all(outcomes) and bool(outcomes) and ELECTED not in outcomes
     return True
