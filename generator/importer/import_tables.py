@@ -14,9 +14,6 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
 from generator.core.values.finding import Finding, Place
 from generator.importer.account.cell_dispositions import Disposition
-from generator.importer.account.hidden_cells import ask_about_hidden_rows
-from generator.importer.account.row_questions import RowQuestions
-from generator.importer.account.unpaid_entries import ask_about_unpaid
 from generator.importer.check_batches import hold_wrong_batches
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportReport
@@ -24,12 +21,15 @@ from generator.importer.import_run import ImportRun, start_import
 from generator.importer.place_tables import place_tables
 from generator.importer.prove.check_tables import check_tables, sound_by_village
 from generator.importer.prove.given_figures import compare_given
+from generator.importer.prove.hidden_cells import ask_about_hidden_rows
+from generator.importer.prove.row_questions import RowQuestions
 from generator.importer.prove.skipped_periods import note_skipped_periods
 from generator.importer.prove.trial_balances import (
     proved_by_trials,
     with_opening_advice,
     with_trial_openings,
 )
+from generator.importer.prove.unpaid_entries import ask_about_unpaid
 from generator.importer.read.read_sources import ParsedSources, read_sources
 from generator.importer.recognise.bank_statements import without_statements
 from generator.importer.recognise.group_files import with_group_slugs

@@ -131,7 +131,7 @@ def _unpaid_states(
 def _unpaid_wording(draft: BlockDraft, label: HeadingLabel, texts: Mapping[int, str]) -> dict[str, str]:
     """Map each text that says a payment is void, failed or is still due to the words that say so.
 
-    A column that is stored is judged later, together with the totals, by ``account/unpaid_entries.py``.
+    A column that is stored is judged later, together with the totals, by ``prove/unpaid_entries.py``.
     """
     if any(column.index == label.column for column in draft.columns):
         return {}

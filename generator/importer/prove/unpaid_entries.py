@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator.core.values.entry_mark import REMARKS, has_mark, without_mark
-from generator.importer.account.row_questions import RowQuestions
 from generator.importer.import_results import ImportedTable
+from generator.importer.prove.row_questions import RowQuestions
 from generator.read.formats.cells.quoting import quoted_heading, typed
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.row_data.row_records import Record

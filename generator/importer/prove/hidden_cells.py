@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 
 from generator.core.language import _
-from generator.importer.account.row_questions import RowQuestions
+from generator.importer.prove.row_questions import RowQuestions
 from generator.importer.staging.preview_checks import unchanged_rows
 from generator.importer.staging.verdict import Witness
 from generator.read.formats.cells.grid import Grid, cell_name
