@@ -92,7 +92,9 @@ class VerifyCache:
     def known(self) -> dict[str, list[Any]]:
         """Return the cached entries; {} if they have another key, or if ``forgets`` is set."""
         content = read_cache(self.path) if self.path is not None and not self.forgets else None
-        stored = json.loads(content) if content is not None else [None]
+        if content is None:
+            return {}
+        stored: list[Any] = json.loads(content)
         return stored[1] if stored[0] == self.key else {}
 
     def keep(self, now: Mapping[str, Sequence[object]]) -> None:
