@@ -408,4 +408,4 @@ def test_typed_text_is_kept_while_the_page_is_open_and_never_over_another_window
 def test_the_form_says_why_a_tally_was_not_read(clerk: Clerk):
     sheet = "青石村村民委员会换届选举结果\n投票站,甲春,乙夏,机点,手点\n一,8,3,10,1\n二,6,7,9,4\n"
 
-    assert "不像候选人的得票：机点、手点" in clerk.put_in("结果.csv", sheet.encode()).text
+    assert "票数统计或编号：机点、手点" in clerk.put_in("结果.csv", sheet.encode()).text
