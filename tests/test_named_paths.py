@@ -32,7 +32,7 @@ SCAN_FILES = (
     "privacy/detectors/bank_cards.py",
     "privacy/detectors/english/words.txt",
     "read/formats/cells/find_names.py",
-    "read/formats/meanings/void.yaml",
+    "read/formats/cells/meanings/void.yaml",
     "read/grids/columns/map_columns.py",
     "core/values/english_names.tsv",
 )

@@ -13,7 +13,7 @@ from generator.commands.terminal import warn
 from generator.core.config.county_config import mask_digits, printable
 from generator.core.language import _, ngettext
 from generator.importer.folders.sort_files import FolderFile
-from generator.read.formats.meanings.matcher import MeaningWords
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 
 _VOID = MeaningWords("void")
 

@@ -6,10 +6,10 @@ from generator.core.values.item import Field
 from generator.read.formats.cells.amounts import is_nothing, is_plain_decimal
 from generator.read.formats.cells.article_numbers import article_number
 from generator.read.formats.cells.date_parser import read_stored_day
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import listed_word
 from generator.read.formats.cells.simplified import simplified
 from generator.read.formats.cells.units import COUNTERS
-from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.tables.posts import elected_post
 
 _VOTE_UNIT = MeaningWords("vote_unit")

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from generator.core.system.lazy_regex import lazy_regex
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.simplified import simplified
-from generator.read.formats.meanings.matcher import MeaningWords
 
 _DRAFT = MeaningWords("draft")
 _GENERAL_NAME = lazy_regex(r"[村乡]规(?:民约)?|(?:[村居]民)?公约|[村居]民委员会|rules")

@@ -29,8 +29,8 @@ from generator.read.formats.cells.article_numbers import (
     style_of,
 )
 from generator.read.formats.cells.compounds import cores, keys_of
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import folded, listed_word
-from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.tables.posts import is_post
 
 COUNT = lazy_regex("[0-9]{1,9}")

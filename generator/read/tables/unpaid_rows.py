@@ -14,7 +14,7 @@ from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
-from generator.read.formats.meanings.payment_marks import (
+from generator.read.formats.cells.meanings.payment_marks import (
     DESCRIPTIONS,
     HOUSEHOLD_NAMES,
     HOUSEHOLD_REMARKS,

@@ -16,8 +16,8 @@ from generator.core.values.batch_name import BatchKind
 from generator.importer.recognise.batch_words import RECOVERY, batch_words
 from generator.importer.recognise.item_reading import ItemReading
 from generator.read.formats.cells.amounts import is_nothing
+from generator.read.formats.cells.meanings.payment_marks import STATUSES
 from generator.read.formats.cells.quoting import quoted_heading, typed
-from generator.read.formats.meanings.payment_marks import STATUSES
 from generator.read.grids.cell_findings import CellFinding, answer_address
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.state_words import (

@@ -11,8 +11,8 @@ from generator.read.documents.elections.count_rows import is_total_label
 from generator.read.documents.elections.tally_columns import TallyBlock
 from generator.read.documents.list_entries import COUNT
 from generator.read.formats.cells.grid import Grid
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.text_file import TextProblem
-from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.grids.heading.split_tables import row_texts
 
 _SPOILT = MeaningWords("spoilt")

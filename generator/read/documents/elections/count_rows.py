@@ -33,9 +33,9 @@ from generator.read.documents.elections.tally_labels import (
 from generator.read.documents.list_entries import COUNT, caption_cell
 from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.grid import text_cell
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import without_brackets
 from generator.read.formats.cells.simplified import simplified
-from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.grids.heading.row_kinds import total_word
 from generator.read.tables.posts import ELECTED
 

@@ -14,9 +14,9 @@ from generator.read.documents.document_values import canonical_value
 from generator.read.documents.list_entries import COUNT
 from generator.read.documents.prose.days import DAY
 from generator.read.formats.cells.amounts import is_nothing
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import listed_word
 from generator.read.formats.cells.simplified import simplified
-from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.tables.posts import (
     ELECTED,
     elected_post,

@@ -9,9 +9,9 @@ from itertools import pairwise
 
 from generator.read.formats.cells.english_dictionary import Usage, usage_of
 from generator.read.formats.cells.find_names import find_names, is_common_word, may_be_name
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.formats.cells.simplified import simplified
-from generator.read.formats.meanings.matcher import MeaningWords
 
 _COUNT = MeaningWords("count")
 _COUNT_LABEL = MeaningWords("count_label")

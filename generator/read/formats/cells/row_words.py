@@ -6,8 +6,8 @@ from enum import StrEnum
 from functools import lru_cache
 
 from generator.core.system.lazy_regex import lazy_regex
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.meanings.matcher import MeaningWords
 
 
 class Role(StrEnum):

@@ -7,8 +7,8 @@ from collections.abc import Collection, Iterable, Iterator
 from functools import lru_cache
 
 from generator.core.system.lazy_regex import lazy_regex
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.units import money_factor
-from generator.read.formats.meanings.matcher import MeaningWords
 
 CURRENCY = MeaningWords("currency")
 YUAN = MeaningWords("yuan")

@@ -13,9 +13,9 @@ from functools import lru_cache
 from itertools import takewhile
 
 from generator.read.formats.cells.amounts import read_amount
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.formats.cells.units import chinese_factors, money_factor, split_scale
-from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.formats.money.currencies import CURRENCY, YUAN, split_at_currencies
 
 _SCALE = MeaningWords("unit")

@@ -12,10 +12,10 @@ from generator.core.values.item import Field
 from generator.core.values.village import Village
 from generator.read.formats.cells.amounts import is_money
 from generator.read.formats.cells.grid import BLANK
+from generator.read.formats.cells.meanings.payment_marks import STATUSES
 from generator.read.formats.cells.normalise_label import listed_word, normalise_label
 from generator.read.formats.cells.row_words import balance_role
 from generator.read.formats.cells.units import MEASURES, money_factor, unit_of_heading
-from generator.read.formats.meanings.payment_marks import STATUSES
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.amount_parts import leave_parts_of_amount
 from generator.read.grids.columns.column_contents import take_turns

@@ -6,8 +6,8 @@ from collections.abc import Collection
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
+from generator.read.formats.cells.meanings.payment_marks import HOUSEHOLD_REMARKS, STATUSES, MarkReader
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.meanings.payment_marks import HOUSEHOLD_REMARKS, STATUSES, MarkReader
 
 _PAYING = "(?:发放|支付|打款|打卡|到[账帐]|领取|兑付|交易|入账|付款|转账|汇款|代发|拨付|结算|审核|处理)"
 _GRANTING = "(?:批准?|准予|同意|通过|符合|合格|属实|认定|享受|纳入|救助|受理)"

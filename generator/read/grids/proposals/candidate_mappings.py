@@ -11,7 +11,7 @@ from generator.core.values.item import TableSchema
 from generator.core.values.period import Period
 from generator.read.formats.cells.entry_texts import is_bare_label
 from generator.read.formats.cells.header_names import PARTY_COLUMNS, SINGLE_AMOUNT, Vocabulary
-from generator.read.formats.meanings.matcher import MeaningWords
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.money.currencies import currency_code, means_unit
 from generator.read.grids.columns.extra_columns import Extra, extra_findings
 from generator.read.grids.columns.mapped_headings import heads_people

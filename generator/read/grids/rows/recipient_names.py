@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from generator.core.values.surnames import SURNAMES
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import Role, names_a_scheme, proposed_role, without_sum_words
-from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.grids.row_data.figure_line import Naming
 from generator.read.grids.rows.group_names import is_place_name
 

@@ -8,8 +8,8 @@ from enum import Enum, auto
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.grid import Grid, Kind
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
-from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.grids.heading.row_kinds import RowKind, role_of
 from generator.read.grids.heading.split_tables import SheetTable
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from generator.core.values.record_text import RecordText, TextRole
 from generator.read.formats.cells.date_parser import MONTHS
+from generator.read.formats.cells.meanings.matcher import MeaningWords, clauses_of
 from generator.read.formats.cells.title_dates import without_times
-from generator.read.formats.meanings.matcher import MeaningWords, clauses_of
 
 WHOLE_TABLE = MeaningWords("whole_table")
 _MENTION = MeaningWords("mention")

@@ -13,8 +13,8 @@ from typing import NamedTuple
 from generator.core.values.item import DisclosureItem
 from generator.core.values.record_text import RecordText, TextRole
 from generator.core.values.village import Village
+from generator.read.formats.cells.meanings.matcher import MeaningWords, clauses_of
 from generator.read.formats.cells.title_dates import without_times
-from generator.read.formats.meanings.matcher import MeaningWords, clauses_of
 from generator.read.grids.schema_roles import reports_accounts
 from generator.read.grids.titles.text_clauses import (
     WHOLE_TABLE,

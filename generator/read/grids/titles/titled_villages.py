@@ -8,8 +8,8 @@ from itertools import groupby
 from generator.core.values.record_text import RecordText, TextRole
 from generator.core.values.village import Village
 from generator.read.formats.cells.date_parser import MONTH_NAME
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.meanings.matcher import MeaningWords
 from generator.read.formats.pinyin import is_pinyin, is_spelt_in
 from generator.read.grids.titles.text_clauses import is_named_in, note_clauses, title_clauses
 from generator.read.grids.titles.title_meaning import TitleObjection

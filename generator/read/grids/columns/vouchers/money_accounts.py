@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from generator.core.config.catalogue.chart import read_title
 from generator.core.system.lazy_regex import lazy_regex
-from generator.read.formats.meanings.matcher import MeaningWords
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 
 MONEY_ACCOUNT = MeaningWords("money_account")
 # The name in the statutory chart of each standard word for a book's account.

@@ -2,7 +2,7 @@
 
 import pytest
 
-from generator.read.formats.meanings.matcher import FOLDER, MeaningWords
+from generator.read.formats.cells.meanings.matcher import FOLDER, MeaningWords
 
 VOID = MeaningWords("void")
 NAMES = sorted(path.stem for path in FOLDER.glob("*.yaml"))

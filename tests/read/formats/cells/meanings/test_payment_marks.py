@@ -2,7 +2,11 @@
 
 import pytest
 
-from generator.read.formats.meanings.payment_marks import DESCRIPTIONS, HOUSEHOLD_REMARKS, LEDGER_REMARKS
+from generator.read.formats.cells.meanings.payment_marks import (
+    DESCRIPTIONS,
+    HOUSEHOLD_REMARKS,
+    LEDGER_REMARKS,
+)
 
 
 def texts(lines: str) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from generator.read.formats.meanings.matcher import MeaningWords, clauses_of
+from generator.read.formats.cells.meanings.matcher import MeaningWords, clauses_of
 
 VOID = MeaningWords("void")
 UNPAID = MeaningWords("unpaid")
