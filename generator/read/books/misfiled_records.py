@@ -79,7 +79,7 @@ class TitleCheck:
     def _is_published(self, resource: Resource) -> bool:
         commitment = resource.commitment
         if commitment is None:
-            return resource in self._shown
+            return resource in self._shown or self._shown.was_logged_without_state(resource)
         # The publication log identifies a list of persons by its commitment (salted hash).
         return bool(resource.salt and commitment.binds(resource.table, resource.salt))
 

@@ -47,6 +47,8 @@ class _Shown(NamedTuple):
     versions: dict[str, dict[str, str]]
     # By village folder, the digest of the county's schemas with which it was last published.
     schemas: dict[str, str]
+    # The (name, SHA-256) of the files in the log's first entries, if those do not say what was shown.
+    stateless: set[tuple[str, str]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +83,10 @@ class ShownFiles:
     def has(self, path: str, sha256: str) -> bool:
         """Return whether the record at ``path`` was ever published with this hash."""
         return (_name(path), sha256) in self._read().ever
+
+    def was_logged_without_state(self, resource: Resource) -> bool:
+        """Return whether this version is in a log entry that does not say which records were held back."""
+        return (_name(resource.unique_path), resource.sha256) in self._read().stateless
 
     def first_reader(self, path: str, sha256: str) -> str | None:
         """Return the edition of the readers that first published this version; None if none did."""
@@ -141,7 +147,7 @@ class ShownFiles:
 
     def _read(self) -> _Shown:
         if not self.log.is_file():
-            return _Shown({}, set(), {}, {}, set(), {}, {}, {})
+            return _Shown({}, set(), {}, {}, set(), {}, {}, {}, set())
         stat = self.log.stat()
         return _shown(self.log, stat.st_size, stat.st_mtime_ns)
 
@@ -168,6 +174,7 @@ def _shown(log: Path, *_version: int) -> _Shown:
     schemas: dict[str, str] = {}
     unsealed: set[str] = set()
     mappings: dict[str, dict[int, str]] = {}
+    stateless: set[tuple[str, str]] = set()
     for entry in read_log(log.read_bytes())[0]:
         changed = {
             f"{folder}/{name}": text for folder, of in entry.shown.items() for name, text in of.items()
@@ -179,6 +186,8 @@ def _shown(log: Path, *_version: int) -> _Shown:
                 schemas[folder] = of_village.get(SCHEMAS, "")
         digests |= entry.changes
         aspects |= changed
+        if not aspects:
+            stateless.update((_name(path), digest) for path, digest in entry.changes.items() if digest)
         for path in {*entry.changes, *changed}:
             digest = digests.get(path)
             text = aspects.get(path)
@@ -198,4 +207,4 @@ def _shown(log: Path, *_version: int) -> _Shown:
     versions: dict[str, dict[str, str]] = {}
     for (name, digest), edition in ever.items():
         versions.setdefault(name, {})[digest] = edition
-    return _Shown(ever, newest, last, offline, unsealed, mappings, versions, schemas)
+    return _Shown(ever, newest, last, offline, unsealed, mappings, versions, schemas, stateless)

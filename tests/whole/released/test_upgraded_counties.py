@@ -281,6 +281,12 @@ def test_what_an_upgrade_withdraws_or_rewrites_is_on_record_and_what_was_never_s
     assert "未说明原因" not in page(county, "corrections")
 
 
+@pytest.mark.parametrize("release", ["172c05c"])
+@pytest.mark.parametrize("address", ["election/2026-04-18", "village_rules/2026"])
+def test_a_published_document_with_another_village_s_title_stays_online_with_a_note(county: Path, address):
+    assert "这一行写的是别的村" in page(county, address)
+
+
 def test_a_withdrawal_stays_on_record_when_the_server_publishes_first_and_the_table_returns(tmp_path: Path):
     repo = unpack_county("172c05c", tmp_path)
     publish(repo)
