@@ -67,7 +67,8 @@ def test_two_recalls_each_have_their_outcome(county: SmallCounty):
 
 
 def test_a_second_round_s_turnout_and_a_rejected_bid_are_told(county: SmallCounty):
-    county.put("election/2026-04-18.yaml", (SAMPLE / "election/2026-04-18.yaml").read_bytes())
+    election = (SAMPLE / "election/2026-04-18.yaml").read_text("utf-8")
+    county.put("election/2026-04-18.yaml", election.replace("青石村", "柳河村"))
     tender = max((SAMPLE / "tenders").glob("*.yaml"))
     county.put(
         f"tenders/{tender.name}",

@@ -39,7 +39,7 @@ def farmland(*rows, year=2026, **cells):
 
 
 def carried_box():
-    text = (ROOT / "content/qingxi/qingshi" / ELECTION).read_text("utf-8")
+    text = (ROOT / "content/qingxi/qingshi" / ELECTION).read_text("utf-8").replace("青石村", "")
     return {ELECTION: text.replace('会场: "408"', '会场: "140"').replace('票箱: "32"', '票箱: "300"')}
 
 

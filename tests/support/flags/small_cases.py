@@ -57,6 +57,7 @@ def election(box=32, proxy=35):
     name = "election/2026-04-18.yaml"
     text = (ROOT / "content/qingxi/qingshi" / name).read_text("utf-8")
     for old, new in (
+        ("青石村", ""),
         ('会场: "408"', f'会场: "{440 - box}"'),
         ('票箱: "32"', f'票箱: "{box}"'),
         ('委托投票: "35", 本人投票: "667"', f'委托投票: "{proxy}", 本人投票: "{702 - proxy}"'),

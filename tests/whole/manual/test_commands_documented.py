@@ -112,7 +112,8 @@ def test_every_finding_has_an_example_that_fills_its_words_and_no_more():
     assert sorted(code for group in GROUPS.values() for code in group) == sorted(WORDING)
     for code, wording in WORDING.items():
         needed = set(_PLACEHOLDER.findall(wording.message + wording.hint))
-        assert set(wording.example_case()[1]) == needed, code
+        # Any finding may have a first hint, which is printed before the usual hint.
+        assert set(wording.example_case()[1]) - {"first_hint"} == needed, code
 
 
 def test_every_finding_stands_on_its_page_under_its_own_mark(manual: Path):

@@ -52,8 +52,8 @@ def take_tally(reading: DocumentReading, table: DocumentTable, first: int) -> bo
         signatures = {row.line for row in rows if is_signers(row_text(table.rows[row.line - 1]))}
         for line in signatures:
             reading.dispositions[first + line - 1] = (LEFT_OUT, _("signatures are not published"))
-        for doubt in names_without_votes(grid, block, rows, schema):
-            reading.dispositions[first + doubt.line - 1] = (OPEN, question_text(doubt))
+        for problem in names_without_votes(grid, block, rows, schema):
+            reading.dispositions[first + problem.line - 1] = (OPEN, question_text(problem))
         # The notes remain for the readers of running text.
         entries = [row for row in rows if isinstance(row, KeyedRow) and row.line not in signatures]
         others = rows_of_other_villages([row.cells for row in entries], schema, reading.village)
