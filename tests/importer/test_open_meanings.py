@@ -56,6 +56,13 @@ def test_entries_below_a_note_are_asked_about_although_their_total_holds(note: s
     assert column(sheet(*rows, rows={("表.xlsx", "", "D7"): Role.ENTRY}), "支出")[-1] == "3500.00"
 
 
+@pytest.mark.parametrize("above", [(), ("10-01|上月结转|3200|",)])
+def test_a_note_that_calls_every_entry_a_plan_stops_the_sheet(above: tuple[str, ...]):
+    report = sheet(BOOK, PLAIN, *above, "说明：以下为下月计划支出", *OWED)
+
+    assert lines(report, "sheet-other-book") == [3 + len(above)]
+
+
 def test_an_appendix_with_the_same_heading_is_asked_about():
     report = sheet(BOOK, PLAIN, *ENTRIES, TOTAL, "", "附：应付未付款项", PLAIN, *OWED)
 

@@ -57,6 +57,8 @@ _FOOTER_CELLS = 3
 _LONGEST_NAME = 8
 _EXAMPLE = lazy_regex(r"\(?(?:示例|样例|填写示例|例)\)?(?:行|[:].*)?")
 _NOTE = lazy_regex(r"(?:注|备注|说明|附注|附|填表说明|编制说明)[:0-9]|※")
+# Words by which a note speaks of the rows below it.
+POINTS_DOWN = lazy_regex("^附|[以如]下|下[列面]")
 _CAPTION = lazy_regex(
     r"(?:[一二三四五六七八九十]{1,2}|[0-9]{1,2})[、.]?(?:[^0-9:]{0,6})(?:收入|支出|开支|部分|情况|补贴|类):?|\((?:[一二三四五六七八九十]{1,2})\)[^0-9:]{1,10}"
 )

@@ -15,7 +15,7 @@ from generator.core.values.item import TableSchema
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import answer_address
-from generator.read.grids.heading.row_kinds import RowKind
+from generator.read.grids.heading.row_kinds import POINTS_DOWN, RowKind
 from generator.read.grids.heading.split_tables import SheetTable, whole_row_text
 from generator.read.grids.row_data.figure_line import FigureLine, TableFacts
 from generator.read.grids.row_data.row_records import ReadContext
@@ -35,7 +35,6 @@ _UNIT_STATEMENT = lazy_regex(
 _ROW_NUMBER = lazy_regex(
     "第[0-9一二三四五六七八九十、]+[项行笔户]|序号[0-9]|[前后末][0-9一两二三四五]+[项行笔户]"
 )
-_POINTS_DOWN = lazy_regex("^附|[以如]下|下[列面]")
 # Words in a note that say the rows below it were not paid. _WITHHELD (suspended, cancelled) applies to every
 # table, and _UNBOOKED (payable, planned) only to ledgers.
 _WITHHELD = lazy_regex("不予|[停缓未]发|取消|作废")
@@ -185,7 +184,7 @@ def ask_below_notes(
         line = found.line
         if line is None and found.kind in (RowKind.NOTE, RowKind.CAPTION):
             text = whole_row_text(grid, found.row)
-            sets_rows_apart = says_unpaid(context.schema, text) or bool(_POINTS_DOWN.search(text))
+            sets_rows_apart = says_unpaid(context.schema, text) or bool(POINTS_DOWN.search(text))
             if has_entries and (sets_rows_apart or (note is None and found.kind is RowKind.NOTE)):
                 note = found.row
                 ends_page = not sets_rows_apart

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 
 from generator.core.system.lazy_regex import lazy_regex
-from generator.read.formats.cells.grid import Grid, Kind
+from generator.read.formats.cells.amounts import read_amount
+from generator.read.formats.cells.grid import Cell, Grid, Kind
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
-from generator.read.grids.heading.row_kinds import RowKind, role_of
-from generator.read.grids.heading.split_tables import SheetTable
+from generator.read.formats.cells.row_words import proposed_role
+from generator.read.grids.heading.row_kinds import POINTS_DOWN, RowKind, role_of
+from generator.read.grids.heading.split_tables import SheetTable, whole_row_text
 
 _TIME = "所属(?:期间?|月份|时间|季度|年度)|(?<!公[示开])期间|(?:发放|补贴)(?:月份|时段|季度)|期别"
 _OF_TIME = lazy_regex(f"(?:{_TIME}|[本此]表[为是系])$")
@@ -94,6 +96,24 @@ def other_rows(grid: Grid, table: SheetTable, entries: Container[int]) -> Iterat
     """Return the rows of a table that are notes, captions or signatures, and not among its ``entries``."""
     width = len(table.heading.labels)
     return (row for row in table.rows if row not in entries and role_of(grid.rows[row], width, ()) in _LINES)
+
+
+def is_about_later_rows(grid: Grid, table: SheetTable, row: int) -> bool:
+    """Return whether a note between entries speaks only of those below it, which have their own question."""
+    width = len(table.heading.labels)
+    _label, words = split_label(whole_row_text(grid, row))
+    if not POINTS_DOWN.match(words) or role_of(grid.rows[row], width, ()) is not RowKind.NOTE:
+        return False
+    entries = [other for other in table.rows if _is_plain_entry(grid.rows[other], width)]
+    return bool(entries) and entries[0] < row < entries[-1]
+
+
+def _is_plain_entry(cells: Sequence[Cell], width: int) -> bool:
+    """Return whether a row is a record with a figure, and is not worded as a balance or a total."""
+    if role_of(cells, width, ()) is not RowKind.RECORD:
+        return False
+    has_figure = any(read_amount(cell.text) for cell in cells)
+    return has_figure and not any(proposed_role(cell.text) for cell in cells if cell.kind is Kind.TEXT)
 
 
 def texts_in(grid: Grid, rows: Iterable[int], where: Where) -> Iterator[SheetText]:

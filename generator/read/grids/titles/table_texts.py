@@ -9,7 +9,14 @@ from generator.read.formats.cells.damaged_text import CELL_LIMIT
 from generator.read.formats.cells.grid import Grid, Kind
 from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.grids.heading.split_tables import SheetTable
-from generator.read.grids.titles.sheet_texts import NEXT_LABEL, SheetText, Where, other_rows, split_label
+from generator.read.grids.titles.sheet_texts import (
+    NEXT_LABEL,
+    SheetText,
+    Where,
+    is_about_later_rows,
+    other_rows,
+    split_label,
+)
 
 # An English line with more words than this is a remark, and not a further title.
 _MOST_TITLE_WORDS = 8
@@ -23,7 +30,8 @@ def table_texts(grid: Grid, table: SheetTable, entries: Container[int] = ()) -> 
             role = _role(text, Where.TITLE, is_first=row == table.title_rows[0])
             texts.append(RecordText(text, role, row + 1, column))
     for row in other_rows(grid, table, entries):
-        texts += (line_text(text, row + 1, column) for column, text in _texts_in_row(grid, row))
+        if not is_about_later_rows(grid, table, row):
+            texts += (line_text(text, row + 1, column) for column, text in _texts_in_row(grid, row))
     return texts
 
 
