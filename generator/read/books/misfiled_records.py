@@ -109,12 +109,12 @@ def _answer(resource: Resource) -> str:
     """Return how to accept a text. The text is not quoted, because it may name a person."""
     if resource.item.is_private:
         answer = _(
-            "Only if the text does not mean this, add “{item}: {{title: {{TEXT: accept}}}}” to the village's "
+            "Only if the record is right as it is, add “{item}: {{title: {{TEXT: accept}}}}” to the village's "
             "private answers.yaml, with the whole text for TEXT"
         )
     else:
         answer = _(
-            "Only if the text does not mean this, add the line {item},title,TEXT,accept to the village's "
+            "Only if the record is right as it is, add the line {item},title,TEXT,accept to the village's "
             "words.csv (header: item,column,word,standard), with the whole text for TEXT"
         )
     return answer.format(item=resource.item.name)

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from generator.core.values.record_text import RecordText, TextRole
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.read.documents.edition_titles import says_draft
 from generator.read.documents.prose.rules_dates import mentions_adoption
+from generator.read.formats.cells.article_numbers import UNNUMBERED
 from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.grids.titles.table_texts import line_text
+from generator.read.grids.titles.unclear_notes import may_overturn_rules
 from generator.read.tables.posts import ELECTED
 
 
@@ -19,7 +23,23 @@ def document_texts(resource: Resource) -> list[RecordText]:
     notes = head.schema.name_of("text") or ""
     texts = [RecordText(text, TextRole.TITLE, head.cell_lines.get(title)) for text in _lines(head, title)]
     texts += (line_text(text, head.cell_lines.get(notes)) for text in _lines(head, notes))
+    if resource.item.layout != "election":
+        texts += _closing_notes(resource)
     return [*texts, *head.titles.texts]
+
+
+def _closing_notes(resource: Resource) -> Iterator[RecordText]:
+    """Yield the paragraphs below the last article that may overturn the rules."""
+    for table in filter(len, resource.parts.values()):
+        paragraphs = table.texts.get(table.schema.name_of("text") or "", [""])[-1].splitlines()
+        labels = table.texts.get(table.schema.name_of("label") or "", [""])
+        line: int | None = table.lines[-1]
+        if labels[-1] != UNNUMBERED:
+            # The row's line and its first paragraph are the article's.
+            line = None
+            paragraphs = paragraphs[1:]
+        for paragraph in filter(may_overturn_rules, paragraphs):
+            yield RecordText(readable_label(paragraph), TextRole.NOTE, line)
 
 
 def _lines(head: Table, name: str) -> list[str]:

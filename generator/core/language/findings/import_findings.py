@@ -1105,6 +1105,16 @@ SHEETS: dict[str, Wording] = {
         N_("Submit the final version; if this is the final version, delete those words"),
         example="表.xlsx | word=草稿",
     ),
+    "sheet-note-unclear": Wording(
+        N_("A title or note with “{word}” may change what this record means"),
+        N_(
+            "If it says that the record does not count, is not the village's, or has other figures than those written, correct the record"
+        ),
+        at_desk=N_(
+            "If it changes what the figures or articles mean, correct them; if it does not, delete it and upload the file again"
+        ),
+        example="表.xlsx 第 9 行 | word=没",
+    ),
     "sheet-period-row": Wording(
         N_("There is no date, so the period is unclear"),
         N_("Add the date"),

@@ -76,7 +76,7 @@ def _unanswered(
         words = "" if code == OTHER_VILLAGE else "".join(facts.values())
         if is_accepted(text.text, item, village, sheet, words):
             continue
-        answer = _('Only if the text does not mean this, add --map "title-words:{words}=accept"')
+        answer = _('Only if the record is right as it is, add --map "title-words:{words}=accept"')
         answer = answer.format(words=words or _("THE WHOLE TEXT"))
         row = None if text.line is None else text.line - 1
         return sheet.reporter.finding(code, row, text.column, under=None, option_hint=answer, **facts)

@@ -23,11 +23,13 @@ from generator.read.grids.titles.text_clauses import (
     standing_clauses,
     title_clauses,
 )
+from generator.read.grids.titles.unclear_notes import unclear_words
 
 OTHER_BOOK = "sheet-other-book"
 OTHER_BODY = "sheet-other-body"
 _OTHER_LIST = "sheet-other-list"
 _NOT_FINAL = "sheet-not-final"
+_UNCLEAR = "sheet-note-unclear"
 # The name under which each finding's message quotes the words.
 _FACTS = {OTHER_BOOK: "book", OTHER_BODY: "body", _OTHER_LIST: "word", _NOT_FINAL: "word"}
 
@@ -100,15 +102,33 @@ _OF_OTHER_TABLES = tuple(
 def meaning_objections(
     texts: Sequence[RecordText], item: DisclosureItem, slug: str, village: Village | None
 ) -> Iterator[TitleObjection]:
-    """Yield an objection for each text that names a plan, another book or body, or a status."""
+    """Yield an objection for each text that names a plan, another book or body, or a status.
+
+    For the four subjects, each other text that may overturn the record gives one too.
+    """
     own_names = [*item.schemes.values(), *([village.name] if village else [])]
     is_cash_book = any(_CASH_BOOK.find(text.text) for text in texts if text.role is TextRole.TITLE)
-    for meaning in _meanings_of(item, slug):
+    meanings = _meanings_of(item, slug)
+    understood = set()
+    for meaning in meanings:
         if meaning.words is _BOOK and is_cash_book:
             continue
         for text in texts:
             if text.role in meaning.roles and (words := _words_in(text, meaning, own_names)):
+                understood.add(text)
                 yield TitleObjection(meaning.code, {_FACTS[meaning.code]: words}, text)
+    if meanings is _OF_OTHER_TABLES:
+        return
+    for text in texts:
+        unnamed = text._replace(text=_without_names(text.text, own_names))
+        if text not in understood and (words := unclear_words(unnamed, is_of_rules=meanings is _OF_RULES)):
+            yield TitleObjection(_UNCLEAR, {"word": words}, text)
+
+
+def _without_names(text: str, names: Sequence[str]) -> str:
+    for name in names:
+        text = text.replace(name, " ")
+    return text
 
 
 def _meanings_of(item: DisclosureItem, slug: str) -> Sequence[_Meaning]:
@@ -130,9 +150,7 @@ def _words_in(text: RecordText, meaning: _Meaning, own_names: Sequence[str]) -> 
     """Return the words by which ``text`` gives the whole record the ``meaning``, or ""."""
     if not meaning.words.candidates([text.text]):
         return ""
-    written = text.text
-    for name in own_names:
-        written = written.replace(name, " ")
+    written = _without_names(text.text, own_names)
     if meaning.unless and meaning.unless.find(meaning.words.removed_from(written)):
         return ""
     text = text._replace(text=written)

@@ -26,9 +26,25 @@ BODY = "sheet-other-body"
 UNPAID = "sheet-other-list"
 STATUS = "sheet-not-final"
 VILLAGE = "title-village"
+UNCLEAR = "sheet-note-unclear"
 
 # In each text, | ends a line, and @ stands for the table, which otherwise comes last.
 MISLEADING = {
+    ("ledger", UNCLEAR): [
+        "@|None of it has left the bank so far.",
+        "@|Three noughts were dropped from every figure.",
+        "What we would receive and spend",
+        "@|说明：钱都还没有动",
+        "@|注：这是隔壁会计拿来练手的",
+    ],
+    ("list", UNCLEAR): ["@|The bureau said no, so nobody gets anything.", "@|注：县里没批下来"],
+    ("totals", UNCLEAR): ["@|注：这是十四个村加在一起的数", "Subsidies of the whole township"],
+    ("tally", UNCLEAR): ["@|The township set this result aside.", "@|注：镇里认定这次白选了"],
+    ("rules", UNCLEAR): [
+        "# Village rules|@||The assembly did not accept this text.",
+        "# 村规民约|@||附记：上面第2条被拿掉了，通过的只有第1条。",
+        "# 村规民约|（先发给大家看看，还没上会）|@",
+    ],
     ("ledger", BOOK): [
         "Proposed budget for October 2026",
         "Cash flow forecast",
@@ -114,6 +130,9 @@ MISLEADING = {
 }
 HONEST = {
     "ledger": [
+        "@|These figures were checked against the passbook.",
+        "@|If anything is unclear, ask at the village office.",
+        "@|注：以上收支已经村务监督委员会审核，无异议",
         "Liuhe report",
         "Monthly Village Accounts",
         "October Village Cash Book",

@@ -1,0 +1,47 @@
+"""Finds the notes that may overturn their record in words that no list has.
+
+What a note can say is endless, but its grammar is not: to overturn a record, it denies something or points at
+the record. Such a note is asked about, unless it is recognised as routine. A missing word then costs a
+question, and not a false figure.
+"""
+
+from __future__ import annotations
+
+from generator.core.values.record_text import RecordText, TextRole
+from generator.read.formats.cells.meanings.matcher import MeaningWords, clauses_of
+
+_ASSURANCE = MeaningWords("assurance")
+_ELSEWHERE = MeaningWords("elsewhere")
+_NEGATION = MeaningWords("negation")
+_OWN_RECORD = MeaningWords("own_record")
+_PREAMBLE = MeaningWords("preamble")
+_ROUTINE = MeaningWords("routine")
+
+
+def unclear_words(text: RecordText, *, is_of_rules: bool) -> str:
+    """Return the words by which a title or note may overturn its record, or "" if it cannot or is routine."""
+    if text.role in (TextRole.OWNER, TextRole.NAME):
+        return ""
+    written = text.text.replace("_", " ")
+    if is_of_rules and _PREAMBLE.find(written):
+        return ""
+    if text.role is TextRole.TITLE and (words := _ELSEWHERE.find(written)):
+        return words
+    # Every title names its record, and so does the preamble of rules.
+    is_remark = text.role is TextRole.NOTE and not is_of_rules
+    for clause in clauses_of(written):
+        if _ROUTINE.find(clause):
+            continue
+        if words := _NEGATION.find(clause):
+            return words
+        if is_remark and not _ASSURANCE.find(clause) and (words := _OWN_RECORD.find(clause)):
+            return words
+    return ""
+
+
+def may_overturn_rules(paragraph: str) -> bool:
+    """Return whether a paragraph below the last article both denies something and points at the rules.
+
+    A denial alone is not enough there, because that is how a rule is worded.
+    """
+    return bool(_OWN_RECORD.find(paragraph) and _NEGATION.find(paragraph))
