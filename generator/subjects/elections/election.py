@@ -9,7 +9,7 @@ from datetime import date
 from generator.core.config.catalogue.statutes import Statutes
 from generator.core.values.item import STATUTORY_POSTS
 from generator.core.values.resource import Resource
-from generator.read.documents.elections.election_rows import group_in_name
+from generator.read.documents.elections.village_groups import group_in_name
 from generator.subjects.elections.majority import (
     BY_ELECTION,
     GENERAL_ELECTION,

@@ -13,10 +13,10 @@ from generator.importer.documents.fields.document_candidates import post_above, 
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.document_keys import KeyedRow, main_list
 from generator.read.documents.elections.count_rows import count_label
-from generator.read.documents.elections.election_rows import is_group_heading
 from generator.read.documents.elections.named_winners import announces_winners, has_figures
 from generator.read.documents.elections.other_villages import rows_of_other_villages
 from generator.read.documents.elections.tally_rows import names_without_votes, read_tally_grid
+from generator.read.documents.elections.village_groups import is_group_heading
 from generator.read.documents.prose.days import is_signers
 from generator.read.formats.cells.grid import BLANK, Grid, text_cell
 from generator.read.formats.cells.normalise_label import normalise_label
@@ -52,8 +52,8 @@ def take_tally(reading: DocumentReading, table: DocumentTable, first: int) -> bo
         signatures = {row.line for row in rows if is_signers(row_text(table.rows[row.line - 1]))}
         for line in signatures:
             reading.dispositions[first + line - 1] = (LEFT_OUT, _("signatures are not published"))
-        for problem in names_without_votes(grid, block, rows, schema):
-            reading.dispositions[first + problem.line - 1] = (OPEN, question_text(problem))
+        for voteless in names_without_votes(grid, block, rows, schema):
+            reading.dispositions[first + voteless.line - 1] = (OPEN, question_text(voteless))
         # The notes remain for the readers of running text.
         entries = [row for row in rows if isinstance(row, KeyedRow) and row.line not in signatures]
         others = rows_of_other_villages([row.cells for row in entries], schema, reading.village)

@@ -32,13 +32,12 @@ from generator.read.documents.elections.stations import (
 )
 from generator.read.documents.elections.summary_rows import summary_doubts
 from generator.read.documents.elections.tally_cells import quote_remarks, split_by_post, take_posts_won
+from generator.read.documents.elections.village_groups import group_in_name, is_group_heading
 from generator.read.documents.elections.winners import Seats, mark_results, take_winner_column
-from generator.read.formats.cells.normalise_label import without_brackets
 from generator.read.tables.posts import ELECTED, elected_post, is_village_wide, post_of_winner
 
 _Parts = Mapping[str, TableSchema]
 _Lists = dict[str, list[KeyedRow]]
-_GROUP_HEADINGS = ("组", "屯", "社", "队", "自然村", "group")
 
 
 class _Member(NamedTuple):
@@ -84,12 +83,6 @@ def complete_election(
     if _is_vote_by_group(members, schema):
         _add_groups_to_names(members, schema)
     yield from _repeated_candidates(candidates, schema)
-
-
-def is_group_heading(text: str) -> bool:
-    """Return whether a column of a tally holds the village group in which each candidate lives."""
-    heading, _remarks = without_brackets(text.lower())
-    return heading.rstrip("别号").endswith(_GROUP_HEADINGS)
 
 
 def _group_of(row: KeyedRow, schema: TableSchema) -> str:
@@ -159,12 +152,6 @@ def _add_groups_to_names(members: list[_Member], schema: TableSchema) -> None:
     for row, name, group in members:
         unit = "组" if group.isnumeric() else ""
         row.cells[schema.name_of("candidate") or ""] = f"{name}（{group}{unit}）"
-
-
-def group_in_name(name: str) -> str:
-    """Return the village group in a name such as 王某甲（一组）, or "" if the name has none."""
-    group = name.partition("（")[2].removesuffix("）")
-    return group if is_group_heading(group) else ""
 
 
 def _seats(lists: _Lists, parts: _Parts) -> Seats:

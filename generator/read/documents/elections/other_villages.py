@@ -11,8 +11,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from generator.core.values.item import TableSchema
 from generator.core.values.village import Village
 from generator.read.documents.document_keys import field_for
-from generator.read.documents.elections.election_rows import is_group_heading
 from generator.read.documents.elections.stations import is_station_heading
+from generator.read.documents.elections.village_groups import is_group_heading
 from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.normalise_label import folded, normalise_label
 from generator.read.formats.cells.simplified import simplified

@@ -88,6 +88,7 @@ def has_scale_word(text: str) -> bool:
     return bool(_SCALE.find(text))
 
 
+@lru_cache(maxsize=4096)
 def is_label(text: str) -> bool:
     """Return whether a text such as "Unit:" announces a unit or a currency in the next cell."""
     return text.rstrip(":： ").endswith("单位") or _ALL_AMOUNTS.is_all_of(text)
