@@ -159,3 +159,9 @@ def test_lists_that_are_named_after_two_subsidies_are_not_joined():
 @pytest.mark.parametrize("names", [("一组", "二组"), ("名单", "名单(2)"), ("第1页", "第2页")])
 def test_the_numbered_parts_of_one_list_are_joined(names: tuple[str, str]):
     assert len(column(lists_named(*names), "金额")) == 4
+
+
+def test_a_note_that_may_overturn_the_sheet_in_unknown_words_is_asked_about():
+    report = sheet(BOOK, PLAIN, *ENTRIES, "说明：钱都还没有动")
+
+    assert lines(report, "sheet-note-unclear") == [5]

@@ -23,6 +23,7 @@ from generator.read.grids.titles.title_meaning import (
     OTHER_BOOK,
     TitleObjection,
     meaning_objections,
+    unclear_objections,
 )
 from generator.read.grids.titles.titled_villages import OTHER_VILLAGE, village_objections
 from generator.read.registers.village_words import read_words
@@ -71,6 +72,8 @@ class TitleCheck:
         )
         if not shows_own_status(resource):
             yield from meaning_objections(texts, item, resource.slug, resource.village)
+            if not resource.errors:
+                yield from unclear_objections(texts, item, resource.slug, resource.village)
 
     @cached_property
     def _slugs(self) -> list[str]:
@@ -109,8 +112,8 @@ def _answer(resource: Resource) -> str:
     """Return how to accept a text. The text is not quoted, because it may name a person."""
     if resource.item.is_private:
         answer = _(
-            "Only if the record is right as it is, add “{item}: {{title: {{TEXT: accept}}}}” to the village's "
-            "private answers.yaml, with the whole text for TEXT"
+            "Only if the record is right as it is, add “{item}: {{title: {{TEXT: accept}}}}” to the "
+            "village's private answers.yaml, with the whole text for TEXT"
         )
     else:
         answer = _(

@@ -13,7 +13,7 @@ from generator.importer.recognise.import_context import SheetContext
 from generator.read.formats.cells.grid import Grid
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.titles.title_answers import ACCEPT, TOPIC, accepted_in, is_acceptance, wording_of
-from generator.read.grids.titles.title_meaning import TitleObjection, meaning_objections
+from generator.read.grids.titles.title_meaning import TitleObjection, meaning_objections, unclear_objections
 from generator.read.grids.titles.titled_villages import OTHER_VILLAGE, village_objections
 
 
@@ -32,6 +32,13 @@ def meaning_finding(
     objections = meaning_objections(list(written), item, slug, village)
     as_written = (objection._replace(text=written[objection.text]) for objection in objections)
     return _unanswered(as_written, item, village, sheet)
+
+
+def unclear_finding(
+    texts: Sequence[RecordText], item: DisclosureItem, slug: str, village: Village | None, sheet: SheetContext
+) -> CellFinding | None:
+    """Return the error of a table whose title or note may overturn it in unknown words."""
+    return _unanswered(unclear_objections(texts, item, slug, village), item, village, sheet)
 
 
 def village_finding(

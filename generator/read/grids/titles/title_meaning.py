@@ -102,27 +102,37 @@ _OF_OTHER_TABLES = tuple(
 def meaning_objections(
     texts: Sequence[RecordText], item: DisclosureItem, slug: str, village: Village | None
 ) -> Iterator[TitleObjection]:
-    """Yield an objection for each text that names a plan, another book or body, or a status.
-
-    For the four subjects, each other text that may overturn the record gives one too.
-    """
-    own_names = [*item.schemes.values(), *([village.name] if village else [])]
+    """Yield an objection for each text that names a plan, another book or body, or a status."""
+    own_names = _own_names(item, village)
     is_cash_book = any(_CASH_BOOK.find(text.text) for text in texts if text.role is TextRole.TITLE)
-    meanings = _meanings_of(item, slug)
-    understood = set()
-    for meaning in meanings:
+    for meaning in _meanings_of(item, slug):
         if meaning.words is _BOOK and is_cash_book:
             continue
         for text in texts:
             if text.role in meaning.roles and (words := _words_in(text, meaning, own_names)):
-                understood.add(text)
                 yield TitleObjection(meaning.code, {_FACTS[meaning.code]: words}, text)
+
+
+def unclear_objections(
+    texts: Sequence[RecordText], item: DisclosureItem, slug: str, village: Village | None
+) -> Iterator[TitleObjection]:
+    """Yield an objection for each text that may overturn a record of the four subjects in unknown words.
+
+    This is the last resort: ask it only about a record that has no other error.
+    """
+    meanings = _meanings_of(item, slug)
     if meanings is _OF_OTHER_TABLES:
         return
+    own_names = _own_names(item, village)
     for text in texts:
         unnamed = text._replace(text=_without_names(text.text, own_names))
-        if text not in understood and (words := unclear_words(unnamed, is_of_rules=meanings is _OF_RULES)):
+        if words := unclear_words(unnamed, is_of_rules=meanings is _OF_RULES):
             yield TitleObjection(_UNCLEAR, {"word": words}, text)
+
+
+def _own_names(item: DisclosureItem, village: Village | None) -> list[str]:
+    """Return the names of the item's schemes and of the village, whose words mean nothing by themselves."""
+    return [*item.schemes.values(), *([village.name] if village else [])]
 
 
 def _without_names(text: str, names: Sequence[str]) -> str:

@@ -8,7 +8,11 @@ question, and not a false figure.
 from __future__ import annotations
 
 from generator.core.values.record_text import RecordText, TextRole
+from generator.read.formats.cells.grid import text_cell
 from generator.read.formats.cells.meanings.matcher import MeaningWords, clauses_of
+from generator.read.formats.cells.title_dates import without_times
+from generator.read.formats.money.stated_money import stated_money
+from generator.read.grids.heading.row_kinds import says_nothing
 
 _ASSURANCE = MeaningWords("assurance")
 _ELSEWHERE = MeaningWords("elsewhere")
@@ -25,16 +29,23 @@ def unclear_words(text: RecordText, *, is_of_rules: bool) -> str:
     written = text.text.replace("_", " ")
     if is_of_rules and _PREAMBLE.find(written):
         return ""
+    money = stated_money(written, is_title=text.role is not TextRole.NOTE)
+    if money.factors or money.currency:
+        return ""
     if text.role is TextRole.TITLE and (words := _ELSEWHERE.find(written)):
         return words
     # Every title names its record, and so does the preamble of rules.
     is_remark = text.role is TextRole.NOTE and not is_of_rules
     for clause in clauses_of(written):
-        if _ROUTINE.find(clause):
+        if _ROUTINE.find(clause) or says_nothing([text_cell(clause)]):
             continue
         if words := _NEGATION.find(clause):
             return words
-        if is_remark and not _ASSURANCE.find(clause) and (words := _OWN_RECORD.find(clause)):
+        # A clause with a figure states a total or a rate, which the reader checks.
+        has_figure = any(map(str.isdigit, without_times(clause)))
+        if not is_remark or has_figure or _ASSURANCE.find(clause):
+            continue
+        if words := _OWN_RECORD.find(clause):
             return words
     return ""
 
