@@ -23,12 +23,15 @@ def title_clauses(text: RecordText) -> list[str]:
     """
     if text.role is TextRole.NOTE:
         return []
-    if text.role is TextRole.SUBTITLE:
-        has_date = any(word in MONTHS for word in text.text.lower().split())
-        has_figure = not has_date and any(map(str.isdigit, without_times(text.text)))
-        if has_figure or ":" in text.text:
-            return []
+    if text.role is TextRole.SUBTITLE and (has_figure(text.text) or ":" in text.text):
+        return []
     return clauses_of(text.text.replace("_", " "))
+
+
+def has_figure(text: str) -> bool:
+    """Return whether a text has digits that are not part of a date."""
+    has_date = any(word in MONTHS for word in text.lower().split())
+    return not has_date and any(map(str.isdigit, without_times(text)))
 
 
 def standing_clauses(text: RecordText) -> list[str]:

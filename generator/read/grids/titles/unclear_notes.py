@@ -10,9 +10,9 @@ from __future__ import annotations
 from generator.core.values.record_text import RecordText, TextRole
 from generator.read.formats.cells.grid import text_cell
 from generator.read.formats.cells.meanings.matcher import MeaningWords, clauses_of
-from generator.read.formats.cells.title_dates import without_times
 from generator.read.formats.money.stated_money import stated_money
 from generator.read.grids.heading.row_kinds import says_nothing
+from generator.read.grids.titles.text_clauses import has_figure
 
 _ASSURANCE = MeaningWords("assurance")
 _ELSEWHERE = MeaningWords("elsewhere")
@@ -42,8 +42,7 @@ def unclear_words(text: RecordText, *, is_of_rules: bool) -> str:
         if words := _NEGATION.find(clause):
             return words
         # A clause with a figure states a total or a rate, which the reader checks.
-        has_figure = any(map(str.isdigit, without_times(clause)))
-        if not is_remark or has_figure or _ASSURANCE.find(clause):
+        if not is_remark or has_figure(clause) or _ASSURANCE.find(clause):
             continue
         if words := _OWN_RECORD.find(clause):
             return words

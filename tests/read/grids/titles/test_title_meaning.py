@@ -39,7 +39,7 @@ MISLEADING = {
     ],
     ("list", UNCLEAR): ["@|The bureau said no, so nobody gets anything.", "@|注：县里没批下来"],
     ("totals", UNCLEAR): ["@|注：这是十四个村加在一起的数", "Subsidies of the whole township"],
-    ("tally", UNCLEAR): ["@|The township set this result aside.", "@|注：镇里认定这次白选了"],
+    ("tally", UNCLEAR): ["@|The township set this result aside on 12 August.", "@|注：镇里认定这次白选了"],
     ("rules", UNCLEAR): [
         "# Village rules|@||The assembly did not accept this text.",
         "# 村规民约|@||附记：上面第2条被拿掉了，通过的只有第1条。",
