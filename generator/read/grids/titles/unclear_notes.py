@@ -29,15 +29,12 @@ def unclear_words(text: RecordText, *, is_of_rules: bool) -> str:
     written = text.text.replace("_", " ")
     if is_of_rules and _PREAMBLE.find(written):
         return ""
-    money = stated_money(written, is_title=text.role is not TextRole.NOTE)
-    if money.factors or money.currency:
-        return ""
     if text.role is TextRole.TITLE and (words := _ELSEWHERE.find(written)):
         return words
     # Every title names its record, and so does the preamble of rules.
     is_remark = text.role is TextRole.NOTE and not is_of_rules
     for clause in clauses_of(written):
-        if _ROUTINE.find(clause) or says_nothing([text_cell(clause)]):
+        if _is_understood(clause):
             continue
         if words := _NEGATION.find(clause):
             return words
@@ -47,6 +44,14 @@ def unclear_words(text: RecordText, *, is_of_rules: bool) -> str:
         if words := _OWN_RECORD.find(clause):
             return words
     return ""
+
+
+def _is_understood(clause: str) -> bool:
+    """Return whether a clause is routine, or states a unit or an empty period for another reader."""
+    money = stated_money(clause)
+    if money.factors or money.currency:
+        return True
+    return bool(_ROUTINE.find(clause)) or says_nothing([text_cell(clause)])
 
 
 def may_overturn_rules(paragraph: str) -> bool:

@@ -35,6 +35,7 @@ MISLEADING = {
         "@|Three noughts were dropped from every figure.",
         "What we would receive and spend",
         "@|说明：钱都还没有动",
+        "@|Amounts in yuan. None of it has left the bank so far.",
         "@|注：这是隔壁会计拿来练手的",
     ],
     ("list", UNCLEAR): ["@|The bureau said no, so nobody gets anything.", "@|注：县里没批下来"],
