@@ -86,7 +86,6 @@ from generator.read.grids.proposals.propose_mappings import totals_of
 from generator.read.grids.read_table import read_table
 from generator.read.grids.row_data.row_answers import RowAnswers
 from generator.read.grids.row_data.row_records import Record, TableRows
-from generator.read.grids.rows.open_meanings import heads_unpaid_appendix
 from generator.read.grids.rows.stated_figures import opening_in
 from generator.read.grids.titles.table_texts import table_texts
 from generator.read.grids.titles.title_conflicts import period_findings, title_texts
@@ -134,10 +133,7 @@ def draft_table(
     village, village_error = _village_of_table(sheet, table, first, grid)
     # A title above the first table speaks for all tables of the sheet.
     above = [text for text in table_texts(grid, first) if text.role is not TextRole.NOTE]
-    appendix_lines = {
-        row + 1 for row in table.title_rows if heads_unpaid_appendix(item.schema, grid, table, row)
-    }
-    texts = [text for text in (*above, *table_texts(grid, table)) if text.line not in appendix_lines]
+    texts = [*above, *table_texts(grid, table)]
     if misfiled := meaning_finding(texts, grid, item, slug, village, sheet):
         if misfiled not in result.findings:
             result.findings.append(misfiled)

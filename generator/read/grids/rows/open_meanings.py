@@ -12,7 +12,6 @@ from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
-from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import answer_address
@@ -176,7 +175,7 @@ def ask_below_notes(
     wording sets the following rows apart, for example as unpaid.
     """
     grid, titles = context.grid, table.title_rows
-    is_later = _follows_other_rows(grid, table)
+    is_later = bool(titles) and any(whole_row_text(grid, row) for row in range(titles[0]))
     note = next(
         (row for row in titles if is_later and says_unpaid(context.schema, whole_row_text(grid, row))), None
     )
@@ -198,19 +197,6 @@ def ask_below_notes(
                 context.report("sheet-below-note", line.row, line.column, above=note + 1, cell=cell)
             note = None
             has_entries = True
-
-
-def heads_unpaid_appendix(schema: TableSchema, grid: Grid, table: SheetTable, row: int) -> bool:
-    """Return whether a title row opens an appendix whose entries ``ask_below_notes`` asks about."""
-    if not _follows_other_rows(grid, table):
-        return False
-    text = whole_row_text(grid, row)
-    return bool(POINTS_DOWN.match(text)) and says_unpaid(schema, text)
-
-
-def _follows_other_rows(grid: Grid, table: SheetTable) -> bool:
-    titles = table.title_rows
-    return bool(titles) and any(whole_row_text(grid, row) for row in range(titles[0]))
 
 
 def says_unpaid(schema: TableSchema, text: str) -> bool:

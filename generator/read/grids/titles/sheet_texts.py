@@ -101,8 +101,8 @@ def other_rows(grid: Grid, table: SheetTable, entries: Container[int]) -> Iterat
 def is_about_later_rows(grid: Grid, table: SheetTable, row: int) -> bool:
     """Return whether a note between entries speaks only of those below it, which have their own question."""
     width = len(table.heading.labels)
-    points_down = any(map(POINTS_DOWN.match, split_label(whole_row_text(grid, row))))
-    if not points_down or role_of(grid.rows[row], width, ()) is not RowKind.NOTE:
+    _label, words = split_label(whole_row_text(grid, row))
+    if not POINTS_DOWN.match(words) or role_of(grid.rows[row], width, ()) is not RowKind.NOTE:
         return False
     entries = [other for other in table.rows if _is_plain_entry(grid.rows[other], width)]
     return bool(entries) and entries[0] < row < entries[-1]
