@@ -24,6 +24,7 @@ from generator.read.grids.sums.line_search import LineSearch
 from generator.read.grids.sums.odd_lines import doubt_odd_lines
 from generator.read.grids.sums.plain_reading import proved_plain_reading
 from generator.read.grids.sums.repeated_figures import has_own_balance, repeated_figures
+from generator.read.grids.sums.stale_totals import stale_totals
 from generator.read.grids.sums.unlabelled_totals import unlabelled_totals
 from generator.read.grids.sums.worded_roles import Roles
 
@@ -91,7 +92,7 @@ def _structure_of(search: LineSearch) -> Structure:
     if facts.is_searched:
         _search(search)
         doubt_odd_lines(search)
-    for line in unlabelled_totals(search):
+    for line in (*unlabelled_totals(search), *stale_totals(search)):
         search.doubt(line, Role.TOTAL)
     totals = check_totals(search.lines, roles, facts)
     closings = search.closings(search.net())
