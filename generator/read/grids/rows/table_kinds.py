@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from itertools import islice
 
 from generator.core.system.lazy_regex import lazy_regex
-from generator.read.formats.cells.grid import Cell
+from generator.read.formats.cells.grid import Cell, text_cell
 from generator.read.formats.cells.header_names import is_unshown_heading
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import SIGNATURE, Role
@@ -30,6 +30,7 @@ from generator.read.grids.schema_roles import is_free_text, is_ledger, is_needed
 
 _LABEL = lazy_regex(r"[^0-9:]{1,20}:")
 _DAY = lazy_regex(r"[12][0-9]{3}[./-][0-9]{1,2}[./-][0-9]{1,2}")
+_LONGEST_SIGNATURE = 20
 _MOST_FOOT_ROWS = 20
 _UNUSED = (RowKind.BLANK, RowKind.NUMBERED, RowKind.END)
 # The roles of the columns that are often filled down, or computed, for the unused rows of a form too.
@@ -171,12 +172,23 @@ def _foot_of(context: ReadContext, block: TableBlock, kinds: dict[int, RowKind])
             and (is_set_off or not (is_named or texts[0][:1].isdecimal()))
         )
         is_signed = is_unshown_heading(texts[0]) or (words and all(map(SIGNATURE.fullmatch, words)))
-        if is_note or is_signed or (context.is_record and _LABEL.match(texts[0])):
+        is_form = len(texts) > 1 and all(map(_is_filled_in_label, texts))
+        if is_note or is_signed or is_form or (context.is_record and _LABEL.match(texts[0])):
             foot = {RowKind.RECORD: RowKind.FOOTER} | (
                 {RowKind.LONE: RowKind.NOTE} if context.is_record else {}
             )
             return below_total | {row: foot.get(kinds[row], kinds[row]) for row in last[index:]}
     return below_total
+
+
+def _is_filled_in_label(text: str) -> bool:
+    """Return whether a text is a label with a name or a date, such as "Cashier: Ann Lee".
+
+    A label with a sentence may be a note, and a label with a figure may be a payment.
+    """
+    label, colon, value = text.partition(":")
+    is_figure = figure_in(text_cell(value)) is not None
+    return bool(colon) and label.isalpha() and len(value) <= _LONGEST_SIGNATURE and not is_figure
 
 
 def _texts_below_total(

@@ -79,7 +79,24 @@ def _evident_roles(lines: Sequence[FigureLine], facts: TableFacts, chain: Balanc
             begun.add(line.series)
         if role is not Role.ENTRY:
             roles[line] = role
+    if _ends_with_carried_balance(lines, roles):
+        roles[lines[-1]] = Role.CLOSING
     return roles
+
+
+def _ends_with_carried_balance(lines: Sequence[FigureLine], roles: Roles) -> bool:
+    """Return whether the last row is worded like an opening balance, but has the amount that is left.
+
+    A label such as "carried forward" is used at both ends of a ledger.
+    """
+    openings = [line for line, role in roles.items() if role is Role.OPENING]
+    if len(openings) != 2 or openings[1] is not lines[-1]:
+        return False
+    first, last = openings
+    if last.is_answered or last.balance is not None or first.series != last.series:
+        return False
+    flows = [line.flow for line in lines if line not in roles]
+    return bool(flows) and first.sole_figure is not None and first.sole_figure + sum(flows) == last.figure
 
 
 def _balance_before(line: FigureLine) -> Decimal:
